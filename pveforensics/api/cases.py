@@ -14,7 +14,6 @@ from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.model import Case
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import DowntimeCells, downtime_cells, downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
@@ -22,6 +21,7 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.notebook import notebook_fragment, one_line_summary
 from pveforensics.report.output_files import check_postmortem_output, write_file
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.story.compose import ToldReport, add_stories
 from pveforensics.sources.table_libraries import require_libraries
 
 if TYPE_CHECKING:
@@ -86,7 +86,7 @@ class CaseOutputs:
 
     def to_downtime_csv(self, path: AnyPath | None = None) -> str | None:
         """Return or write the downtime of each guest as CSV. Unlike `to_pandas`, this needs no further library."""
-        return self._return_or_write(downtime_csv(ReportContent(self.document)), path)
+        return self._return_or_write(downtime_csv(ToldReport(self.document)), path)
 
     def to_json(self, path: AnyPath | None = None) -> str | None:
         """Return or write the JSON report, which `pveforensics.load` and `pveforensics render` read."""
@@ -110,7 +110,7 @@ class CaseOutputs:
         if table == "metrics":
             return frames.metrics_frame(document)
         if table == "downtime":
-            return frames.records_frame(DowntimeCells, downtime_cells(ReportContent(document)))
+            return frames.records_frame(DowntimeCells, downtime_cells(ToldReport(document)))
         if table == "events":
             frame, total = self._event_frame(), document.events_total
         else:
@@ -122,11 +122,11 @@ class CaseOutputs:
 
     def __repr__(self) -> str:
         """Summarize the case in one line, because all of its fields would be far too long."""
-        return f"<{one_line_summary(ReportContent(self.document))}>"
+        return f"<{one_line_summary(ToldReport(self.document))}>"
 
     def _repr_html_(self) -> str:
         """Return what a Jupyter notebook shows for the case."""
-        return notebook_fragment(ReportContent(self.document))
+        return notebook_fragment(ToldReport(self.document))
 
     def _event_frame(self) -> pd.DataFrame:
         """Return the events that this kind of case holds, with the columns of the timeline."""
@@ -147,7 +147,7 @@ class AnalyzedCase(CaseOutputs, Case, frozen=True, kw_only=True, dict=True):
     @functools.cached_property
     def document(self) -> schema.Document:
         """The JSON report as typed structs."""
-        return self.redacted_document or make_document(self)
+        return add_stories(self.redacted_document or make_document(self))
 
     def _event_frame(self) -> pd.DataFrame:
         from pveforensics import timeline  # noqa: PLC0415 - Only tables need pandas.

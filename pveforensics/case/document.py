@@ -75,6 +75,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         cluster=twins.twin(history.cluster, nodes=twins.convert(node_names)),
         findings=twins.convert(case.all_findings),
         summary=twins.convert(case.summary),
+        stories=[],  # `add_stories` writes them last, from the masked and redacted record.
         at_end=twins.convert(case.at_end),
         impact=twins.convert(case.impact),
         downtimes=twins.convert(case.downtimes),

@@ -839,6 +839,98 @@ class GuestStory(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[str] = []
 
 
+class StoryPhrase(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """A piece of a statement. Its `role` is person, api_token or address, or empty for words that anybody may read."""
+
+    text: str
+    role: str = ""
+
+
+class StoryCommand(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """What to type on which node, and what to expect. `line` is empty for manual work."""
+
+    node: str = ""
+    line: str = ""
+    expected: str = ""
+
+
+class StoryStatement(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One statement of a story. `phrases` add up to its text, and exist only if that mentions a person or a client."""
+
+    part: str
+    kind: str
+    basis: str
+    text: str
+    evidence: list[str] = []
+    phrases: list[StoryPhrase] = []
+    label: str = ""
+    at: Time = None
+    result: str = ""
+    incident: str = ""
+    repair: str = ""
+    command: StoryCommand | None = None
+    in_repair: bool = False
+    is_internal: bool = False
+
+
+class StoryOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The status of one incident. `name` is its display name, and `end_bound` is exact, latest or reported."""
+
+    status: str = "unknown"
+    name: str = ""
+    is_over: bool = False
+    end: Time = None
+    end_bound: str = "exact"
+    checked_at: Time = None
+
+
+class StoryPeriod(Span, frozen=True, kw_only=True, gc=False):
+    """A period of an outage. It may have begun before an open start, or lasted beyond an open end."""
+
+    certainty: str = "measured"
+    has_open_start: bool = False
+    has_open_end: bool = False
+
+
+class StoryImpact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """One row of the impact table, which sums up the outages of its subjects."""
+
+    what: str
+    effect: str = ""
+    start: str = ""
+    until: str = ""
+    duration: str = ""
+    last_backup: str = ""
+    subjects: list[str] = []
+    is_of_guests: bool = False
+    planned: bool = False
+    ongoing: bool = False
+    periods: list[StoryPeriod] = []
+    evidence: list[str] = []
+
+
+class StoryProof(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The lines that can prove the cause, the failure or the recovery, the best first."""
+
+    claim: str
+    evidence: list[str] = []
+
+
+class Story(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """What every output tells about one incident, or about the whole bundle if `incident` is empty."""
+
+    incident: str = ""
+    subject: str = ""
+    at: Time = None
+    shows_seconds: bool = False
+    outcome: StoryOutcome = StoryOutcome()
+    statements: list[StoryStatement] = []
+    impact: list[StoryImpact] = []
+    steps_title: str = ""
+    repairs: list[str] = []
+    proofs: list[StoryProof] = []
+
+
 class NextFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The result of all single failures, as the whatif command predicts it."""
 
@@ -864,6 +956,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     generator: Generator = Generator()
     complete: bool = True
     summary: Summary = Summary()
+    stories: list[Story] | None = None  # It is None in the report of an earlier release.
     at_end: AtEnd = AtEnd()
     impact: list[ImpactRow] = []
     downtimes: list[DowntimeRow] | None = None

@@ -129,18 +129,18 @@ def analyze(
     del pack  # The reports reuse its memory.
     forget_loaded_forms()
     forget_searches()
-    from pveforensics.report.content import ReportContent  # Until here, the workers would have inherited it.
+    from pveforensics.report.story.compose import ToldReport  # Until here, the workers would have inherited it.
 
     keeps_events = bool(timeline or verbose)
     case, document = finish_case(case, redaction.redactor, keeps_events=keeps_events)
     case = case if keeps_events else drop_events(case)
     return_free_memory()
 
-    def write_files(document: "Document") -> tuple[ReportContent, bytes, str]:
+    def write_files(document: "Document") -> tuple[ToldReport, bytes, str]:
         with redaction.writing(timeline) as files:
+            content = ToldReport(document)
             if json:
-                files.write(json, document_pieces(document))
-            content = ReportContent(document)
+                files.write(json, document_pieces(content.with_stories(document)))
             return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.
             html = reports.write_reports(files, content, report, texts, follow=output is not None)
             accept_notice = accepting.write_accept_file(files, write_accept, case)

@@ -46,7 +46,7 @@ def render(
     The original bundle is not required.
     """
     from pveforensics.case.document import keep_cited_lines, read_document
-    from pveforensics.report.content import ReportContent
+    from pveforensics.report.story.compose import ToldReport
 
     output, markdown = reports.sort_by_name(output, markdown)
     texts = reports.TextPaths(markdown, jira, postmortem, downtime, brief)
@@ -66,7 +66,7 @@ def render(
         redaction = Redaction([case], None, output, redact=False)
     check_outputs([output, *texts, redaction.map_path], [case], default=None if output else report)
     check_postmortem_output(texts.postmortem)
-    content = ReportContent(redaction.redactor.redact_document(document) if redaction.redactor else document)
+    content = ToldReport(redaction.redactor.redact_document(document) if redaction.redactor else document)
     with redaction.writing() as files:
         reports.write_reports(files, content, report, texts, follow=output is not None)
     if not quiet:

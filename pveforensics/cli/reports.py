@@ -15,7 +15,7 @@ from pveforensics.report.output_files import STDOUT, OutputSet, encode_text
 
 if TYPE_CHECKING:
     from pveforensics.case.schema import Document
-    from pveforensics.report.content import ReportContent
+    from pveforensics.report.story.compose import ToldReport
 
 _Written = TypeVar("_Written")
 _TICKET_HINT = "Not the outage on your ticket? Add --outage GUEST_OR_NODE --at TIME."
@@ -51,7 +51,7 @@ def reject_json_name(output: str | None) -> None:
 
 
 def print_summary(
-    content: "ReportContent",
+    content: "ToldReport",
     report: str,
     redaction: Redaction,
     after_repair: str = "",
@@ -123,7 +123,7 @@ def choose_page(output: str | None, given: str, command: str, *, show: bool, is_
     return OptionalPage(name, name, opens=True)
 
 
-def write_reports(files: OutputSet, content: "ReportContent", report: str, texts: TextPaths, *, follow: bool) -> bytes:
+def write_reports(files: OutputSet, content: "ToldReport", report: str, texts: TextPaths, *, follow: bool) -> bytes:
     """Write the HTML report and the text outputs, and return the HTML. See `OutputSet.open` for `follow`."""
     from pveforensics.report.brief.html import brief_html
     from pveforensics.report.downtime_table import downtime_csv

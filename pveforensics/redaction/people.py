@@ -25,15 +25,21 @@ def _find(text: str, section: str, kind: str) -> Iterator[tuple[int, int]]:
             yield from (found.span(name) for name in groups if groups[name] and name.rstrip("0123456789") == kind)
 
 
+def find_accounts(text: str, *, is_log_line: bool = False) -> Iterator[tuple[int, int]]:
+    """Yield where each account is, with its realm and token. In a log line, its place in a known message shows one."""
+    for section in ("anywhere", "quoted") if is_log_line else ("anywhere",):
+        for start, end in _find(text, section, "user"):
+            suffix = _REALM_AND_TOKEN.match(text, end)
+            yield start, suffix.end() if suffix else end
+
+
 def replace_accounts(text: str, replacement: str, *, is_log_line: bool) -> str:
-    """Replace each account with its realm and token. In a log line, its place in a known message also shows one."""
-    sections = ("anywhere", "quoted") if is_log_line else ("anywhere",)
+    """Replace each account that `find_accounts` finds."""
     parts, position = [], 0
-    for start, end in sorted(span for section in sections for span in _find(text, section, "user")):
+    for start, end in sorted(find_accounts(text, is_log_line=is_log_line)):
         if start >= position:
             parts += [text[position:start], replacement]
-        suffix = _REALM_AND_TOKEN.match(text, end)
-        position = max(position, suffix.end() if suffix else end)
+        position = max(position, end)
     return "".join(parts) + text[position:]
 
 

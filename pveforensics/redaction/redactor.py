@@ -114,6 +114,8 @@ class Redactor:
         """
         if is_redacted(document):
             return document
+        if document.stories:  # They are written anew from the redacted record.
+            document = replace(document, stories=[])
         document = remove_secrets(keep_known_lines(_without_typed_paths(document), events), self._secrets())
         collect_from_report(document, self.collector)
         return self._rewrite_document(document)

@@ -452,7 +452,8 @@ class ReportContent:
         return f"Over {clock.with_preposition('at', end.us, has_zone=True)}, as reported"
 
     @property
-    def _is_still_stopped(self) -> bool:
+    def is_still_stopped(self) -> bool:
+        """Whether the headline is about a guest that a user stopped and nobody started."""
         return any(map(is_lasting_stop, self.look_up(self.summary.findings)))
 
     @property
@@ -467,7 +468,7 @@ class ReportContent:
         `is_own_output` recognizes a saved summary by these names, so it needs each new one.
         """
         if self._is_about_requested_stop:
-            return "Still stopped" if self._is_still_stopped else "Running again"
+            return "Still stopped" if self.is_still_stopped else "Running again"
         if self.summary.status == Status.NO_FAILURE and (stops := self._downtimes_of_guest):
             return "Running again" if stops[-1].end else "Still stopped"
         if self.summary.news_status == Status.NO_FAILURE:
@@ -514,7 +515,7 @@ class ReportContent:
         """Return the words after the name of a status. A recovery has its own time before that of the check."""
         end = self.end_of_logs
         is_requested = incident is not None and self.may_be_mistake(incident.incident)
-        if status == Status.RECOVERED or (is_requested and not self._is_still_stopped):
+        if status == Status.RECOVERED or (is_requested and not self.is_still_stopped):
             return date_recovery(self.recovery_of(incident), end, clock)
         return "" if end is None else f" {'at' if status == Status.ONGOING else 'as of'} {clock.with_zone(end)}"
 
@@ -733,7 +734,7 @@ class ReportContent:
         """Return whether an incident is a stop that a user requested, but may not have meant."""
         if incident == self.lead_id:
             return self._is_about_requested_stop
-        return self._requested_stop(self.summaries.get(incident)) is not None
+        return self.requested_stop(self.summaries.get(incident)) is not None
 
     def is_failure(self, incident: str) -> bool:
         """Return whether something failed in an incident, unlike in a risk or in planned work."""
@@ -744,13 +745,14 @@ class ReportContent:
         """Return whether the stops of an incident may be called planned. Any other stop was merely requested."""
         return not self.is_failure(incident) and not self.may_be_mistake(incident)
 
-    def _requested_stop(self, incident: schema.IncidentSummary | None) -> schema.Finding | None:
+    def requested_stop(self, incident: schema.IncidentSummary | None) -> schema.Finding | None:
+        """Return the finding of an incident that is only the stop of a guest by a user."""
         head = self.findings.get(incident.head) if incident and incident.status == Status.NO_FAILURE else None
         return head if head and (is_lasting_stop(head) or is_undone_stop(head)) else None
 
     def status_of_work(self, work: schema.IncidentSummary, clock: ReportClock) -> str:
         """Return the status of requested work that does not lead. It says nothing about the rest of the cluster."""
-        stop = self._requested_stop(work)
+        stop = self.requested_stop(work)
         if stop is None:
             return "Planned work."
         if is_undone_stop(stop):
@@ -800,6 +802,11 @@ class ReportContent:
         """The paths of the sources that are logs."""
         return {source.path for source in self.doc.sources if source.format}
 
+    @functools.cached_property
+    def keys_of_lines(self) -> Mapping[schema.Evidence, str]:
+        """The ID of each cited line."""
+        return {line: key for key, line in self.doc.evidence.items()}
+
     def proof_of(self, finding: schema.Finding) -> list[str]:
         """Return the ids of the lines that prove a finding."""
         return [key for key in finding.proof or finding.evidence[:_PROOF_LINES] if key in self.doc.evidence]
@@ -823,11 +830,6 @@ class ReportContent:
 
 def _instant(time: str | None) -> Instant | None:
     return next(map(Instant, known_times(time)), None)
-
-
-def read_report(document: AnyDocument | ReportContent) -> ReportContent:
-    """Return the content of a report, which several outputs can share."""
-    return document if isinstance(document, ReportContent) else ReportContent(document)
 
 
 def location_of(line: schema.Evidence) -> str:

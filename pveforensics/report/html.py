@@ -1,18 +1,19 @@
 """Renders the HTML report, a single file that loads nothing from the network and is readable without JavaScript."""
 
 from pveforensics.report.brief.html import draft_briefs
-from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.content import AnyDocument
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.page.layout import Page
 from pveforensics.report.page.outage_lookup import prepare_lookup
 from pveforensics.report.page_parts import render_page
 from pveforensics.report.prose import plain_prose
+from pveforensics.report.story.compose import ToldReport, tell_report
 
 
-def report_html(document: AnyDocument | ReportContent) -> str:
+def report_html(document: AnyDocument | ToldReport) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
-    report = read_report(document)
+    report = tell_report(document)
     has_many_guests = max(len(report.doc.impact), len(report.lead_impact)) > MOST_UNGROUPED
     page = Page(report)
     lookup = prepare_lookup(report)
@@ -24,7 +25,7 @@ def report_html(document: AnyDocument | ReportContent) -> str:
         report=report,
         page=page,
         lookup=lookup,
-        briefs=draft_briefs(report, page.incidents_with_brief),
+        briefs=draft_briefs(report, [each.incident for each in page.incidents_with_brief]),
         extra_style=(
             "log_pane.css",
             "overview.css",

@@ -17,6 +17,7 @@ from pveforensics.report.content import ReportContent, paragraph_of_leads, parag
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.labels import CLASSES, ROLES, label_of, status_of_incident
+from pveforensics.report.next_incidents import NextIncidents
 from pveforensics.report.phrases import time_us
 from pveforensics.report.rerun_commands import option_time
 from pveforensics.report.response import with_notes
@@ -145,34 +146,40 @@ class IncidentKind(NamedTuple):
     incidents: list[OtherIncident]
 
 
-def other_incidents(report: ReportContent, on_first_screen: Sequence[str]) -> list[IncidentKind]:
+def other_incidents(report: ReportContent) -> list[IncidentKind]:
     """Return the other incidents by kind, newest first, with outages and current problems before warnings."""
-    others = [each for each in report.summary.incidents if each.incident != report.lead_id]
-    others.sort(key=lambda each: each.start or each.end or "", reverse=True)
-    listed = dict.fromkeys(listed_incidents(report.summary))
-    others.sort(key=lambda incident: incident.incident not in listed)
-    kinds = list(group_by_key(((each.kind, each.incident in listed), each) for each in others).values())
-    places = _share_space(report, on_first_screen, list(listed), kinds)
+    kinds = _sort_into_kinds(report)
+    places = _share_space(report, kinds)
     groups = (_group_of_equal_incidents(report, members, places) for members in kinds)
     return [group for group in groups if group.incidents]
 
 
-def _share_space(
-    report: ReportContent,
-    on_first_screen: Sequence[str],
-    listed: Sequence[str],
-    kinds: Sequence[Sequence[schema.IncidentSummary]],
-) -> dict[str, int]:
+def incidents_in_full(report: ReportContent) -> list[str]:
+    """Return the other incidents for which the page has room to tell their stories."""
+    return list(_share_space(report, _sort_into_kinds(report)))[:MOST_IN_FULL]
+
+
+def _sort_into_kinds(report: ReportContent) -> list[Sequence[schema.IncidentSummary]]:
+    others = [each for each in report.summary.incidents if each.incident != report.lead_id]
+    others.sort(key=lambda each: each.start or each.end or "", reverse=True)
+    listed = set(listed_incidents(report.summary))
+    others.sort(key=lambda incident: incident.incident not in listed)
+    return list(group_by_key(((each.kind, each.incident in listed), each) for each in others).values())
+
+
+def _share_space(report: ReportContent, kinds: Sequence[Sequence[schema.IncidentSummary]]) -> dict[str, int]:
     """Return each incident's position in the queue for space.
 
-    The first screen comes first, then each row of the overview, each kind, and the rest of `listed`.
+    The next incidents come first, then each row of the overview, each kind, and the other outages and problems.
     After them, the kinds take turns.
     """
+    listed = listed_incidents(report.summary)
+    upcoming = (key for key in NextIncidents(report).ids if key in report.summaries and key != report.lead_id)
     newest_of_rows = {key for row in report.summary.overview.rows for key in row.incidents[:1]}
     rows_by_rank = (key for key in listed if key in newest_of_rows)
     newest_of_kinds = (members[0].incident for members in kinds)
     in_turns = (incident.incident for turn in zip_longest(*kinds) for incident in turn if incident is not None)
-    ordered = dict.fromkeys([*on_first_screen, *rows_by_rank, *newest_of_kinds, *listed, *in_turns])
+    ordered = dict.fromkeys([*upcoming, *rows_by_rank, *newest_of_kinds, *listed, *in_turns])
     return {key: position for position, key in enumerate(ordered)}
 
 

@@ -3,8 +3,9 @@
 from collections.abc import Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.content import AnyDocument
 from pveforensics.report.markup import ZERO_WIDTH_SPACE, TextMarkup, break_links
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.ticket import write_ticket
 
 _SPECIAL = LazyPattern(
@@ -56,9 +57,9 @@ class JiraMarkup(TextMarkup):
         return "\n".join((f"||{'||'.join(header)}||", *(f"| {' | '.join(cells)} |" for cells in rows)))
 
 
-def jira_summary(document: AnyDocument | ReportContent, footer: str = "") -> str:
+def jira_summary(document: AnyDocument | ToldReport, footer: str = "") -> str:
     """Return the ticket summary for Jira in at most 4,000 characters. Raises UsageError if the report is damaged.
 
     A `footer` is always kept as the last paragraph.
     """
-    return write_ticket(read_report(document), JiraMarkup(), footer)
+    return write_ticket(tell_report(document), JiraMarkup(), footer)

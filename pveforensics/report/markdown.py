@@ -4,8 +4,9 @@ import re
 from collections.abc import Iterator, Sequence
 
 from pveforensics.model.wording import count_words
-from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.content import AnyDocument
 from pveforensics.report.markup import TextMarkup, break_links
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.ticket import write_ticket
 
 _SPECIAL = re.compile(r"([\\`*_\[\]<>|#~!&@$])")
@@ -58,12 +59,12 @@ class MarkdownMarkup(TextMarkup):
 MARKDOWN = MarkdownMarkup()
 
 
-def markdown_summary(document: AnyDocument | ReportContent, footer: str = "") -> str:
+def markdown_summary(document: AnyDocument | ToldReport, footer: str = "") -> str:
     """Return the ticket summary in at most 4,000 characters. Raises UsageError if the report is damaged.
 
     A `footer` is always kept as the last paragraph.
     """
-    return write_ticket(read_report(document), MARKDOWN, footer)
+    return write_ticket(tell_report(document), MARKDOWN, footer)
 
 
 def describe_excess(items: Sequence[object], most: int, noun: str) -> Iterator[str]:

@@ -7,10 +7,10 @@ from pveforensics.model import join_names
 from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import timestamp
-from pveforensics.report.content import ReportContent
 from pveforensics.report.page_parts import template_environment
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten
+from pveforensics.report.story.compose import ToldReport
 
 MOST_BYTES = 20_000  # A notebook stores the fragment in its own file.
 _MOST_ROWS = 50
@@ -27,7 +27,7 @@ class NotebookRow(NamedTuple):
     rule: str
 
 
-def one_line_summary(report: ReportContent) -> str:
+def one_line_summary(report: ToldReport) -> str:
     """Return the size of a case and its headline."""
     doc = report.doc
     counts = {"node": len(doc.nodes), "event": doc.events_total, "finding": len(doc.findings)}
@@ -35,7 +35,7 @@ def one_line_summary(report: ReportContent) -> str:
     return f"Case of {size}: {as_one_line(_headline(report))}"
 
 
-def notebook_fragment(report: ReportContent) -> str:
+def notebook_fragment(report: ToldReport) -> str:
     """Return the headline and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
     findings = sorted(report.doc.findings, key=lambda finding: -severity_rank(finding.criticality))
     rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
@@ -51,11 +51,11 @@ def notebook_fragment(report: ReportContent) -> str:
         rows.pop()
 
 
-def _headline(report: ReportContent) -> str:
+def _headline(report: ToldReport) -> str:
     return shorten(plain_prose(report.summary.headline, report.clock), _LONGEST_TEXT)
 
 
-def _row(report: ReportContent, finding: schema.Finding) -> NotebookRow:
+def _row(report: ToldReport, finding: schema.Finding) -> NotebookRow:
     title = plain_prose(finding.title, report.clock, report.near([finding.id]))
     title = f"{title} (accepted)" if finding.accepted else title
     cells = (

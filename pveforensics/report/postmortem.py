@@ -11,13 +11,7 @@ from pveforensics.model import GuestState, IncidentCategory, Purpose
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import timestamp
-from pveforensics.report.content import (
-    AnyDocument,
-    ReportContent,
-    describe_occurrences,
-    location_of,
-    read_report,
-)
+from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import filled_columns, impact_cells
 from pveforensics.report.incidents import Card
@@ -30,6 +24,7 @@ from pveforensics.report.postmortem_outline import ActionItem, Outline, plan_act
 from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.response import RESULTS, describe_note, is_credited, step_text, with_notes
 from pveforensics.report.safe_text import as_one_line, show_whole_name
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.what_to_do import AdvisedAction
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
@@ -45,15 +40,15 @@ _MOST_STEPS_IN_SUMMARY = 4
 _NO_REASONS = "No evidence for or against this cause was identified."
 
 
-def postmortem_markdown(document: AnyDocument | ReportContent) -> str:
+def postmortem_markdown(document: AnyDocument | ToldReport) -> str:
     """Return the post-mortem, with its checksum in the first line. Raises UsageError if the report is damaged."""
-    return seal("\n\n".join(filter(None, _Postmortem(read_report(document)).blocks())) + "\n")
+    return seal("\n\n".join(filter(None, _Postmortem(tell_report(document)).blocks())) + "\n")
 
 
 class _Postmortem(MarkupWriter):
     """Writes the blocks of one post-mortem. An empty block is left out."""
 
-    def __init__(self, report: ReportContent) -> None:
+    def __init__(self, report: ToldReport) -> None:
         super().__init__(MARKDOWN, report.clock)
         self.report = report
         self.outline = Outline(report)

@@ -57,6 +57,8 @@ class DisplayedRepair(NamedTuple):
     protects_data: bool
     is_alternative: bool = False
     is_leftover: bool = False
+    id: str = ""
+    """The ID of the repair in the JSON report. The steps that must precede a repair share it."""
 
 
 class RepairSelection(NamedTuple):
@@ -190,7 +192,7 @@ def display_repairs(
         actions = (preceding or {}).get(repair.id, ())
         if fault := (other_faults or {}).get(repair.id):
             goal = f"Fix this fault first. {as_sentence(fault.title)}"
-            own = schema.Repair(id=fault.id, goal=goal, findings=[fault.id], immediate=True)
+            own = schema.Repair(id=repair.id, goal=goal, findings=[fault.id], immediate=True)
             displayed.append(_display(own, len(displayed) + 1, actions))
             actions = ()
         displayed.append(_display(repair, len(displayed) + 1, actions))
@@ -222,6 +224,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
         protects_data=repair.stage == RepairStage.DATA,
         is_alternative=is_alternative,
         is_leftover=is_leftover,
+        id=repair.id,
     )
 
 

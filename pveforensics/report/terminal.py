@@ -10,7 +10,7 @@ from pveforensics.case import schema
 from pveforensics.model import Purpose, Status, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
-from pveforensics.report.content import AnyDocument, ReportContent, describe_occurrences, location_of, read_report
+from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.incidents import at_option
 from pveforensics.report.labels import KNOWN_PROBLEMS, LEADS, OTHER_PROBLEMS, STATEMENTS, TOPICS, label_of
 from pveforensics.report.next_incidents import MOST_PROBLEMS, NextIncidents
@@ -20,6 +20,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.response import FIRST_SCREEN_STEPS, response_section, step_text
 from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_lines
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.text_screen import (
     BOLD,
     BULLET,
@@ -80,7 +81,7 @@ _BACKGROUND_TOPICS = frozenset({"risk", "recurrence"})
 
 
 def terminal_summary(
-    document: AnyDocument | ReportContent,
+    document: AnyDocument | ToldReport,
     width: int = WIDTH,
     *,
     colour: bool = False,
@@ -92,7 +93,7 @@ def terminal_summary(
     `wraps_logs` is for a terminal, which would break a long log line within a word. In a file, the lines stay whole.
     `offers_others` lists the next incidents with their `--at`, which a mail about one reboot does not need.
     """
-    report = read_report(document)
+    report = tell_report(document)
     screen = _Screen(report, width, colour=colour, wraps_logs=wraps_logs)
     return _join_blocks(
         *screen.opening(has_status_label=True, has_options=offers_others),
@@ -111,14 +112,14 @@ def terminal_summary(
 
 
 def terminal_answer(
-    document: AnyDocument | ReportContent, width: int = WIDTH, *, colour: bool = False, followed_by: str = ""
+    document: AnyDocument | ToldReport, width: int = WIDTH, *, colour: bool = False, followed_by: str = ""
 ) -> str:
     """Return the short form for a person at a terminal: the headline, the status, the story and the repair.
 
     It exceeds `ANSWER_LINES` rather than omit a step that cannot wait, a caution, or anything about data at risk.
     It leaves space for the lines in `followed_by`, which the terminal may wrap.
     """
-    report = read_report(document)
+    report = tell_report(document)
     screen = _Screen(report, width, colour=colour, wraps_logs=True)
     extent = _first_that_fits(screen, _ANSWER_EXTENTS, followed_by)
     plan = report.first_repairs.whole
@@ -132,7 +133,7 @@ def terminal_answer(
     return screen.answer(extent)
 
 
-def fit_answer(report: ReportContent, width: int, hint: str, *, colour: bool, followed_by: str) -> tuple[str, bool]:
+def fit_answer(report: ToldReport, width: int, hint: str, *, colour: bool, followed_by: str) -> tuple[str, bool]:
     """Return the short form, and whether to add a hint. The hint yields if the answer fits on a screen only without it."""
     with_hint = "\n".join(filter(None, (hint, followed_by)))
     answer = terminal_answer(report, width, colour=colour, followed_by=with_hint)
@@ -170,7 +171,7 @@ class AnswerSections(NamedTuple):
     actions: str
 
 
-def answer_sections(report: ReportContent, width: int) -> AnswerSections:
+def answer_sections(report: ToldReport, width: int) -> AnswerSections:
     """Return the paragraphs from the headline to the status, the story, and the urgent steps with all cautions."""
     screen = _Screen(report, width, colour=False, wraps_logs=False)
     return AnswerSections(
@@ -192,7 +193,7 @@ def _section(title: str, lines: Iterable[str]) -> str:
 class _Screen(TextScreen):
     """Writes the sections of one summary, each as wrapped paragraphs."""
 
-    def __init__(self, report: ReportContent, width: int, *, colour: bool, wraps_logs: bool) -> None:
+    def __init__(self, report: ToldReport, width: int, *, colour: bool, wraps_logs: bool) -> None:
         super().__init__(report.clock, width, colour=colour)
         self.report = report
         self.wraps_logs = wraps_logs

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from pveforensics.model import Status
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
-from pveforensics.report.content import ReportContent, describe_occurrences, location_of
+from pveforensics.report.content import describe_occurrences, location_of
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS, TOPICS, label_of
 from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.overview import overview_lines
@@ -16,6 +16,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.response import FIRST_SCREEN_STEPS, describe_note, response_section, step_text
 from pveforensics.report.safe_text import as_one_line
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.report.what_to_do import ActionGroup, AdvisedAction
 
@@ -52,7 +53,7 @@ _EXTENTS = (
 )
 
 
-def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") -> str:
+def write_ticket(report: ToldReport, markup: TextMarkup, footer: str = "") -> str:
     """Return the summary in at most 4,000 characters.
 
     Lists get shorter until it fits, and then repairs are reduced to their goals. Those that protect data keep as
@@ -72,7 +73,7 @@ def write_ticket(report: ReportContent, markup: TextMarkup, footer: str = "") ->
     return "\n\n".join(blocks + ending)[: LIMIT - 1].rstrip() + "\n"
 
 
-def _layouts(report: ReportContent) -> Iterator[tuple[RepairSelection, _Extent]]:
+def _layouts(report: ToldReport) -> Iterator[tuple[RepairSelection, _Extent]]:
     """Yield what a ticket can show, the best first. Only the steps that protect data displace the story."""
     repairs = report.repairs_of_news.without_alternatives()
     yield from ((repairs, extent) for extent in _EXTENTS)
@@ -100,7 +101,7 @@ def _fits(blocks: Sequence[str]) -> bool:
 class _TicketText(MarkupWriter):
     """Writes the blocks of one ticket."""
 
-    def __init__(self, report: ReportContent, markup: TextMarkup) -> None:
+    def __init__(self, report: ToldReport, markup: TextMarkup) -> None:
         super().__init__(markup, report.clock)
         self.report = report
         self._written_repairs: RepairSelection | None = None

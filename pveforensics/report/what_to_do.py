@@ -84,7 +84,7 @@ def describe_relevant_scenario(prediction: schema.NextFailure, failures: Iterabl
     return prediction.scenario if prediction.offline or is_same_kind else ""
 
 
-def _without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedAction]:
+def without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedAction]:
     """Return the steps, in which a change refers to the check directly before it instead of repeating its result."""
     shortened = list(steps[:1])
     for check, change in pairwise(steps):
@@ -106,7 +106,7 @@ def group_actions(
     number = first_number
     for purpose, usual_title in _TITLES.items():
         members = by_purpose.get(purpose, ())
-        steps = _without_repeated_conditions([action for action in members if not action.is_caution])
+        steps = without_repeated_conditions([action for action in members if not action.is_caution])
         cautions = [action for action in members if action.is_caution]
         note = {Purpose.NOW: "" if steps else if_nothing_now, Purpose.PREVENT: done}.get(purpose, "")
         if members or note:

@@ -19,7 +19,6 @@ from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_o
 from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
@@ -28,6 +27,7 @@ from pveforensics.report.output_files import encode_text
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.safe_text import shorten, show_whole_name
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.subject_choices import list_choices, name_choices
 from pveforensics.rulepack import load_pack
 from pveforensics.serve.case_options import ACCEPT_FILE, FIELDS_OF_OPTIONS, describe_window_error, split_zones
@@ -77,8 +77,8 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     except PveForensicsError as error:
         return _describe_error(error, order)
     document = make_document(case)
-    content = ReportContent(document)
-    _store(order, DOCUMENT, document_pieces(document))
+    content = ToldReport(document)
+    _store(order, DOCUMENT, document_pieces(content.with_stories(document)))
     _store(order, REPORT, report_html(content))
     _store(order, TICKET, markdown_summary(content, footer=_footer(order)))
     _write_texts(content, order)
@@ -91,7 +91,7 @@ def write_missing_texts(order: ChildOrder) -> AnalysisResult:
     """Write the texts that an earlier release did not store, from the JSON report of the case."""
     try:
         document = load_document(Path(order.directory, DOCUMENT).read_bytes())
-        _write_texts(ReportContent(document), order)
+        _write_texts(ToldReport(document), order)
     except FileNotFoundError:
         return failure("The JSON report of this case is no longer on the server.")
     except PveForensicsError as error:
@@ -175,7 +175,7 @@ def _make_options(chosen: CaseOptions) -> Options:
     )
 
 
-def _write_texts(content: ReportContent, order: ChildOrder) -> None:
+def _write_texts(content: ToldReport, order: ChildOrder) -> None:
     _store(order, JIRA, jira_summary(content, footer=_footer(order)))
     _store(order, POSTMORTEM, postmortem_markdown(content))
     _store(order, DOWNTIME, downtime_csv(content))
@@ -208,7 +208,7 @@ def _summarize(document: Document, summary: Summary) -> AnalysisResult:
         status=summary.status.value,
         severity=summary.severity.value,
         impact_level=summary.impact_level.value,
-        impact_reason=_one_line(ReportContent(document).impact_reason),
+        impact_reason=_one_line(ToldReport(document).impact_reason),
         cluster=_one_line(document.cluster.name or "", 100) or None,
         day=local_time(summary.at, summary.clock).date().isoformat() if summary.at else None,
         reason=_describe_damage(document),

@@ -7,9 +7,9 @@ from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.incidents.selection import find_node_ends
 from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze, finish_case
-from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.output_files import write_outputs
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 from pveforensics.unattended.accept_file import add_accept_file, collect_accept_warnings, describe_accept_warnings
 from pveforensics.unattended.boot_state import RebootAnalysis
@@ -32,10 +32,10 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
         options, error = add_accept_file(Options(lead=reboots), accept_file, pack)
         case, document = finish_case(analyze([str(result / ARCHIVE)], pack, options), None)
     notice = f"ACCEPT_FILE is ignored: {error}" if error else describe_accept_warnings(list(accept_warnings.values()))
-    content = ReportContent(document)
+    content = ToldReport(document)
     with write_outputs() as outputs:
         outputs.write(str(result / HTML_REPORT), report_html(content))
-        outputs.write(str(result / JSON_REPORT), document_pieces(document))
+        outputs.write(str(result / JSON_REPORT), document_pieces(content.with_stories(document)))
     ends = [finding.id for finding in find_node_ends(case.findings, reboots)]
     if not ends:
         # The summary would describe an older incident, or state that nothing failed.

@@ -8,10 +8,10 @@ from pveforensics.case import schema
 from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.model import IncidentCategory, RepairStage, join_names
 from pveforensics.model.wording import count_words, guest_label, list_nodes, sort_names
-from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, wrap_lines
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import answer_sections, terminal_summary
 from pveforensics.unattended.advice_text import advice_part
 from pveforensics.unattended.mail_text import MAIL_WIDTH, MailPart
@@ -20,7 +20,7 @@ _MOST_GUESTS_IN_SUBJECT = 3
 _PROTECTS_DATA = "overwritten"
 
 
-def describe_outcome(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> str:
+def describe_outcome(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -> str:
     """Return the guests and the cause for the subject, which is all that a phone shows."""
     sentences = [_describe_guests([row for incident in incidents for row in report.impacts[incident.incident]])]
     for incident in incidents:
@@ -40,7 +40,7 @@ def _describe_guests(rows: Sequence[schema.ImpactRow]) -> str:
     return f"{'Still down' if still_down else 'Affected'}: {join_names(names, _MOST_GUESTS_IN_SUBJECT)}."
 
 
-def mail_body(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> str:
+def mail_body(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -> str:
     """Return the summary of the leading incident, followed by the other `incidents`, which are separate reboots."""
     own_ids = {incident.incident for incident in incidents}
     blocks = [terminal_summary(_select(report, own_ids), MAIL_WIDTH, offers_others=False)]
@@ -51,9 +51,9 @@ def mail_body(report: ReportContent, incidents: Sequence[schema.IncidentSummary]
     return "\n\n".join(blocks)
 
 
-def mail_parts(report: ReportContent, incidents: Sequence[schema.IncidentSummary]) -> tuple[MailPart, ...]:
+def mail_parts(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -> tuple[MailPart, ...]:
     """Return the parts of the short text, in which the status and the advice take precedence over the story."""
-    selected = ReportContent(_select(report, {incident.incident for incident in incidents}))
+    selected = ToldReport(_select(report, {incident.incident for incident in incidents}))
     sections = answer_sections(selected, MAIL_WIDTH)
     cautions = (caution for group in selected.what_to_do for caution in group.cautions)
     separate = (incident for incident in incidents if incident.incident != report.lead_id)
@@ -65,7 +65,7 @@ def mail_parts(report: ReportContent, incidents: Sequence[schema.IncidentSummary
     )
 
 
-def _select(report: ReportContent, own_ids: set[str]) -> schema.Document:
+def _select(report: ToldReport, own_ids: set[str]) -> schema.Document:
     """Return the report without the first screen's parts about other incidents."""
     rated = report.lead or report.summary
     summary = replace(
@@ -103,7 +103,7 @@ def _can_wait(step: schema.AdvisedStep, unrelated: set[str]) -> bool:
     return bool(step.findings) and unrelated.issuperset(step.findings) and not is_safeguard
 
 
-def _describe_separately(report: ReportContent, incident: schema.IncidentSummary) -> str:
+def _describe_separately(report: ToldReport, incident: schema.IncidentSummary) -> str:
     lines = ["SEPARATE INCIDENT"]
     for text in (incident.headline, f"Root cause: {incident.cause.text}", incident.impact):
         lines += wrap_lines(plain_prose(text, report.clock, time_us(incident.start)), MAIL_WIDTH)

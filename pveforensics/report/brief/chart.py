@@ -4,17 +4,16 @@ from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
 from typing import NamedTuple
 
+from pveforensics.case import schema
 from pveforensics.model.response import ActionResult
-from pveforensics.report.brief.content import Brief, BriefStep
+from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.graph import BriefGraph, draw_graph
-from pveforensics.report.brief.rows import BriefBar
-from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
 from pveforensics.report.drawing.canvas import NARROW, Canvas, Span, plan_axis
 from pveforensics.report.drawing.certainty import CERTAINTY_LEGEND, BarCertainty
 from pveforensics.report.phrases import time_us
 from pveforensics.report.response import RESULTS
-from pveforensics.report.unavailable import UnavailableCells
+from pveforensics.report.story.impact import edges_of
 from pveforensics.timebase import FOREVER_US
 
 _THINNEST_BAR = 0.6
@@ -53,15 +52,15 @@ class BriefChart(NamedTuple):
     """The meaning of each style of step that stands out."""
 
 
-def draw_brief(brief: Brief, steps: Sequence[BriefStep], clock: ReportClock) -> BriefChart | None:
+def draw_brief(brief: Brief) -> BriefChart | None:
     """Return the chart, or None if no row has a start and an end."""
-    spans = {number: bars for number, bars in enumerate(brief.bars, 1) if bars}
+    spans = {number: row.periods for number, row in enumerate(brief.rows, 1) if row.periods}
     if not spans:
         return None
-    dated = ((number, time_us(step.at)) for number, step in enumerate(steps, 1))
+    dated = ((number, time_us(step.at)) for number, step in enumerate(brief.steps, 1))
     marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
     # The ticks of a short axis are less than a minute apart.
-    exact_clock = clock.with_rounding(is_rounded=False)
+    exact_clock = brief.list_clock.with_rounding(is_rounded=False)
     window = _window(brief, marks)
     canvas = Canvas(NARROW, (row.what for row in brief.rows), window, exact_clock)
 
@@ -79,20 +78,20 @@ def draw_brief(brief: Brief, steps: Sequence[BriefStep], clock: ReportClock) -> 
         ticks=[(percent(tick.x), tick.label) for tick in canvas.ticks() if tick.label],
         legend=_name_styles(list(chain.from_iterable(bars.values()))),
         graphs=dict(_draw_graph_of_guest(brief, window, position)),
-        results=_name_results(steps),
+        results=_name_results(brief.steps),
     )
 
 
-def _draw_bar(row: UnavailableCells, bar: BriefBar, position: Callable[[int], float]) -> DrawnBar:
-    start = position(bar.start_us)
-    width = round(max(position(bar.end_us) - start, _THINNEST_BAR), 1)
+def _draw_bar(row: schema.StoryImpact, bar: schema.StoryPeriod, position: Callable[[int], float]) -> DrawnBar:
+    start = position(time_us(bar.start) or 0)
+    width = round(max(position(time_us(bar.end) or 0) - start, _THINNEST_BAR), 1)
     end = round(start + width, 1)
     tails = []
     if bar.has_open_start:
         tails.append((start, round(max(0, start - _TAIL), 1)))
     if bar.has_open_end:
         tails.append((end, round(min(100, end + _TAIL), 1)))
-    style = _style_of(row) if row.is_planned or bar.certainty is BarCertainty.MEASURED else bar.certainty.value
+    style = _style_of(row) if row.planned or bar.certainty == BarCertainty.MEASURED else bar.certainty
     return DrawnBar(start, width, style, tails)
 
 
@@ -112,21 +111,21 @@ def _draw_graph_of_guest(
         yield numbers[0], graph
 
 
-def _name_results(steps: Sequence[BriefStep]) -> dict[str, str]:
-    used = {step.style for step in steps}
+def _name_results(steps: Sequence[schema.StoryStatement]) -> dict[str, str]:
+    used = {f"act-{step.result}" for step in steps}
     return {style: name for style, name in _RESULTS.items() if style in used}
 
 
-def _style_of(row: UnavailableCells) -> str:
-    if row.is_planned:
+def _style_of(row: schema.StoryImpact) -> str:
+    if row.planned:
         return "planned"
     return "down" if row.is_of_guests else "supporting"
 
 
 def _window(brief: Brief, marks: Sequence[ActionMark]) -> tuple[int, int]:
     """Return the period of the axis, all of which is to scale. A bar that has not ended reaches its edge."""
-    times = [*brief.edges, *(mark.us for mark in marks)]
-    is_ongoing = any(row.is_ongoing and bars for row, bars in zip(brief.rows, brief.bars, strict=True))
+    times = [*edges_of(brief.rows), *(mark.us for mark in marks)]
+    is_ongoing = any(row.ongoing and row.periods for row in brief.rows)
     start, end = plan_axis(times, max(times) if is_ongoing else FOREVER_US).window
     if metrics := brief.guest_metrics:
         # A fall shows only next to the usual level.

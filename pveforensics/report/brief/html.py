@@ -1,4 +1,4 @@
-"""Renders the brief as a static page, and as the drafts that the editor in the full report opens."""
+"""Renders the brief as a static page, and as the drafts that the editor in the report opens."""
 
 import functools
 from collections.abc import Iterable
@@ -6,15 +6,14 @@ from typing import NamedTuple
 
 from markupsafe import Markup
 
-from pveforensics.case import schema
 from pveforensics.report.brief.chart import draw_brief
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.content import AnyDocument, ReportContent, read_report
+from pveforensics.report.content import AnyDocument
 from pveforensics.report.page_parts import inline_asset, policy_hash, prose_html, template_environment
-from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_prose, times_in
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.story.compose import ToldReport, tell_report
 
 
 class BriefDrafts(NamedTuple):
@@ -25,21 +24,16 @@ class BriefDrafts(NamedTuple):
     bodies: dict[str, Markup]
 
 
-def brief_html(document: AnyDocument | ReportContent) -> str:
+def brief_html(document: AnyDocument | ToldReport) -> str:
     """Return the brief about the leading incident of a JSON report. Raises UsageError if the report is damaged."""
-    report = read_report(document)
-    brief = Brief(report, report.lead, Anonymizer(report.doc))
-    return _render_frame(plain_prose(brief.headline[0], brief.clock, brief.near), _render_body(report, brief))
+    brief = Brief(tell_report(document))
+    return _render_frame(plain_prose(brief.title.text, brief.clock, brief.near), _render_body(brief))
 
 
-def draft_briefs(report: ReportContent, others: Iterable[schema.IncidentSummary]) -> BriefDrafts:
+def draft_briefs(report: ToldReport, others: Iterable[str]) -> BriefDrafts:
     """Return the briefs of the leading incident and of others."""
-    private = Anonymizer(report.doc)
-    incidents = {report.lead_id: report.lead, **{incident.incident: incident for incident in others}}
-    bodies = {
-        key: _render_body(report, Brief(report, incident, private), is_draft=True)
-        for key, incident in incidents.items()
-    }
+    private = Anonymizer(report)
+    bodies = {key: _render_body(Brief(report, key, private), is_draft=True) for key in (report.lead_id, *others)}
     return BriefDrafts(_render_frame("", Markup()), inline_asset("brief/editor.css"), bodies)
 
 
@@ -50,22 +44,16 @@ def _render_frame(title: str, body: Markup) -> str:
     return page.render(title=title, body=body, policy=policy, style=Markup(style))  # noqa: S704 - our own file
 
 
-def _render_body(report: ReportContent, brief: Brief, *, is_draft: bool = False) -> Markup:
-    steps = brief.steps
-    times = [*brief.edges, *(time_us(step.at) for step in steps)]
-    list_clock = brief.clock.for_list(times)
-    story_clock = brief.clock.for_list(time for text in brief.story for time in times_in(text, brief.clock))
+def _render_body(brief: Brief, *, is_draft: bool = False) -> Markup:
     body = template_environment().get_template("brief/body.html.j2")
     return Markup(  # noqa: S704 - The template escapes every value.
         body.render(
-            report=report,
             brief=brief,
-            steps=steps,
             is_draft=is_draft,
-            chart=draw_brief(brief, steps, list_clock),
+            chart=draw_brief(brief),
             prose=functools.partial(_local_prose, brief.clock, near=brief.near),
-            story_prose=functools.partial(_local_prose, story_clock, near=brief.near),
-            cell=functools.partial(_local_prose, list_clock, near=brief.near),
+            story_prose=functools.partial(_local_prose, brief.events_clock, near=brief.near),
+            cell=functools.partial(_local_prose, brief.list_clock, near=brief.near),
         )
     )
 

@@ -56,7 +56,7 @@ class Page:
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
         self.next = NextIncidents(report)
-        self.kinds = other_incidents(report, self.next.ids)
+        self.kinds = other_incidents(report)
         self.overview = _lay_out_overview(report, self.next.ids)
         self._main_outages = [outage.incidents[0].incident for outage in self.overview.outages]
         # Paper has room for the story of one other outage. The overview ranks the worst first.

@@ -1,4 +1,4 @@
-"""Replaces the accounts in the texts of a brief, and leaves the words alone that merely read like one.
+"""Finds the accounts in the texts of a report, and leaves the words alone that merely read like one.
 
 Our sentences write an account as it was logged. With only `monitor@pve` in the logs, "monitor" is therefore a word.
 People and programs write names as they like, so a quotation loses each of them.
@@ -6,19 +6,18 @@ People and programs write names as they like, so a quotation loses each of them.
 
 import re
 from collections.abc import Iterable, Iterator
+from enum import StrEnum
+from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.marks import WITHHELD
 from pveforensics.model.actions import AUTOMATIC_ACTORS
-from pveforensics.redaction.people import replace_accounts
+from pveforensics.redaction.people import find_accounts, replace_accounts
 
-PERSON = "an administrator"
-API_CLIENT = "an API token"
 _ACCOUNT = "[account]"
 _MARK = "\0"
 """It keeps a replacement from being searched again, since an account may be called "administrator"."""
-_API_MARK = "\1"
 
 _ROLE_NAMES = frozenset(
     {"root", "admin", "administrator", "backup", "nobody", "operator", "service", "support", "user"}
@@ -35,7 +34,8 @@ _VERBS = r"\w+ed|ran|set|took|put|shut|reset|began|made|was|were|had"
 _AFTER_ACTOR = rf"(?:[.,;:)]|$| (?:{_VERBS}|and|on|at|from|in|with|between|no later)\b)"
 _AFTER_ARTICLE = ("the", "a", "an", "its", "Ceph", "storage", "node", "pool")
 _AFTER_ROLE = ("user", "account", "owner")
-_AFTER_KIND = (*_AFTER_ROLE, "dataset", "group", "job", "pool", "rule", "share", "snapshot", "storage", "volume")
+_THINGS = ("owner", "dataset", "group", "job", "pool", "rule", "share", "snapshot", "storage", "volume")
+_AFTER_KIND = (*_AFTER_ROLE, *_THINGS)
 _JOINTS = "/_=.:-"
 
 _LONG_NAME = LazyPattern(r"[\w/](?:[\w./:=-]*\w)?")
@@ -43,8 +43,25 @@ _API_ACCOUNT = LazyPattern(
     r"(?:(?:[Tt]he )?(?:API )?token |[Uu]ser )?(?<![\w.+:=/-])\w[\w.+-]*(?:@[\w.-]*\w)+![\w.-]*\w"
 )
 _OWNER_OF_ID_RANGE = LazyPattern(r"(?<=range )[\w.-]+:(?=\d+:\d+\b)")
-_NO_PERSON = LazyPattern(rf"(?<=[{_JOINTS}]){_MARK}|{_MARK}(?=[{_JOINTS}]\w)|(?<=owner ){_MARK}")
+_BEFORE_THING = LazyPattern(rf"(?:[{_JOINTS}]|\b(?i:{'|'.join(_THINGS)}) )$")
+_AFTER_THING = LazyPattern(rf"[{_JOINTS}]\w")
 """The owner of a file is often the account of a service, and part of a path or a name is no person either."""
+
+
+class MentionRole(StrEnum):
+    """What a private part of a sentence stands for."""
+
+    API_TOKEN = "api_token"  # noqa: S105 - This is a role, and no secret.
+    PERSON = "person"
+    ADDRESS = "address"
+
+
+class Mention(NamedTuple):
+    """A private part of a text."""
+
+    start: int
+    end: int
+    role: MentionRole
 
 
 def any_name(names: Iterable[str]) -> str:
@@ -80,13 +97,19 @@ class AccountNames:
         marked = self._quoted.sub(_MARK, replace_accounts(text, _MARK, is_log_line=is_log_line))
         return marked.replace(_MARK, _ACCOUNT)
 
+    def find_people(self, text: str) -> Iterator[Mention]:
+        """Yield the accounts that stand for somebody in our own words. Mentions of one account may overlap."""
+        yield from (Mention(*found.span(), MentionRole.API_TOKEN) for found in _API_ACCOUNT.finditer(text))
+        for start, end in (*find_accounts(text), *(found.span() for found in self._written.finditer(text))):
+            if not (_BEFORE_THING.search(text[:start]) or _AFTER_THING.match(text[end:])):
+                with_noun = len(text[:start].removesuffix("user "))
+                yield Mention(with_noun, end, MentionRole.PERSON)
+
     def hide_in_own_words(self, text: str) -> str:
-        """Return our words with the role of each account, and without one in the name of anything else."""
-        text = _API_ACCOUNT.sub(_API_MARK, _OWNER_OF_ID_RANGE.sub("", text))
-        text = self._written.sub(_MARK, replace_accounts(text, _MARK, is_log_line=False))
-        text = _LONG_NAME.sub(self._without_borrowed_name, self._of_thing.sub(_ACCOUNT, text))
-        text = _NO_PERSON.sub(_ACCOUNT, text).replace(f"user {_MARK}", _MARK)
-        return text.replace(_MARK, PERSON).replace(_API_MARK, API_CLIENT)
+        """Return our words with `[account]` for each account that is left, such as one in the name of a dataset."""
+        text = self._written.sub(_MARK, replace_accounts(_OWNER_OF_ID_RANGE.sub("", text), _MARK, is_log_line=False))
+        text = _LONG_NAME.sub(self._without_borrowed_name, self._of_thing.sub(_MARK, text))
+        return text.replace(_MARK, _ACCOUNT)
 
     def _without_borrowed_name(self, found: re.Match[str]) -> str:
         """Return a path or a name with several parts without an account among them. A guest keeps its name."""

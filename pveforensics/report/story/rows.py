@@ -1,38 +1,28 @@
-"""Selects the outages that the table and the chart of a brief show."""
+"""Selects the outages that the table of a story shows."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from itertools import groupby
 from operator import attrgetter
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.totals import SubjectTotal, sum_by_subject
 from pveforensics.model import OutageRow
 from pveforensics.model.tickets import Ticket
-from pveforensics.report.drawing.certainty import BarCertainty, certainty_of
+from pveforensics.report.drawing.certainty import certainty_of
 from pveforensics.report.unavailable import (
     UnavailableCells,
     write_rows,
 )
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, rfc3339
 
 _MOST_ROWS = 12
-_MOST_BARS = 50
+_MOST_PERIODS = 50
 _SHORTEST_S = 3
 _REBOOT_S = 300
 _INTERNALS = ("service", "replication", "lock", "qdevice")
-
-
-class BriefBar(NamedTuple):
-    """One period in the chart. It may have begun before an open start, or lasted beyond an open end."""
-
-    start_us: int
-    end_us: int
-    certainty: BarCertainty
-    has_open_start: bool
-    has_open_end: bool
 
 
 def select_rows(
@@ -81,24 +71,24 @@ def _join_reported(rows: Sequence[OutageRow]) -> Iterator[OutageRow]:
         yield replace(last, start=first.start, start_bound=first.start_bound, duration_s=seconds)
 
 
-def select_bars(row: UnavailableCells, end_of_logs: int | None) -> list[BriefBar]:
+def select_periods(row: UnavailableCells, end_of_logs: int | None) -> list[schema.StoryPeriod]:
     """Return the last periods of a row whose edges are known. Each covers the same period of all its subjects."""
-    bars = []
+    periods = []
     for parts in zip(*map(_split_at_reports, row.totals), strict=False):
         first = min((part[0] for part in parts), key=attrgetter("start_us"))
         last = max((part[-1] for part in parts), key=attrgetter("end_us"))
         end_us = end_of_logs if last.ongoing else last.end_us
         if first.start is None or end_us is None or end_us == FOREVER_US:
             continue
-        bar = BriefBar(
-            first.start_us,
-            max(first.start_us, end_us),
-            certainty_of([first, last]),
+        period = schema.StoryPeriod(
+            start=rfc3339(first.start_us),
+            end=rfc3339(max(first.start_us, end_us)),
+            certainty=certainty_of([first, last]).value,
             has_open_start=first.start_bound == "latest",
             has_open_end=last.end_bound == "earliest",
         )
-        bars.append(bar)
-    return bars[-_MOST_BARS:]
+        periods.append(period)
+    return periods[-_MOST_PERIODS:]
 
 
 def _split_at_reports(total: SubjectTotal) -> list[list[OutageRow]]:

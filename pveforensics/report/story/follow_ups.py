@@ -1,16 +1,20 @@
-"""Chooses the follow-ups of a brief: what is left, what would have prevented the outage, and the next test."""
+"""Chooses the follow-ups of a story: what is left, what would have prevented the outage, and the next test."""
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
+
+from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, NarrativeTopic, Purpose, RepairStage, Status
 from pveforensics.model.wording import list_guests
-from pveforensics.report.brief.privacy import split_sentences
-from pveforensics.report.brief.story import select_questions
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import lower_first
 from pveforensics.report.phrases import as_sentence
+from pveforensics.report.story.narration import select_questions
+from pveforensics.report.story.repair import StoryRepair, command_of
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
+from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.what_to_do import AdvisedAction, action_of
 
 _MOST_FOLLOW_UPS = 3
@@ -32,21 +36,22 @@ class FollowUp(NamedTuple):
     is_repair: bool = False
     protects_data: bool = False
     is_next: bool = False
+    repair: schema.Repair | None = None
+    """The procedure that reaches it."""
+    action: AdvisedAction | None = None
+    """The single step that it stands for."""
 
 
-def choose_follow_ups(
-    report: ReportContent,
-    incident: schema.IncidentSummary,
-    concerns_reader: Callable[[str], bool],
-    *,
-    is_open: bool,
-    is_lasting: bool,
-) -> list[FollowUp]:
-    """Return the next step, if there is one, and the best of the other goals. `is_open` applies to the cause."""
-    remaining, prevention, tests = (
-        [goal for goal in dict.fromkeys(kind) if concerns_reader(goal.text)]
-        for kind in _find_candidates(report, incident, is_open=is_open)
-    )
+def choose_follow_ups(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
+    """Return the next step, if there is one, and the best of the other goals."""
+    report, incident = view.report, view.incident
+    if not report.is_failure(view.id):
+        checks = _find_checks_of_status(report) if view.is_lead else []
+        return _for_reader(view, [*checks, *_find_leftovers(report, incident)])
+    is_cause_open = has_question or (incident.cause.basis == CauseBasis.UNKNOWN and not incident.cause.brief)
+    candidates = _find_candidates(report, incident, is_open=is_cause_open and view.is_failure)
+    remaining, prevention, tests = (_for_reader(view, kind) for kind in candidates)
+    is_lasting = view.is_failure and view.status == Status.ONGOING
     # Data may need saving whatever the status is.
     has_next_step = bool(remaining) and remaining[0].is_repair and (is_lasting or remaining[0].protects_data)
     next_steps = [remaining.pop(0)._replace(is_next=True)] if has_next_step else []
@@ -57,26 +62,57 @@ def choose_follow_ups(
     return [*next_steps, *chosen]
 
 
+def _for_reader(view: Viewpoint, goals: Iterable[FollowUp]) -> list[FollowUp]:
+    """Return each goal once, without those that only concern other guests."""
+    distinct: dict[str, FollowUp] = {}
+    for goal in goals:
+        distinct.setdefault(goal.text, goal)
+    return [goal for goal in distinct.values() if view.concerns_reader(goal.text)]
+
+
+def state_follow_up(view: Viewpoint, goal: FollowUp, repair: StoryRepair) -> schema.StoryStatement:
+    """Return the statement of a goal. Only a check gets its command, because a change needs the steps before it."""
+    origin = goal.repair.findings if goal.repair else goal.action.finding_ids if goal.action else ()
+    part = StoryPart.LEAD if goal.is_next else StoryPart.FOLLOW_UP
+    text = f"Next step: {goal.text}" if goal.is_next else goal.text
+    return replace(
+        state(part, _kind_of(goal), StoryBasis.DERIVED, text, view.proof_of(origin[:1])),
+        repair=goal.repair.id if goal.repair else "",
+        command=command_of(goal.action) if goal.action and goal.action.is_check else None,
+        in_repair=goal.repair.id in repair.ids if goal.repair else goal.action in repair.steps,
+    )
+
+
+def _kind_of(goal: FollowUp) -> StatementKind:
+    if goal.is_next:
+        return StatementKind.NEXT_STEP
+    if goal.is_test:
+        return StatementKind.TEST
+    return StatementKind.CHANGE if goal.is_change else StatementKind.GOAL
+
+
 def _choose_best(remaining: list[FollowUp], tests: list[FollowUp], prevention: list[FollowUp]) -> list[FollowUp]:
     """Return the best of each kind in the order of the kinds. Only a further change outranks a test or a measure."""
     changes = [goal for goal in remaining[1:] if goal.is_change]
-    by_value = dict.fromkeys((*remaining[:1], *changes, *tests, *prevention[:1], *remaining, *prevention))
-    best = list(by_value)[:_MOST_FOLLOW_UPS]
-    return [goal for goal in (*remaining, *tests, *prevention) if goal in best]
+    by_value = (*remaining[:1], *changes, *tests, *prevention[:1], *remaining, *prevention)
+    best = list(dict.fromkeys(goal.text for goal in by_value))[:_MOST_FOLLOW_UPS]
+    return [goal for goal in (*remaining, *tests, *prevention) if goal.text in best]
 
 
-def find_checks_of_status(report: ReportContent) -> list[str]:
+def _find_checks_of_status(report: ReportContent) -> list[FollowUp]:
     """Return the checks that would decide an unknown status. They belong to no finding, and thus to no incident."""
     if report.summary.status != Status.UNKNOWN:
         return []
     checks = (action for action in report.immediate if action.is_check and not action.finding_ids)
-    return [check.text for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
+    return [FollowUp(check.text, action=check) for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
 
 
-def find_leftovers_of(report: ReportContent, incident: schema.IncidentSummary) -> list[str]:
+def _find_leftovers(report: ReportContent, incident: schema.IncidentSummary) -> list[FollowUp]:
     """Return the goals that remain although nothing failed: the next boot would leave a guest down again."""
     repairs = _find_repairs(report, {key for role in incident.roles for key in role.findings})
-    return [as_sentence(repair.goal) for repair in repairs if repair.procedure == _START_AT_BOOT]
+    return [
+        FollowUp(as_sentence(repair.goal), repair=repair) for repair in repairs if repair.procedure == _START_AT_BOOT
+    ]
 
 
 def _find_candidates(
@@ -119,12 +155,13 @@ def _left_to_do(
     """Yield the repairs in their order, and last what can wait. A step that somebody might take at once keeps its caution."""
     leftovers = [repair for repair in repairs if repair.stage == RepairStage.LEFTOVERS]
     for repair in _without_implied_starts(repair for repair in repairs if repair not in leftovers):
+        protects_data = repair.stage == RepairStage.DATA
         for goal in (*_goals_of(report, repair), *_final_starts(repair)):
-            yield FollowUp(goal, is_change=True, is_repair=True, protects_data=repair.stage == RepairStage.DATA)
+            yield FollowUp(goal, is_change=True, is_repair=True, protects_data=protects_data, repair=repair)
     for action in actions:
         if action.purpose == Purpose.NOW and _stands_alone(action):
-            yield FollowUp(action.text_with_caution, is_change=not action.is_check, is_repair=True)
-    yield from (FollowUp(as_sentence(leftover.goal), is_change=True) for leftover in leftovers)
+            yield FollowUp(action.text_with_caution, is_change=not action.is_check, is_repair=True, action=action)
+    yield from (FollowUp(as_sentence(leftover.goal), is_change=True, repair=leftover) for leftover in leftovers)
 
 
 def _without_implied_starts(repairs: Iterable[schema.Repair]) -> Iterator[schema.Repair]:
@@ -189,8 +226,8 @@ def _tests(incident: schema.IncidentSummary, actions: Sequence[AdvisedAction], *
     checks = (action for action in actions if action.purpose == Purpose.DIAGNOSE and action.is_check)
     useful = [check for check in checks if _can_tell_more(incident, check, is_open=is_open)]
     ordered = sorted(useful, key=lambda check: incident.cause.finding not in check.finding_ids)
-    texts = (*(deciding if is_open else ()), *(check.text for check in ordered))
-    yield from (FollowUp(text, is_test=True) for text in texts)
+    yield from (FollowUp(text, is_test=True) for text in deciding if is_open)
+    yield from (FollowUp(check.text, is_test=True, action=check) for check in ordered)
 
 
 def _can_tell_more(incident: schema.IncidentSummary, check: AdvisedAction, *, is_open: bool) -> bool:

@@ -1,0 +1,114 @@
+"""Puts the story of an incident together, once for all outputs, and stores the stories in the JSON report."""
+
+from functools import cached_property
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model.wording import guest_label
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import AnyDocument, ReportContent
+from pveforensics.report.incidents import incidents_in_full
+from pveforensics.report.phrases import time_us
+from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
+from pveforensics.report.story.impact import tell_alerts, tell_effects, write_table
+from pveforensics.report.story.mentions import PrivateNames
+from pveforensics.report.story.narration import narrate
+from pveforensics.report.story.other_matters import tell_other_matters
+from pveforensics.report.story.outcome import find_outcome, tell_state
+from pveforensics.report.story.proofs import find_proofs
+from pveforensics.report.story.repair import choose_repair, tell_repair
+from pveforensics.report.story.scope import tell_scope
+from pveforensics.report.story.statements import StoryPart
+from pveforensics.report.story.steps import name_steps, tell_annotations, tell_steps
+from pveforensics.report.story.viewpoint import GuestFocus, Viewpoint
+
+_ORDER = {part.value: position for position, part in enumerate(StoryPart)}
+
+
+class ToldReport(ReportContent):
+    """A JSON report with its stories. They are written anew, because options of `render` can change the record."""
+
+    def __init__(self, document: AnyDocument) -> None:
+        super().__init__(document)
+        self._stories: dict[str, schema.Story] = {}
+        self.focus = GuestFocus(self.doc)
+
+    @cached_property
+    def private_names(self) -> PrivateNames:
+        """The accounts and addresses that stay within the team."""
+        return PrivateNames(self.doc)
+
+    @property
+    def story(self) -> schema.Story:
+        """The story of the leading incident, or of the whole bundle if none leads."""
+        return self.story_of(self.lead_id)
+
+    def story_of(self, incident: str) -> schema.Story:
+        """Return the story of an incident."""
+        if incident not in self._stories:
+            view = Viewpoint(self, self.summaries.get(incident), self.focus)
+            story = _write_story(view)
+            marked = list(map(self.private_names.mark, story.statements))
+            self._stories[incident] = replace(story, statements=marked)
+        return self._stories[incident]
+
+    def clock_for(self, story: schema.Story) -> ReportClock:
+        """Return the clock with which every output writes the times and durations of a story."""
+        return _choose_clock(self, story.incident, story.at, shows_seconds=story.shows_seconds)
+
+    def with_stories(self, document: schema.Document) -> schema.Document:
+        """Return the document of this report with the story of each incident that the page shows in full."""
+        return replace(document, stories=list(map(self.story_of, (self.lead_id, *incidents_in_full(self)))))
+
+
+def tell_report(document: AnyDocument | ToldReport) -> ToldReport:
+    """Return a report that several outputs can share. Raises UsageError if it is damaged."""
+    return document if isinstance(document, ToldReport) else ToldReport(document)
+
+
+def add_stories(document: schema.Document) -> schema.Document:
+    """Return a finished JSON report with its stories."""
+    return ToldReport(document).with_stories(document)
+
+
+def _choose_clock(report: ReportContent, incident: str, at: str | None, *, shows_seconds: bool) -> ReportClock:
+    near = time_us(at)
+    clock = report.clock if incident == report.lead_id or near is None else report.clock.for_day(near)
+    return clock.with_rounding(is_rounded=not shows_seconds)
+
+
+def _write_story(view: Viewpoint) -> schema.Story:
+    at = view.incident.start or view.incident.end
+    table = write_table(view)
+    clock = _choose_clock(view.report, view.id, at, shows_seconds=table.shows_seconds)
+    alerts = list(tell_alerts(view))
+    narration = narrate(view, alerts)
+    has_question = any(statement.part == StoryPart.QUESTIONS for statement in narration)
+    follow_ups = choose_follow_ups(view, has_question=has_question)
+    must_save_data = any(goal.is_next and goal.protects_data for goal in follow_ups)
+    repair = choose_repair(view)
+    statements = (
+        *narration,
+        *tell_state(view, has_rows=bool(table.rows)),
+        *alerts,
+        *tell_other_matters(view, clock, repair.ids),
+        *tell_effects(view, table, has_alert=bool(alerts)),
+        *tell_steps(view),
+        *tell_annotations(view),
+        *(state_follow_up(view, goal, repair) for goal in follow_ups),
+        *tell_scope(view),
+        *tell_repair(view, repair),
+    )
+    return schema.Story(
+        incident=view.id,
+        subject=guest_label(view.guest.guest, view.guest.name) if view.guest else "".join(view.report.subject),
+        at=at,
+        shows_seconds=table.shows_seconds,
+        outcome=find_outcome(view, table.rows, must_save_data=must_save_data),
+        statements=sorted(statements, key=lambda statement: _ORDER[statement.part]),
+        impact=table.rows,
+        steps_title=name_steps(view),
+        repairs=repair.ids,
+        proofs=find_proofs(view),
+    )

@@ -1,0 +1,126 @@
+"""The impact in a story: the table, what every output must state about guests and data, and the rest in words."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
+from pveforensics.model.wording import count_words, guest_label, sort_names
+from pveforensics.report.data_loss import describe_data_loss, has_lost_data
+from pveforensics.report.impact_table import impact_cells
+from pveforensics.report.phrases import known_times
+from pveforensics.report.story.rows import select_periods, select_rows
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
+from pveforensics.report.story.viewpoint import Viewpoint
+from pveforensics.report.unavailable import UnavailableCells
+from pveforensics.timebase import SECOND
+
+_SHORT_OUTAGE_S = 120
+_MOST_NAMED_GUESTS = 6
+_KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
+_OPERATIONS = ("backup:", "replication:", "lock:")
+_FAILED_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
+
+
+class ImpactTable(NamedTuple):
+    """The rows of a story, and how many did not fit."""
+
+    rows: list[schema.StoryImpact]
+    omitted: int
+    shows_seconds: bool
+
+
+def write_table(view: Viewpoint) -> ImpactTable:
+    """Return the table in minutes, or in seconds if all of the incident was so short that minutes would say nothing."""
+    table = _tabulate(view, view.report.rows_of(view.id), shows_seconds=False)
+    if not _do_seconds_matter(view, table.rows):
+        return table
+    return _tabulate(view, view.report.rows_with_end_bounds(view.id), shows_seconds=True)
+
+
+def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: bool) -> ImpactTable:
+    report = view.report
+    outages = [] if view.is_old_news else of_incident
+    if view.status == Status.RECOVERED:
+        # A daemon that is still down is one that nothing uses, and its start is a follow-up.
+        outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
+    main_kind = _KINDS_OF_CLASSES.get(view.head.class_, "") if view.head else ""
+    tickets, is_planned_work = report.tickets_of(view.id), report.is_planned_work(view.id)
+    rows, omitted = select_rows(outages, tickets, is_planned_work=is_planned_work, main_kind=main_kind)
+    return ImpactTable([_store_row(view, row) for row in rows], omitted, shows_seconds)
+
+
+def _store_row(view: Viewpoint, cells: UnavailableCells) -> schema.StoryImpact:
+    outages = (row for row in view.report.outages_of(view.id) if row.subject in cells.subjects[:1])
+    return schema.StoryImpact(
+        what=cells.what,
+        effect=cells.effect,
+        start=cells.start,
+        until=cells.until,
+        duration=cells.duration,
+        last_backup=_last_backup(view, cells),
+        subjects=list(cells.subjects),
+        is_of_guests=cells.is_of_guests,
+        planned=cells.is_planned,
+        ongoing=cells.is_ongoing,
+        periods=select_periods(cells, view.report.end_of_logs),
+        evidence=next((row.evidence[:1] for row in outages), []),
+    )
+
+
+def _last_backup(view: Viewpoint, cells: UnavailableCells) -> str:
+    """Return the last backup of the guests in a row that lost data. A row of several guests names them."""
+    losses = [impact_cells(row) for row in view.impact if row.guest in cells.subjects and has_lost_data(row)]
+    if len(cells.subjects) == 1:
+        return losses[0].last_backup if losses else ""
+    return "; ".join(f"{loss.guest}: {loss.last_backup}" for loss in losses[:_MOST_NAMED_GUESTS])
+
+
+def edges_of(rows: Sequence[schema.StoryImpact]) -> list[int]:
+    """Return the starts and ends of all periods."""
+    return [edge for row in rows for period in row.periods for edge in known_times(period.start, period.end)]
+
+
+def _do_seconds_matter(view: Viewpoint, rows: Sequence[schema.StoryImpact]) -> bool:
+    edges = edges_of(rows)
+    if view.is_only_reported or not edges:
+        return False  # People state times in minutes.
+    data_age_s = max((row.data_age_s or 0 for row in view.impact), default=0)
+    return max((max(edges) - min(edges)) / SECOND, data_age_s) < _SHORT_OUTAGE_S
+
+
+def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield what every output must state: guests that are still affected, and data that is lost or at risk."""
+    lasting = [row for row in view.impact if row.ongoing and row.effect not in ("data_lost", "unknown")]
+    if lasting:
+        names = join_names(sort_names(guest_label(row.guest, row.name) for row in lasting), _MOST_NAMED_GUESTS)
+        yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", lasting[0].evidence)
+    is_critical = view.incident.impact_level == ImpactLevel.CRITICAL and not view.is_old_news
+    if losses := list(filter(has_lost_data, view.impact)):
+        yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), losses[0].evidence)
+    elif is_critical and not lasting and view.incident.impact_reason:
+        lines = view.proof_of([view.incident.head])
+        yield _alert("Critical", StatementKind.EFFECT, view.incident.impact_reason, lines)
+
+
+def _alert(label: str, kind: StatementKind, text: str, lines: Sequence[str]) -> schema.StoryStatement:
+    return replace(state(StoryPart.ALERT, kind, StoryBasis.DERIVED, text, lines), label=label)
+
+
+def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Iterator[schema.StoryStatement]:
+    """Yield what the table leaves out, and what is known about the guests unless a row or an alert says that."""
+    if table.omitted:
+        text = f"The appendix of the report has the events of {count_words(table.omitted, 'more row')}."
+        yield state(StoryPart.IMPACT, StatementKind.GAP, StoryBasis.DERIVED, text)
+    if not view.has_proof or has_alert or any(row.is_of_guests for row in table.rows):
+        return
+    reason, *remarks = split_sentences(view.incident.impact_reason) or [""]
+    has_row = any(subject.startswith(_OPERATIONS) for row in table.rows for subject in row.subjects)
+    is_in_headline = view.head is not None and view.head.class_ in _FAILED_OPERATIONS
+    is_repeat = view.incident.impact_level == ImpactLevel.MINOR and (has_row or is_in_headline)
+    sentences = filter(view.concerns_reader, remarks if is_repeat else [reason, *remarks])
+    if text := " ".join(dict.fromkeys(sentences)):
+        lines = view.proof_of([view.incident.head])
+        yield state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)

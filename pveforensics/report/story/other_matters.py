@@ -1,0 +1,140 @@
+"""The lines of a story about other incidents. Whatever its reader cannot have noticed stays in the appendix."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow, RepairStage
+from pveforensics.model.outages import NEARBY_US
+from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
+from pveforensics.model.wording import count_words, list_guests
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.content import ReportContent
+from pveforensics.report.next_incidents import describe_duration, describe_incident
+from pveforensics.report.phrases import as_sentence
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
+from pveforensics.report.story.viewpoint import Viewpoint
+from pveforensics.report.subject_names import kind_of
+
+_NOTICEABLE = ("guest", "node", "quorum", "web")
+_WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
+_OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
+_MOST_HAZARDS = 3
+_HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
+
+
+def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequence[str]) -> list[schema.StoryStatement]:
+    """Return one line about another problem or outage, one about a later outage, and each further hazard to data."""
+    hazards = list(_tell_hazards(view, own_repairs)) if view.is_lead else []
+    if view.guest:
+        return hazards
+    lines = list(_tell_unresolved(view, clock)) or list(_tell_nearby(view, clock))
+    named = {line.incident for line in lines}
+    lines += (line for line in _tell_later(view, clock) if line.incident not in named)
+    repairs = {hazard.incident: hazard.repair for hazard in reversed(hazards)}
+    linked = [replace(line, repair=repairs.get(line.incident, "")) for line in lines]
+    return [*linked, *(hazard for hazard in hazards if all(hazard.repair != line.repair for line in linked))]
+
+
+def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, text: str) -> schema.StoryStatement:
+    statement = state(StoryPart.OTHER_MATTERS, kind, StoryBasis.DERIVED, text, view.proof_of([other.head]))
+    return replace(statement, incident=other.incident)
+
+
+def _tell_unresolved(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
+    """Yield the worst of what else is still out or endangers data."""
+    report = view.report
+    unresolved = (other for other in report.unresolved_incidents.values() if other.incident != view.id)
+    lasting = [other for other in unresolved if _is_still_out(report, other) or _endangers_data(report, other)]
+    if not lasting:
+        return
+    opening = "Another problem has not been resolved"
+    if len(lasting) > 1:
+        opening = f"{len(lasting):,} other problems have not been resolved, including this one"
+    yield _about(view, lasting[0], StatementKind.OTHER_PROBLEM, f"{opening}: {describe_incident(clock, lasting[0])}")
+
+
+def _tell_nearby(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
+    """Yield the worst other outage at the same time, or else within an hour."""
+    report = view.report
+    for margin_us, when in ((0, "at the same time"), (NEARBY_US, "within an hour of this one")):
+        nearby = report.simultaneous.during(view.incident, margin_us)
+        # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
+        is_lead = margin_us == 0 and view.is_only_reported
+        if outages := [other for other in nearby if is_lead or _noticeable_rows(report, other)]:
+            first, *rest = outages
+            line = describe_incident(clock, first, describe_duration(report, first))
+            more = f" The logs show {count_words(len(rest), 'more outage')} around that time." if rest else ""
+            yield _about(view, first, StatementKind.OTHER_OUTAGE, f"Another outage {when}: {line}{more}")
+            return
+
+
+def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
+    """Yield the most recent outage that began after the leading one was over, so that it is not taken for part of it."""
+    report, end = view.report, view.incident.end
+    if not (view.is_lead and view.has_proof and end):
+        return
+    later = [other for other in report.other_outages if (other.start or "") > end and not other.long_standing]
+    noticeable = [other for other in later if _noticeable_rows(report, other)]
+    if latest := max(noticeable, key=lambda other: other.start or "", default=None):
+        line = describe_incident(clock, latest, describe_duration(report, latest))
+        yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later, separate outage: {line}")
+
+
+def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schema.StoryStatement]:
+    """Yield a line for the team about each repair of another problem that saves data or replaces a diverged replica."""
+    report = view.report
+    others = (repair for repair in report.doc.repairs or () if repair.id not in own_repairs)
+    foreign = [repair for repair in others if not repair.alternative_to and view.findings.isdisjoint(repair.findings)]
+    saving = [repair for repair in foreign if repair.stage == RepairStage.DATA]
+    for repair in saving:
+        data = f"the data of {list_guests(repair.guests)}" if repair.guests else "data"
+        text = f"A separate problem puts {data} at risk, so its repair comes before any other change."
+        yield _hazard(view, repair, text)
+    diverged = (
+        (repair, finding)
+        for repair in foreign
+        for finding in report.look_up(repair.findings)[:1]
+        if finding.class_ == "replication_divergence" and repair not in saving
+    )
+    for repair, finding in list(diverged)[:_MOST_HAZARDS]:
+        yield _hazard(view, repair, f"A separate problem: {as_sentence(finding.title)}")
+
+
+def _hazard(view: Viewpoint, repair: schema.Repair, text: str) -> schema.StoryStatement:
+    lines = view.proof_of(repair.findings[:1])
+    statement = state(StoryPart.OTHER_MATTERS, StatementKind.HAZARD, StoryBasis.DERIVED, text, lines)
+    return replace(statement, incident=repair.incident, repair=repair.id, is_internal=True)
+
+
+def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[OutageRow]:
+    """Return the unplanned rows of guests, nodes, quorum and web interfaces. Nobody misses a guest that never ran."""
+    rows = (row for row in report.rows_of(incident.incident) if _is_noticeable(row) and not row.planned)
+    return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
+
+
+def _is_noticeable(row: OutageRow) -> bool:
+    return kind_of(row) in _NOTICEABLE or row.subject.startswith(_WEB_DAEMONS)
+
+
+def _is_still_out(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    """Return whether a noticeable row is open. A node that only its collected state shows to be out may have none."""
+    if any(row.ongoing for row in _noticeable_rows(report, incident)):
+        return True
+    is_of_node = any(failure.class_ in _OF_NODES for failure in _lasting_failures(report, incident))
+    return is_of_node and incident.category == IncidentCategory.OUTAGE
+
+
+def _lasting_failures(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.Finding]:
+    return report.look_up([key for role in incident.roles for key in role.findings if key in report.ongoing])
+
+
+def _endangers_data(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    """Return whether data is damaged or about to be overwritten, or something that holds it is seriously failing."""
+    # Apart from a guest or quorum that is still out, only a danger to data is rated as critical.
+    if incident.impact_level == ImpactLevel.CRITICAL and not incident.is_of_unknown_age:
+        return True
+    lasting = _lasting_failures(report, incident)
+    serious = (failure for failure in lasting if failure.criticality in (Criticality.HIGH, Criticality.CATASTROPHIC))
+    return any(failure.class_ in _HOLD_DATA for failure in serious)

@@ -1,0 +1,200 @@
+"""Selects the log lines that prove the cause, the failure and the recovery of a story."""
+
+from collections.abc import Iterable, Sequence
+from enum import StrEnum
+
+from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model import LIKELY, NarrativeRole, NarrativeTopic, Status
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import time_us
+from pveforensics.report.story.viewpoint import Viewpoint
+from pveforensics.rulepack.reasons import is_specific, is_trouble
+from pveforensics.timebase import SECOND, Instant
+
+_WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
+_OF_TASKS = ("task_failure", "ha_failure")
+TASK_FOLDER = "/pve/tasks/"
+_GUEST_CONFIGURATION = LazyPattern(r"/(?:qemu-server|lxc)/\d+\.conf$")
+_ROUTINE = LazyPattern(
+    r"Accepted publickey |Consumed .* CPU time|Cluster Engine \S+ starting up|: job errors$|: Source \S+ offline$"
+)
+"""These lines date an event, but show no fault. The result of a job only says that one of its guests failed."""
+_SUCCESS = LazyPattern(r"(?:end task \S+|^TASK) OK$")
+_FAULTY_STATE = LazyPattern(r"\b(?:crash|dead|DEGRADED|DOWN|DROP|FAULTED|frozen|stopped|SUSPENDED|UNAVAIL)\b|\b100%")
+_STATUS_RECORD = "pve-vm-"
+TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
+
+
+_Lines = Sequence[schema.Evidence]
+
+
+class ProvenClaim(StrEnum):
+    """What a line shows."""
+
+    CAUSE = "cause"
+    FAILURE = "failure"
+    RECOVERY = "recovery"
+    SIGN = "sign"
+    """The line dates the failure without being an error, so it means something only if it is shown whole."""
+
+
+def find_proofs(view: Viewpoint) -> list[schema.StoryProof]:
+    """Return the lines that could prove each claim, the best first.
+
+    The line of a recovery is never the only one, because it would pass for the proof of the headline.
+    """
+    if not view.has_proof:
+        return []
+    report, incident = view.report, view.incident
+    recovery = report.recovery_of(incident) if view.status == Status.RECOVERED else None
+    of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
+    of_failure = [line for line in _prove_failure(report, incident) if line not in of_recovery]
+    claims = (*_prove_cause(report, incident, of_failure), of_failure)
+    cited = [[line for line in lines if line not in of_recovery] for lines in claims]
+    of_faults = [_select_logged(report, lines) for lines in cited]
+    if not any(of_faults):
+        of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in cited]
+    if any(of_faults):
+        proofs = [(ProvenClaim.CAUSE, lines) for lines in of_faults[:-1]]
+        proofs += [(ProvenClaim.FAILURE, of_faults[-1]), (ProvenClaim.RECOVERY, _select_logged(report, of_recovery))]
+    else:
+        claim, signs = _find_signs(report, incident)
+        proofs = [(claim, [line for line in signs if line not in of_recovery])]
+    keys = report.keys_of_lines
+    return [
+        schema.StoryProof(claim=claim.value, evidence=list(dict.fromkeys(keys[line] for line in lines)))
+        for claim, lines in proofs
+        if lines
+    ]
+
+
+def _find_signs(report: ReportContent, incident: schema.IncidentSummary) -> tuple[ProvenClaim, _Lines]:
+    """Return what shows a failure whose proof has no error: a warning beside it, or else that proof."""
+    cited = _select_logged(report, _lines_of(report, report.look_up([incident.head])))
+    if warnings := [line for line in cited if is_trouble(line.text) or " warning: " in line.text]:
+        return ProvenClaim.FAILURE, warnings
+    return ProvenClaim.SIGN, list(filter(_is_verbatim, _proof_of(report, incident.head)))
+
+
+def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _Lines:
+    """Return the lines of the main failure. After a routine one that dates its start, others can be of its end."""
+    lines = _proof_of(report, incident.head)
+    failed_tasks = [head for head in report.look_up([incident.head]) if head.class_ == "task_failure"]
+    if failed_tasks and lines and _SUCCESS.search(lines[0].text):
+        # A task can end with OK although one of its steps failed.
+        return [line for line in _lines_of(report, failed_tasks) if is_trouble(line.text)]
+    return [line for line in lines if is_trouble(line.text)] if lines and _ROUTINE.search(lines[0].text) else lines
+
+
+def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
+    """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
+    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
+    of_opening = _lines_of(report, events[:1])
+    shown = _select_logged(report, of_failure)[:1]
+    if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
+        of_opening = []
+    origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
+    of_origin = [line for origin in origins for line in _proof_of(report, origin.id)]
+    if shown:
+        reasons = _find_reasons(report, incident, shown[0])
+    else:
+        reasons = _find_other_errors(report, incident, _lines_of(report, events))
+    if not of_opening or events[0].topic == NarrativeTopic.FAILURE:
+        return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
+    is_origin = of_opening[0] in _lines_of(report, origins)
+    return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
+
+
+def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:
+    """Return the known errors of a story whose main failure logged nothing. Those of a lost quorum only follow it."""
+    findings = report.look_up([key for role in incident.roles for key in role.findings])
+    of_quorum = _lines_of(report, (finding for finding in findings if finding.class_ == "quorum_loss"))
+    return [line for line in lines if has_timestamp(line) and is_specific(line.text) and line not in of_quorum]
+
+
+def _is_stop_of_guest(report: ReportContent, incident: schema.IncidentSummary, line: schema.Evidence) -> bool:
+    """Return whether a line only shows that a guest was stopped, as before a start that then failed."""
+    of_guests = (row for row in report.outages_of(incident.incident) if row.subject.startswith(("vm:", "ct:")))
+    downtimes = (row for row in of_guests if row.effect == "down")
+    of_findings = report.look_up([incident.head, incident.cause.finding])
+    is_of_fault = is_trouble(line.text) or line in _lines_of(report, of_findings)
+    return not is_of_fault and line in _lines_of(report, downtimes)
+
+
+def _find_reasons(report: ReportContent, incident: schema.IncidentSummary, shown: schema.Evidence) -> _Lines:
+    """Return the known errors of a failed task, or the lines that speak for the likely cause of a failed service.
+
+    They add nothing if the line that is already shown has a known cause.
+    """
+    heads = report.look_up([incident.head])
+    of_tasks = _lines_of(report, (head for head in heads if head.class_ in _OF_TASKS))
+    causes = (cause for head in heads if head.class_ == "service_failure" for cause in head.causes)
+    reasons = (reason for cause in causes if cause.confidence >= LIKELY for reason in cause.reasons)
+    lines = [*(line for line in of_tasks if is_specific(line.text)), *_lines_of(report, reasons)]
+    # The table of errors is slow to load, so it is asked only if the answer matters.
+    return [] if lines and is_specific(shown.text) else lines
+
+
+def _lines_of(
+    report: ReportContent,
+    claims: Iterable[schema.NarrativeSentence | schema.OutageRow | schema.Finding | schema.Reason],
+) -> _Lines:
+    return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
+
+
+def _proof_of(report: ReportContent, finding_id: str) -> _Lines:
+    return [report.doc.evidence[key] for finding in report.look_up([finding_id]) for key in report.proof_of(finding)]
+
+
+def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant) -> _Lines:
+    """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
+    sentences = (sentence for sentence in incident.narrative if sentence.role == NarrativeRole.RECOVERY)
+    ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == recovery.us)
+    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, sentences))
+    return [line for line in lines if _is_at(line, recovery.us, report)]
+
+
+def _select_logged(report: ReportContent, lines: _Lines) -> _Lines:
+    return [line for line in lines if is_logged(report, line) and _is_quotable(line)]
+
+
+def is_logged(report: ReportContent, line: schema.Evidence) -> bool:
+    """Return whether a line is from a log, as opposed to command output or a configuration file."""
+    return TASK_FOLDER in line.path or (bool(line.written) and line.path in report.log_paths)
+
+
+def _stands_alone(report: ReportContent, row: schema.Evidence) -> bool:
+    """Return whether an undated line means something without its heading. Others are cited for what their file lacks."""
+    if not _is_quotable(row):
+        return False
+    if _GUEST_CONFIGURATION.search(row.path):
+        return ",ip=" not in row.text  # The brief hides the address that it is about.
+    return row.path in report.log_paths or is_trouble(row.text) or bool(_FAULTY_STATE.search(row.text))
+
+
+def _is_at(line: schema.Evidence, us: int, report: ReportContent) -> bool:
+    """Return whether a line was written at a time of the common clock."""
+    written_us = common_time_us(report, line)
+    return written_us is not None and abs(written_us - us) <= SECOND
+
+
+def common_time_us(report: ReportContent, line: schema.Evidence) -> int | None:
+    """Return when a line was written, on the common clock."""
+    offset_s = next((node.clock_offset_s for node in report.doc.nodes if node.name == line.node), 0)
+    own_us = time_us(line.at)
+    return None if own_us is None else own_us - round(offset_s * SECOND)
+
+
+def has_timestamp(line: schema.Evidence) -> bool:
+    """Return whether a line has a time of day that people can read."""
+    return TIME_OF_DAY.search(line.written) is not None
+
+
+def _is_quotable(line: schema.Evidence) -> bool:
+    return _is_verbatim(line) and not _ROUTINE.search(line.text)
+
+
+def _is_verbatim(line: schema.Evidence) -> bool:
+    """Return False for a text that was derived from a file, and for a record of numbers that only a program reads."""
+    return not line.derived and not line.text.startswith(_STATUS_RECORD)

@@ -1,0 +1,81 @@
+"""A story as one output reads it: the statements of each part, and the clocks with which their times are written."""
+
+from collections.abc import Iterable
+from functools import cached_property
+
+from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
+from pveforensics.report.clock import ReportClock
+from pveforensics.report.impact_table import filled_columns
+from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import times_in
+from pveforensics.report.repairs import RepairSelection
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.impact import edges_of
+from pveforensics.report.story.outcome import describe_outcome
+from pveforensics.report.story.statements import StatementKind, StoryPart
+
+
+class StoryReading:
+    """The given statements of a story by their part."""
+
+    def __init__(self, report: ToldReport, story: schema.Story, statements: Iterable[schema.StoryStatement]) -> None:
+        self.report = report
+        self.story = story
+        self.rows = story.impact
+        self.clock = report.clock_for(story)
+        self.near = time_us(story.at)
+        parts = group_by_key((statement.part, statement) for statement in statements)
+        self.title = parts[StoryPart.TITLE][0]
+        self.lead = parts[StoryPart.LEAD]
+        self.state = parts[StoryPart.STATUS]
+        self.alerts = parts[StoryPart.ALERT]
+        self.other_matters = parts[StoryPart.OTHER_MATTERS]
+        self.effects = parts[StoryPart.IMPACT]
+        self.events = [event for event in parts[StoryPart.EVENTS] if event.kind != StatementKind.STATED_CAUSE]
+        self.stated_cause = _find(parts[StoryPart.EVENTS], StatementKind.STATED_CAUSE)
+        self.questions = parts[StoryPart.QUESTIONS]
+        self.scope = parts[StoryPart.SCOPE]
+        self.steps = [step for step in parts[StoryPart.STEPS] if step.kind == StatementKind.STEP]
+        self.stated_fix = _find(parts[StoryPart.STEPS], StatementKind.STATED_FIX)
+        self.notes = parts[StoryPart.NOTES]
+        self.follow_ups = parts[StoryPart.FOLLOW_UP]
+        self.actions = [action for action in parts[StoryPart.REPAIR] if action.kind == StatementKind.ACTION]
+        self.cautions = [caution for caution in parts[StoryPart.REPAIR] if caution.kind == StatementKind.CAUTION]
+
+    def status(self, clock: ReportClock | None = None) -> str:
+        """Return the status with its times."""
+        return describe_outcome(self.story.outcome, clock or self.clock)
+
+    @cached_property
+    def list_clock(self) -> ReportClock:
+        """The clock of the table, the chart and the steps, which have their dates either all or not at all."""
+        return self.clock.for_list([*edges_of(self.rows), *(time_us(step.at) for step in self.steps)])
+
+    @cached_property
+    def events_clock(self) -> ReportClock:
+        """The clock of the sentences under "What happened"."""
+        return self.clock.for_list(time for event in self.events for time in times_in(event.text, self.clock))
+
+
+class TeamReading(StoryReading):
+    """The story for those who also get its repair. A goal whose steps follow in full is not repeated."""
+
+    def __init__(self, report: ToldReport, incident: str | None = None) -> None:
+        story = report.story if incident is None else report.story_of(incident)
+        super().__init__(report, story, (statement for statement in story.statements if not statement.in_repair))
+        self.repairs = RepairSelection([repair for repair in report.repairs if repair.id in story.repairs])
+        self.has_repair = bool(self.repairs.whole or self.actions or self.cautions)
+        self.is_repair_urgent = self.has_repair and (
+            not story.outcome.is_over or any(repair.protects_data for repair in self.repairs.whole)
+        )
+        self.columns = filled_columns(self.rows, ("start", "until", "duration", "last_backup"))
+
+    @property
+    def events_title(self) -> str:
+        """The heading of the events, the open questions and the scope."""
+        return "What happened" if self.events or self.questions or self.stated_cause else "Scope"
+
+
+def _find(statements: Iterable[schema.StoryStatement], kind: StatementKind) -> schema.StoryStatement | None:
+    return next((statement for statement in statements if statement.kind == kind), None)

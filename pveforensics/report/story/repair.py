@@ -1,0 +1,79 @@
+"""What is left to do about one incident. The repairs and cautions of other problems are not part of its story."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import Purpose, Status
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
+from pveforensics.report.story.viewpoint import Viewpoint
+from pveforensics.report.what_to_do import AdvisedAction, without_repeated_conditions
+
+
+class StoryRepair(NamedTuple):
+    """The IDs of the procedures that a story shows whole, the steps that are part of none, and the cautions."""
+
+    ids: list[str]
+    steps: list[AdvisedAction]
+    cautions: list[AdvisedAction]
+
+
+def choose_repair(view: Viewpoint) -> StoryRepair:
+    """Return what is pressing. Only the leading story has a repair, and the appendix has those of the others."""
+    if not view.is_lead:
+        return StoryRepair([], [], [])
+    own = [action for action in view.report.actions if action.is_immediate and _is_own(view, action.finding_ids)]
+    cautions = [action for action in own if action.is_caution]
+    return StoryRepair(_choose_procedures(view), _choose_steps(view, own), cautions)
+
+
+def _choose_procedures(view: Viewpoint) -> list[str]:
+    """Return the IDs of the pressing repairs, with all that the same guests or these repairs need."""
+    pressing = [repair for repair in view.report.doc.repairs or () if repair.immediate]
+    planned = [repair for repair in pressing if repair.alternative_to is None]
+    own = [repair for repair in planned if _is_own(view, repair.findings)]
+    guests = {guest for repair in own for guest in repair.guests}
+    chosen = {repair.id for repair in planned if repair in own or not guests.isdisjoint(repair.guests)}
+    for position, repair in reversed(list(enumerate(planned))):
+        if repair.id in chosen:
+            # An earlier release did not store what a repair requires, so all that precedes it stays.
+            chosen.update(
+                [earlier.id for earlier in planned[:position]] if repair.requires is None else repair.requires
+            )
+    goals = {repair.goal for repair in planned if repair.id in chosen}
+    return [repair.id for repair in pressing if repair.id in chosen or repair.alternative_to in goals]
+
+
+def _is_own(view: Viewpoint, findings: Sequence[str]) -> bool:
+    """Return whether advice is for this story. That without a finding, such as what to collect, is for any."""
+    return not findings or not view.findings.isdisjoint(findings)
+
+
+def _choose_steps(view: Viewpoint, actions: Sequence[AdvisedAction]) -> list[AdvisedAction]:
+    """Return the steps for now, and then those that find the cause. After a recovery, mere checks are a follow-up."""
+    steps = [action for action in actions if action.purpose == Purpose.NOW and not action.is_caution]
+    if view.status == Status.RECOVERED:
+        return steps if any(step.command and not step.is_check for step in steps) else []
+    return steps + [action for action in actions if action.purpose == Purpose.DIAGNOSE and not action.is_caution]
+
+
+def tell_repair(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StoryStatement]:
+    """Yield the steps and the cautions. The procedures are stored once, under `repairs`."""
+    yield from (_state_action(view, step, StatementKind.ACTION) for step in without_repeated_conditions(repair.steps))
+    yield from (_state_action(view, caution, StatementKind.CAUTION) for caution in repair.cautions)
+
+
+def _state_action(view: Viewpoint, action: AdvisedAction, kind: StatementKind) -> schema.StoryStatement:
+    """Return a recommended step with its caution and its command."""
+    lines = view.proof_of(action.finding_ids[:1])
+    statement = state(StoryPart.REPAIR, kind, StoryBasis.DERIVED, action.text_with_caution, lines)
+    return replace(statement, command=command_of(action), is_internal=True)
+
+
+def command_of(action: AdvisedAction) -> schema.StoryCommand | None:
+    """Return what to type for a step and what to expect, if it has either."""
+    if not (action.command or action.expected):
+        return None
+    return schema.StoryCommand(node=action.node, line=action.command, expected=action.expected)

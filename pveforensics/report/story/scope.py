@@ -1,0 +1,51 @@
+"""What only the team needs to judge a story: why it leads, what was checked, and what the bundle lacks."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import NarrativeRole
+from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
+from pveforensics.report.story.viewpoint import Viewpoint
+
+_ALWAYS = frozenset(
+    {"collect", "findings", "internal_error", "latest_evidence", "later_shutdown"}
+    | {"nearest_outages", "requested_time", "ticket"}
+)
+_BESIDE_INCIDENT = frozenset({"confidence", "recurrence", "root_cause"})
+"""The story of any incident has its cause and how sure that is."""
+
+
+def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield these statements for the leading story."""
+    if view.is_lead:
+        statements = (*_tell_selection(view), *_tell_gaps(view), *map(_state_fact, select_facts(view)))
+        yield from (replace(statement, is_internal=True) for statement in statements)
+
+
+def select_facts(view: Viewpoint) -> list[schema.KeyFact]:
+    """Return the key facts of the leading story. Without a failure, they are its content. The appendix has the rest."""
+    facts = view.report.summary.facts
+    if view.is_failure and view.incident.narrative:
+        return [fact for fact in facts if fact.topic in _ALWAYS]
+    return [fact for fact in facts if not (view.incident.narrative and fact.topic in _BESIDE_INCIDENT)]
+
+
+def _state_fact(fact: schema.KeyFact) -> schema.StoryStatement:
+    text = f"{fact.answer} {fact.detail}".strip()
+    statement = state(StoryPart.SCOPE, StatementKind.KEY_FACT, StoryBasis.DERIVED, text, fact.evidence)
+    return replace(statement, label=label_of(TOPICS, fact.topic))
+
+
+def _tell_selection(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    if text := view.report.summary.selection:
+        yield state(StoryPart.LEAD, StatementKind.SELECTION, StoryBasis.DERIVED, text)
+
+
+def _tell_gaps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield the gaps of the whole bundle, which the summary adds to the open questions of its incident."""
+    for sentence in view.report.summary.narrative if view.is_failure else ():
+        if sentence.role == NarrativeRole.UNKNOWN and sentence not in view.incident.narrative:
+            yield state(StoryPart.QUESTIONS, StatementKind.GAP, StoryBasis.UNKNOWN, sentence.text, sentence.evidence)

@@ -1,0 +1,86 @@
+"""The vocabulary of a story: the parts in which a statement can stand, and how it is known."""
+
+from collections.abc import Iterable
+from enum import StrEnum
+
+from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
+
+_SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
+_MOST_LINES = 3
+
+
+class StoryPart(StrEnum):
+    """Where a statement stands, in reading order."""
+
+    TITLE = "title"
+    LEAD = "lead"
+    STATUS = "status"
+    ALERT = "alert"
+    OTHER_MATTERS = "other_matters"
+    IMPACT = "impact"
+    EVENTS = "events"
+    QUESTIONS = "questions"
+    SCOPE = "scope"
+    STEPS = "steps"
+    NOTES = "notes"
+    FOLLOW_UP = "follow_up"
+    REPAIR = "repair"
+
+
+class StatementKind(StrEnum):
+    """What a statement is about."""
+
+    FAILURE = "failure"
+    REMARK = "remark"
+    TRIGGER = "trigger"
+    EVENT = "event"
+    CAUSE = "cause"
+    STATED_CAUSE = "stated_cause"
+    QUESTION = "question"
+    FIX = "fix"
+    STATED_FIX = "stated_fix"
+    SELECTION = "selection"
+    STATE = "state"
+    GAP = "gap"
+    KEY_FACT = "key_fact"
+    STILL_AFFECTED = "still_affected"
+    DATA_LOSS = "data_loss"
+    EFFECT = "effect"
+    OTHER_PROBLEM = "other_problem"
+    OTHER_OUTAGE = "other_outage"
+    HAZARD = "hazard"
+    STEP = "step"
+    NOTE = "note"
+    NEXT_STEP = "next_step"
+    CHANGE = "change"
+    TEST = "test"
+    GOAL = "goal"
+    ACTION = "action"
+    CAUTION = "caution"
+
+
+class StoryBasis(StrEnum):
+    """How a statement is known."""
+
+    LOGGED = "logged"
+    """A line or the collected state says so."""
+    DERIVED = "derived"
+    """It is calculated from such lines, or follows from a documented mechanism."""
+    LIKELY = "likely"
+    UNKNOWN = "unknown"
+    STATED = "stated"
+    """The administrator says so."""
+
+
+def state(
+    part: StoryPart, kind: StatementKind, basis: StoryBasis, text: str, evidence: Iterable[str] = ()
+) -> schema.StoryStatement:
+    """Return a statement with its first few lines."""
+    lines = list(dict.fromkeys(evidence))[:_MOST_LINES]
+    return schema.StoryStatement(part=part.value, kind=kind.value, basis=basis.value, text=text, evidence=lines)
+
+
+def split_sentences(text: str) -> list[str]:
+    """Return the sentences of a text. A period in code or in a quotation ends none."""
+    return [found[0] for found in _SENTENCE.finditer(" ".join(text.split()))]

@@ -1,0 +1,93 @@
+"""What was done about an incident, and what the administrator noted or stated."""
+
+from collections.abc import Iterable, Iterator
+from itertools import groupby
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import IncidentCategory, Status
+from pveforensics.model.case import CAUSE, FIX
+from pveforensics.model.response import ActionResult
+from pveforensics.report.response import RESULTS, is_credited, quote_note
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
+from pveforensics.report.story.viewpoint import Viewpoint
+
+_MOST_STEPS = 12
+_MOST_NOTES = 20
+_STATEMENTS = {
+    CAUSE: (StoryPart.EVENTS, StatementKind.STATED_CAUSE, "Cause"),
+    FIX: (StoryPart.STEPS, StatementKind.STATED_FIX, "Fix"),
+}
+
+
+def tell_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield the actions that the logs show, in order of time."""
+    if not _has_response(view.incident):
+        return
+    own = [step for step in view.incident.response if view.concerns_reader(step.text, step.evidence)]
+    # The events have the retries of HA and systemd, and the table has the starts that follow from a boot.
+    deeds = [step for step in own if is_credited(step) or not step.automatic]
+    last_repair = next(filter(is_credited, reversed(deeds)), None)
+    notable = [step for step in deeds if not step.routine or step in (last_repair, deeds[-1])]
+    shown = sorted(notable, key=_importance)[:_MOST_STEPS]
+    yield from _count_repeats(_state_step(step) for step in notable if step in shown)
+
+
+def name_steps(view: Viewpoint) -> str:
+    """Return the heading of the steps."""
+    is_unfinished = _has_response(view.incident) and not (_is_repaired(view.incident) or view.is_only_reported)
+    return "Actions so far" if is_unfinished else "What was done"
+
+
+def _has_response(incident: schema.IncidentSummary) -> bool:
+    """Return whether people acted on a failure, or an outage has ended without them."""
+    if incident.long_standing or incident.category == IncidentCategory.PLANNED:
+        return False
+    is_past_outage = _is_repaired(incident) and incident.category == IncidentCategory.OUTAGE
+    return is_past_outage or any(not step.automatic for step in incident.response)
+
+
+def _is_repaired(incident: schema.IncidentSummary) -> bool:
+    has_repair = incident.status != Status.ONGOING and any(map(is_credited, incident.response))
+    return has_repair or incident.status == Status.RECOVERED
+
+
+def _importance(step: schema.ResponseStep) -> tuple[bool, ...]:
+    """Return the key by which steps give way. One without a result can have been the repair, unlike a futile one."""
+    return step.routine, not is_credited(step), step.automatic, step.result == ActionResult.NO_EFFECT
+
+
+def _state_step(step: schema.ResponseStep) -> schema.StoryStatement:
+    basis = StoryBasis.DERIVED if step.basis == "inferred" else StoryBasis.LOGGED
+    statement = state(StoryPart.STEPS, StatementKind.STEP, basis, step.short or step.text, step.evidence)
+    return replace(statement, at=step.at, result=step.result if step.result in RESULTS else ActionResult.UNKNOWN.value)
+
+
+def _count_repeats(steps: Iterable[schema.StoryStatement]) -> Iterator[schema.StoryStatement]:
+    """Yield equal steps in a row as one. Each keeps its line if it has an outcome, or if it ended another outage."""
+    for _, alike in groupby(steps, key=lambda step: step.text):
+        first, *repeats = alike
+        deed, *outcome = split_sentences(first.text) or [""]
+        deed = deed.removesuffix(".")
+        has_result = any(step.result != ActionResult.UNKNOWN for step in (first, *repeats))
+        if repeats and not (outcome or has_result):
+            times = "twice" if len(repeats) == 1 else f"{len(repeats) + 1} times"
+            yield replace(first, text=f"{deed} {times}.")
+        else:
+            yield first
+            yield from (replace(step, text=" ".join((f"{deed} again.", *outcome))) for step in repeats)
+
+
+def tell_annotations(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield the stated cause and fix, and the notes. The leading story also has the notes that belong to no incident."""
+    report = view.report
+    for name, quotation in report.quote_statements(view.id).items():
+        part, kind, label = _STATEMENTS[name]
+        yield replace(state(part, kind, StoryBasis.STATED, quotation), label=label)
+    own = [note for note in report.doc.annotations if (note.incident or report.lead_id) == view.id]
+    others = [note for note in report.doc.annotations if note not in own] if view.is_lead else []
+    for note in report.doc.annotations:
+        if note in own or note in others:
+            statement = state(StoryPart.NOTES, StatementKind.NOTE, StoryBasis.STATED, quote_note(note))
+            yield replace(statement, at=note.at, is_internal=note not in own[:_MOST_NOTES])
