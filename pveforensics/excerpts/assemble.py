@@ -264,15 +264,10 @@ class _ExcerptWriter:
 
     def _mark_first_error(self, passages: Sequence[_Passage], incident: str) -> None:
         """Mark the first error of an incident's cause, or its first line if it logged no error."""
-        passage_of = {rated: passage for passage in passages for rated in passage.lines}
-        candidates = self._lines_of_cause(passage_of, incident)
+        candidates = self._lines_of_cause((rated for passage in passages for rated in passage.lines), incident)
         if not candidates:
             return
         first = next((rated for rated in candidates if rated.is_error), candidates[0])
-        if first is next((rated for rated in passage_of if rated.is_error), None):
-            first.note = self._describe_first_error(passage_of[first])
-        else:
-            first.note = f"First {'error' if first.is_error else 'line'} related to the cause"
         first.relevance = Relevance.REQUIRED
         first.is_first_error = True
 
@@ -286,12 +281,6 @@ class _ExcerptWriter:
         timely = [rated for rated in lines if rated.line.at.us > after_us]
         own = [rated for rated in timely if rated.line.location in cited]
         return own or [rated for rated in timely if rated.is_error]
-
-    def _describe_first_error(self, passage: _Passage) -> str:
-        """Return the note of the first error, which speaks for all nodes only if none of their lines is missing."""
-        nodes = {rated.line.node for rated in passage.lines}
-        has_all_nodes = len(nodes) > 1 and not passage.missing and nodes.issuperset(self._names.nodes)
-        return "First error on any node" if has_all_nodes else "First error in these lines"
 
 
 def _choose_logs(logs: Sequence[LogLines]) -> dict[str, LogLines]:

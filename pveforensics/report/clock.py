@@ -62,6 +62,7 @@ class ReportClock:
         """Return the clock for a reader to whom seconds do not matter, or the exact one again."""
         clock = copy.copy(self)
         clock.is_rounded = is_rounded
+        clock.utc = clock if self.is_utc else self.utc.with_rounding(is_rounded=is_rounded)
         return clock
 
     def for_day(self, us: int) -> "ReportClock":

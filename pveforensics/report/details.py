@@ -1,4 +1,4 @@
-"""Builds the collapsible lists ("folds") under "Details". Each shows its result in one line while it is closed."""
+"""Builds the collapsible lists ("folds") of the appendix. Each shows its result in one line while it is closed."""
 
 from collections.abc import Container, Iterable, Sequence
 from typing import NamedTuple
@@ -24,13 +24,12 @@ from pveforensics.report.labels import (
     label_of,
 )
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
-from pveforensics.report.response import is_credited
-from pveforensics.report.unavailable import impact_sentence
 from pveforensics.timebase import duration_words
 
 MOST_ROWS = 200
 _NOT_CHANGES = frozenset({"login", "routine"})
 _MOST_GUESTS = 20
+_MOST_AREAS = 4
 
 BACKUP_STATES: dict[str, str] = {
     BackupState.FAILED: "The latest attempt failed",
@@ -174,16 +173,19 @@ def _scope_of_pass(check: schema.Check, not_run: Iterable[str]) -> str:
 
 
 def checks_not_run(report: ReportContent) -> Fold:
-    """Return the checks that lacked their input, under the reason that they share."""
+    """Return each source that a check lacked, once, with the areas that it concerns. The JSON report has each check."""
     checks = [check for check in report.doc.checks if check.outcome == "could_not_check"]
     by_reason = group_by_key((check.reason, check) for check in checks)
     rows = [
         # A reason is already capitalized, unless it begins with the name of a file.
-        Row(f"{reason.rstrip('.')}.", items=_list_by_class(members))
+        Row(f"{reason.rstrip('.')}.", f"Affected areas: {_list_areas(members)}.")
         for reason, members in sorted(by_reason.items(), key=lambda pair: (-len(pair[1]), pair[0]))
     ]
-    result = f"{_count_checks(checks)} lacked the data for some or all nodes"
-    return Fold("checks-not-run", "Checks not run", result, rows, f"{_count_checks(checks)} not run")
+    return Fold("checks-not-run", "Checks not run", "What the bundle lacks for them", rows, "checks not run")
+
+
+def _list_areas(checks: Iterable[schema.Check]) -> str:
+    return join_names(sorted({label_of(CLASSES, check.class_) for check in checks}), _MOST_AREAS)
 
 
 def _count_checks(checks: Iterable[schema.Check]) -> str:
@@ -319,53 +321,6 @@ def last_backups(report: ReportContent) -> Fold:
     return Fold("last-backups", "Last good backups", result, rows, "last good backups")
 
 
-def postmortem_template(report: ReportContent) -> Fold:
-    """Return the usual fields of a post-mortem, filled from the summary of the leading incident."""
-    summary, lead = report.summary, report.lead
-    fold = Fold("post-mortem", "Post-mortem template", "Filled in as far as the logs allow", [], "post-mortem template")
-    if lead is None or summary.root_cause is None:
-        return fold
-    causes = [fact for fact in summary.facts if fact.topic == "root_cause"]
-    guests = [impact_sentence(row) for row in report.lead_impact[:_MOST_GUESTS]]
-    nodes = sort_names(node for each in report.look_up(summary.findings) for node in each.nodes if node != UNKNOWN_NODE)
-    rows = [
-        Row("Date:", as_sentence(report.clock.day_line)),
-        Row("Summary:", summary.headline),
-        Row("Impact level:", f"{summary.impact_level}. {report.impact_reason}"),
-        Row("Severity:", as_sentence(", because ".join(filter(None, (summary.severity, summary.severity_reason))))),
-        Row("Status:", f"{report.status}. {report.doc.at_end.statement}"),
-        Row("Nodes:", as_sentence(join_names(nodes, None) or "Unknown")),
-        Row("Impact:", summary.impact, items=guests),
-        *(Row("Root cause:", f"{each.answer} {each.detail}", near=report.near(each.findings)) for each in causes),
-        _trigger(report),
-        *_response_rows(lead),
-        Row("Action items:", "" if report.urgent_work else "To be completed.", items=report.urgent_work),
-        Row("Lessons learned:", "To be completed."),
-    ]
-    return fold._replace(rows=rows)
-
-
-def _response_rows(incident: schema.IncidentSummary) -> list[Row]:
-    repair = [step.text for step in incident.response if is_credited(step)]
-    resolution = incident.resolution or ("" if repair else "To be completed.")
-    attempts = list(dict.fromkeys(step.attempt for step in incident.response if step.attempt))
-    without_effect = [Row("Without effect:", "", items=attempts)] if attempts else []
-    return [
-        Row("Detection:", incident.detection or "To be completed."),
-        *without_effect,
-        Row("Resolution:", resolution, items=repair, near=time_us(incident.milestones.restored or incident.start)),
-    ]
-
-
-def _trigger(report: ReportContent) -> Row:
-    """Return the trigger, which the JSON report holds as the id of a finding or as a log line."""
-    incident = report.incidents.get(report.lead_id)
-    trigger = incident.trigger if incident else ""
-    if trigger in report.findings:
-        return Row("Trigger:", as_sentence(report.findings[trigger].title), near=report.near([trigger]))
-    return Row("Trigger:", quoted=trigger) if trigger else Row("Trigger:", "Not determined.")
-
-
 def sources(report: ReportContent) -> Fold:
     """Return the files that could not be read, the notes, how the clocks were read, and the files that were."""
     doc = report.doc
@@ -423,7 +378,7 @@ def _clock_row(node: schema.Node, generator: schema.Generator) -> Row:
 def folds_by_group(report: ReportContent) -> dict[str, list[Fold]]:
     """Return the folds of each group. The template adds those that are not plain lists."""
     return {
-        "follow_up": [last_backups(report), failover_targets(report), postmortem_template(report)],
+        "follow_up": [last_backups(report), failover_targets(report)],
         "messages": [accepted_findings(report), unrecognized_errors(report), benign_messages(report)],
         "checks": [checks_passed(report), checks_not_run(report), causes_ruled_out(report), fencing_timing(report)],
         "history": [recent_changes(report), other_activity(report), node_boots(report)],

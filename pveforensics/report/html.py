@@ -20,13 +20,14 @@ def report_html(document: AnyDocument | ToldReport) -> str:
     return render_page(
         "report.html.j2",
         report.clock,
-        title=plain_prose(report.summary.headline, report.clock),
+        title=plain_prose(page.told.title.text, page.told.clock, page.told.near),
         markdown=markdown_summary(report),
         report=report,
         page=page,
         lookup=lookup,
-        briefs=draft_briefs(report, [each.incident for each in page.incidents_with_brief]),
+        briefs=draft_briefs(report, page.incidents_with_brief),
         extra_style=(
+            "story.css",
             "log_pane.css",
             "overview.css",
             "lead_up.css",

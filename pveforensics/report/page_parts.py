@@ -13,13 +13,11 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.drawing.action_marks import style_of
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.overview import MOST_DATES, when_words
 from pveforensics.report.prose import Piece, split_prose
-from pveforensics.report.response import response_section
+from pveforensics.report.response import RESULTS
 from pveforensics.report.safe_text import show_hidden_characters
-from pveforensics.report.unavailable import COLUMNS
 from pveforensics.resources import templates_folder
 
 if TYPE_CHECKING:
@@ -83,8 +81,7 @@ def template_environment() -> Environment:
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
     environment.globals.update(when_words=when_words, most_dates=MOST_DATES)
-    environment.globals.update(table_columns=COLUMNS)
-    environment.globals.update(filled_columns=filled_columns, response_section=response_section, style_of_step=style_of)
+    environment.globals.update(filled_columns=filled_columns, results=RESULTS)
     return environment
 
 

@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.model.response import ActionResult
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.graph import BriefGraph, draw_graph
-from pveforensics.report.drawing.action_marks import ActionMark, spread_marks
+from pveforensics.report.drawing.action_marks import ActionMark, find_marks, spread_marks
 from pveforensics.report.drawing.canvas import NARROW, Canvas, Span, plan_axis
 from pveforensics.report.drawing.certainty import CERTAINTY_LEGEND, BarCertainty
 from pveforensics.report.phrases import time_us
@@ -57,8 +57,7 @@ def draw_brief(brief: Brief) -> BriefChart | None:
     spans = {number: row.periods for number, row in enumerate(brief.rows, 1) if row.periods}
     if not spans:
         return None
-    dated = ((number, time_us(step.at)) for number, step in enumerate(brief.steps, 1))
-    marks = [ActionMark(us, number, "") for number, us in dated if us is not None]
+    marks = find_marks(brief.steps)
     # The ticks of a short axis are less than a minute apart.
     exact_clock = brief.list_clock.with_rounding(is_rounded=False)
     window = _window(brief, marks)

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.drawing.canvas import Canvas
 from pveforensics.report.phrases import time_us
-from pveforensics.report.response import RESULTS, response_section
+from pveforensics.report.response import RESULTS
 
 LANE_NAME = "Actions"
 LANE_HEIGHT = 34.0
@@ -22,16 +22,10 @@ class ActionMark(NamedTuple):
     result: str
 
 
-def find_marks(incident: schema.IncidentSummary | None) -> list[ActionMark]:
-    """Return the marks of the steps that the page lists."""
-    section = response_section(incident)
-    numbered = enumerate(incident.response if incident and section and section.steps else (), 1)
-    return [ActionMark(us, number, style_of(step)) for number, step in numbered if (us := time_us(step.at)) is not None]
-
-
-def style_of(step: schema.ResponseStep) -> str:
-    """Return the CSS class of a step."""
-    return f"act-{step.result if step.result in RESULTS else 'unknown'}"
+def find_marks(steps: Sequence[schema.StoryStatement]) -> list[ActionMark]:
+    """Return the marks of those steps of a story that have a time."""
+    dated = ((time_us(step.at), number, step) for number, step in enumerate(steps, 1))
+    return [ActionMark(us, number, f"act-{step.result}") for us, number, step in dated if us is not None]
 
 
 def legend_of(marks: Sequence[ActionMark]) -> dict[str, str]:

@@ -38,12 +38,14 @@ class Chart(NamedTuple):
     lanes_left_out: int
 
 
-def draw_incident(report: ReportContent, rows: Sequence[schema.StoryRow]) -> Chart | None:
+def draw_incident(
+    report: ReportContent, rows: Sequence[schema.StoryRow], steps: Sequence[schema.StoryStatement]
+) -> Chart | None:
     """Return the chart for the key rows of the leading incident, or None if it would show nothing but uptime."""
     events = _labeled_events(rows)
     if not events:
         return None
-    marks = action_marks.find_marks(report.lead)
+    marks = action_marks.find_marks(steps)
     times = _times_to_show(report, [*(us for us, _ in events), *(mark.us for mark in marks)])
     axis = plan_axis(times, report.end_of_logs or 0)
     lanes, left_out = find_lanes(report, axis.window, axis.to_scale_us)

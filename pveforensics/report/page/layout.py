@@ -1,69 +1,53 @@
-"""Lays out the page: which parts are open, which are folded, and what links can lead to."""
+"""Decides what the page shows in which place, and provides the anchors that links lead to."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from typing import Literal, NamedTuple
+from collections.abc import Iterator, Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Criticality, Purpose, Status
+from pveforensics.model import Criticality, Status
 from pveforensics.model.basics import severity_rank
+from pveforensics.model.wording import count_words, join_names
 from pveforensics.report import details
-from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.status_lanes import draw_status
-from pveforensics.report.incidents import Card, IncidentKind, IncidentPart, other_incidents
-from pveforensics.report.next_incidents import NextIncidents
-from pveforensics.report.overview import ListedOutage, listed_outages, other_outages, warnings_by_kind
+from pveforensics.report.incidents import Card, incidents_in_full
+from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
+from pveforensics.report.overview import ListedOutage, listed_outages, warnings_by_kind
+from pveforensics.report.page.incident_parts import IncidentPart, other_incidents
 from pveforensics.report.page.log_pane import LogPanes
 from pveforensics.report.page.quotes import Quotes
 from pveforensics.report.page.requirement_chains import MOST_CHAINS, RequirementChain, find_chains
+from pveforensics.report.phrases import capitalize
+from pveforensics.report.repairs import DisplayedRepair
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.reading import TeamReading
 
-_OPEN_CARDS = 4
-_OPEN_CARDS_AMONG_INCIDENTS = 2
-_OPEN_OUTAGES = 6
-_MOST_OUTAGES_WITHOUT_TABLE = 2
 _MOST_OTHER_CARDS = 100
 _MOST_CITED_PER_PART = 40
 
 
-class OverviewLayout(NamedTuple):
-    """How the page lists the outages, and which of them are open or folded."""
-
-    form: Literal["no_table", "all_outages", "other_outages"]
-    outages: list[ListedOutage]
-    folded: list[ListedOutage]
-
-
-def _lay_out_overview(report: ReportContent, on_first_screen: Sequence[str]) -> OverviewLayout:
-    """Leave a few other outages to the first screen. More get a table, which includes the leading one if that is past."""
-    others, folded = other_outages(report, _OPEN_OUTAGES)
-    ids = {incident.incident for outage in others for incident in outage.incidents}
-    if len(ids) <= _MOST_OUTAGES_WITHOUT_TABLE and ids <= {report.lead_id, *on_first_screen}:
-        return OverviewLayout("no_table", others, folded)
-    if report.summary.status == Status.ONGOING or report.summary.selection:
-        return OverviewLayout("other_outages", others, folded)
-    return OverviewLayout("all_outages", *listed_outages(report, _OPEN_OUTAGES))
-
-
 class Page:
-    """Everything that the template needs beyond the content that all outputs share."""
+    """Everything that the template needs: the story, what follows it, and the appendix."""
 
-    def __init__(self, report: ReportContent) -> None:
+    def __init__(self, report: ToldReport) -> None:
         self._report = report
+        self.told = TeamReading(report)
         self.panes = LogPanes(report)
-        self.lead_pane = self.panes.start(report.lead_id)
+        self.lead_pane = self.panes.start(report.story)
+        self.has_pane_on_top = self.lead_pane is not None and self.lead_pane.has_focus
+        """Logs without a line that the story cites would only suggest that something in them matters."""
+        self.proofs = [] if self.has_pane_on_top else _first_lines(report.story.proofs)
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
-        self.next = NextIncidents(report)
+        self.charts = draw_incident(report, self.lead.key_rows, self.told.steps)
+        self._in_full = incidents_in_full(report)
+        self.lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *self._in_full], report.clock)
+        self.other_repairs = [repair for repair in report.repairs if repair not in self.told.repairs.whole]
         self.kinds = other_incidents(report)
-        self.overview = _lay_out_overview(report, self.next.ids)
-        self._main_outages = [outage.incidents[0].incident for outage in self.overview.outages]
-        # Paper has room for the story of one other outage. The overview ranks the worst first.
-        self.printed_outage = next((key for key in self._main_outages if key != report.lead_id), "")
+        self.outages = self._list_outages()
         self.warnings = warnings_by_kind(report)
-        self._incidents = {report.lead_id, *(other.summary.incident for kind in self.kinds for other in kind.incidents)}
-        self.open_cards, self.folded_cards = self._split_cards()
+        self.status_chart = draw_status(report)
         other_cards = self._other_cards()
         self.other_cards = other_cards[:_MOST_OTHER_CARDS]
         self.other_count = sum(len(card.ids) for card in other_cards)
@@ -74,36 +58,60 @@ class Page:
             for each in report.look_up(card.ids)
         )
         self.folds = details.folds_by_group(report)
-        self.charts = draw_incident(report, self.lead.key_rows)
-        self.status_chart = draw_status(report)
-        self.lead_ups = draw_lead_ups(report.doc.metrics, self._incidents_with_details(), report.clock)
+        self._incidents = {report.lead_id, *(other.summary.incident for kind in self.kinds for other in kind.incidents)}
+        self._repairs = {repair.id: repair for repair in reversed(report.repairs)}
         self._requirements = group_by_key((row.incident, row) for row in report.doc.requirements)
         self._targets = self._find_targets()
         self._anchored: set[str] = set()
-        self._introduced = {key for role in report.lead_roles if role.role != "risk" for key in role.findings}
 
-    def _incidents_with_details(self) -> list[str]:
-        """Return the incidents that have their own part: the leading one, the outages of the overview, and the rest."""
-        others = [other.summary.incident for kind in self.kinds for other in kind.incidents if other.part]
-        others.sort(key=lambda incident: incident not in self._main_outages)
-        return [self._report.lead_id, *others]
+    def read(self, incident: str) -> TeamReading:
+        """Return the story of another incident."""
+        return TeamReading(self._report, incident)
 
-    def _split_cards(self) -> tuple[list[Card], list[Card]]:
-        """Return the open cards and the folded cards of the leading incident.
+    def repair_of(self, key: str) -> DisplayedRepair | None:
+        """Return the repair that a statement refers to."""
+        return self._repairs.get(key) if key else None
 
-        The first cards are open, and fewer of them if there are many other incidents. The card of the headline's
-        finding is always open, and takes the last open position if it comes later. No card is open if the narrative
-        and the merged logs already show the findings and their lines.
-        """
-        if self.lead_pane and self._report.paragraphs:
-            return [], self.lead.cards
-        most = _OPEN_CARDS_AMONG_INCIDENTS if len(self.kinds) > 3 else _OPEN_CARDS
-        head = self._report.lead.head if self._report.lead else ""
-        cards = self.lead.cards
-        is_head_late = any(head in card.ids for card in cards[most:])
-        open_count = most - 1 if is_head_late else most
-        shown = [card for position, card in enumerate(cards) if position < open_count or head in card.ids]
-        return shown, [card for card in cards if card not in shown]
+    @property
+    def cites_metrics(self) -> bool:
+        """Whether a statement or a row of the story rests on the metrics, whose charts then stand above the logs."""
+        drawn = self.lead_ups.get(self._report.lead_id)
+        if drawn is None or not drawn.plots:
+            return False
+        story = self._report.story
+        cited = {key for claim in (*story.statements, *story.impact) for key in claim.evidence}
+        has_row = any(drawn.source.guest in row.subjects for row in story.impact)
+        return has_row or (drawn.source.notable and not cited.isdisjoint(drawn.source.evidence))
+
+    @property
+    def problems(self) -> dict[str, Sequence[schema.OtherProblem]]:
+        """What else is wrong at the end of the logs, under the headings of what is new and what is known."""
+        problems = self._report.doc.summary.other_problems
+        return dict(group_by_key((KNOWN_PROBLEMS if each.long_standing else OTHER_PROBLEMS, each) for each in problems))
+
+    @property
+    def appendix_contents(self) -> str:
+        """The line of the closed appendix. It counts only what a reader of this incident may not expect."""
+        report = self._report
+        others = [other for other in report.happened if other.incident != report.lead_id and not other.long_standing]
+        ongoing = sum(other.status == Status.ONGOING for other in others)
+        known = len(self.problems.get(KNOWN_PROBLEMS, ()))
+        contents = (
+            others and count_words(len(others), "other incident") + (f" ({ongoing} ongoing)" if ongoing else ""),
+            known and count_words(known, "known problem"),
+            report.doc.findings and "findings",
+            self.lead_ups and "metrics",
+            report.doc.changes and "changes",
+            "checks",
+            "sources",
+        )
+        return f"{capitalize(join_names([str(content) for content in contents if content], None))}."
+
+    def _list_outages(self) -> list[ListedOutage]:
+        """Return the rows of the overview, unless the leading incident is all that they have."""
+        outages, _ = listed_outages(self._report, len(self._report.summary.overview.rows))
+        has_others = any(list(outage.row.incidents) != [self._report.lead_id] for outage in outages)
+        return outages if has_others else []
 
     def _other_cards(self) -> list[Card]:
         """Return the findings that belong to no incident of the summary, the most severe first."""
@@ -127,19 +135,11 @@ class Page:
         return counted | {each.id: each.id for card in cards for each in (card.finding, *card.equals)}
 
     @property
-    def is_retrospective(self) -> bool:
-        """Whether the failure is over and nothing is urgent, so that what is left to do comes last."""
-        report = self._report
-        has_caution = any(group.cautions for group in report.what_to_do if group.purpose == Purpose.NOW)
-        return report.summary.status == Status.RECOVERED and not report.first_repairs.whole and not has_caution
-
-    @property
-    def incidents_with_brief(self) -> list[schema.IncidentSummary]:
+    def incidents_with_brief(self) -> list[str]:
         """The other incidents with their own part. A report on one guest has a brief only about its subject."""
         if self._report.doc.guest_story:
             return []
-        in_full = set(self._incidents_with_details()) - {self._report.lead_id}
-        return [incident for incident in self._report.happened if incident.incident in in_full]
+        return [other.incident for other in self._report.happened if other.incident in self._in_full]
 
     def chains_of(self, incident: str) -> tuple[list[RequirementChain], int]:
         """Return the diagrams of an incident's unmet requirements, and how many more it has."""
@@ -149,17 +149,6 @@ class Page:
     def has_incident(self, incident: str) -> bool:
         """Return whether a link can lead to an incident. Of very many incidents, some are only counted."""
         return incident in self._incidents
-
-    def is_open_on_paper(self, kinds: Iterable[IncidentKind]) -> bool:
-        """Return whether a fold with these kinds contains an outage that is printed."""
-        return any(other.summary.incident == self.printed_outage for kind in kinds for other in kind.incidents)
-
-    def introduce(self, finding: schema.Finding | None) -> schema.Finding | None:
-        """Return the finding of a step on the first screen, unless the story or an earlier step is about it."""
-        if finding is None or finding.id in self._introduced:
-            return None
-        self._introduced.add(finding.id)
-        return finding
 
     def target(self, finding: str) -> str:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""
@@ -193,3 +182,7 @@ class Page:
         ):
             for part in parts:
                 yield from part.evidence[:_MOST_CITED_PER_PART]
+
+
+def _first_lines(proofs: Sequence[schema.StoryProof]) -> list[str]:
+    return list(dict.fromkeys(key for proof in proofs for key in proof.evidence[:1]))

@@ -10,14 +10,14 @@ from pveforensics.model import join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
+from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.rerun_commands import timeline_command
 from pveforensics.report.safe_text import shorten
 
-MOST_PRINTED = 25
+MOST_PRINTED = 10
 _ROWS_IN_VIEW = 15
 _LONGEST_MESSAGE = 600
-_FIRST_ERROR_NOTE = "First error on any node"
 
 _Location = tuple[str, int]  # The path and the number of a line.
 
@@ -34,6 +34,8 @@ class LogRow(NamedTuple):
     message: str
     note: str
     is_printed: bool
+    is_focus: bool
+    is_routine: bool
 
 
 class LogPeriod(NamedTuple):
@@ -48,32 +50,37 @@ class LogPane:
     """The excerpts of one incident, of which each has at least one line. `name` is the HTML id of the pane."""
 
     def __init__(
-        self, report: ReportContent, name: str, excerpts: Sequence[schema.LogExcerpt], cited: set[_Location]
+        self,
+        report: ReportContent,
+        story: schema.Story,
+        name: str,
+        excerpts: Sequence[schema.LogExcerpt],
+        cited: set[_Location],
     ) -> None:
         """`cited` holds the lines that the report cites anywhere."""
         self.name = name
         lines = [line for excerpt in excerpts for line in excerpt.lines]
-        self._focus = min(lines, key=lambda line: (not line.first_error, line.routine))
+        focus = find_focus(report, story, excerpts)
+        self.has_focus = focus is not None
+        self._focus, self._label = focus or (min(lines, key=lambda line: line.routine), "")
         self._linkable = (set(map(_location_key, lines)) & cited) | {_location_key(self._focus)}
-        self._printed = _choose_printed(lines, self._focus, _key_lines(report, excerpts[0].incident))
+        self._printed = _choose_printed(lines, self._focus, _key_lines(report, story))
         self.files = {path: index for index, path in enumerate(dict.fromkeys(line.path for line in lines))}
         self.anchors: dict[_Location, str] = {}
         self.periods = [
-            LogPeriod(excerpt, [self._row(report.clock, line) for line in excerpt.lines], _command(report, [excerpt]))
+            LogPeriod(excerpt, [self._row(report.clock, line) for line in excerpt.lines], _command(report, excerpt))
             for excerpt in excerpts
         ]
         rows = [row for period in self.periods for row in period.rows]
         self.nodes = sort_names({row.node for row in rows})
-        self.has_first_error = self._focus.first_error
         self.focus_at = self._focus.at
         self.focus_anchor = self.anchors[_location_key(self._focus)]
         self.line_count = len(rows)
-        self.routine_count = sum(line.routine for line in lines)
+        self.routine_count = sum(row.is_routine for row in rows)
         self.is_long = self.line_count - self.routine_count > _ROWS_IN_VIEW
         self.printed_count = len(self._printed)
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
         self.incomplete_nodes = _incomplete_nodes(excerpts)
-        self.command = _command(report, excerpts)
 
     def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> LogRow:
         location = _location_key(line)
@@ -81,6 +88,7 @@ class LogPane:
         if location in self._linkable and location not in self.anchors:
             anchor = self.anchors[location] = f"{self.name}-{len(self.anchors) + 1}"
         us = time_us(line.at)
+        is_focus = self.has_focus and line is self._focus
         return LogRow(
             line=line,
             anchor=anchor,
@@ -89,7 +97,9 @@ class LogPane:
             utc="Unknown" if us is None else clock.utc.stamp(us),
             node="Unknown" if line.node in ("", UNKNOWN_NODE) else line.node,
             message=shorten(line.text.strip(), _LONGEST_MESSAGE),
-            note=line.note or (_FIRST_ERROR_NOTE if line.first_error else ""),
+            note=self._label if is_focus else line.note,
+            is_focus=is_focus,
+            is_routine=line.routine and not is_focus,
             is_printed=line in self._printed,
         )
 
@@ -105,12 +115,12 @@ class LogPanes:
         self._first_anchors: dict[_Location, str] = {}
         self._current: LogPane | None = None
 
-    def start(self, incident: str) -> LogPane | None:
+    def start(self, story: schema.Story) -> LogPane | None:
         """Return the pane of an incident, which the caller must put on the page. The links that follow prefer it."""
         self._current = None
-        if excerpts := self._excerpts.get(incident):
+        if excerpts := self._excerpts.get(story.incident):
             self._started += 1
-            self._current = LogPane(self._report, f"logs{self._started}", excerpts, self._cited)
+            self._current = LogPane(self._report, story, f"logs{self._started}", excerpts, self._cited)
             for location, anchor in self._current.anchors.items():
                 self._first_anchors.setdefault(location, anchor)
         return self._current
@@ -133,13 +143,9 @@ def _incomplete_nodes(excerpts: Sequence[schema.LogExcerpt]) -> str:
     return "" if nodes & {"", UNKNOWN_NODE} else join_names(sort_names(nodes))
 
 
-def _key_lines(report: ReportContent, incident: str) -> set[_Location]:
-    """Return the lines that the narrative and the timeline of an incident link to, and those that prove its findings."""
-    summary = report.summaries.get(incident)
-    statements = [*(summary.narrative if summary else ()), *report.timelines[incident]]
-    keys = [key for statement in statements for key in statement.evidence[:1]]
-    findings = report.look_up([key for role in (summary.roles if summary else ()) for key in role.findings[:1]])
-    keys += [key for finding in findings for key in report.proof_of(finding)]
+def _key_lines(report: ReportContent, story: schema.Story) -> set[_Location]:
+    """Return the lines that prove the cause, the failure and the recovery."""
+    keys = [key for proof in story.proofs for key in proof.evidence[:1]]
     return {_location_key(report.doc.evidence[key]) for key in keys if key in report.doc.evidence}
 
 
@@ -153,10 +159,10 @@ def _choose_printed(
         is_key = line is focus or _location_key(line) in key_lines
         return not is_key, abs((time_us(line.at) or 0) - focus_us)
 
-    return set(sorted((line for line in lines if not line.routine), key=rank)[:MOST_PRINTED])
+    return set(sorted((line for line in lines if line is focus or not line.routine), key=rank)[:MOST_PRINTED])
 
 
-def _command(report: ReportContent, excerpts: Sequence[schema.LogExcerpt]) -> str:
-    """Return the command that shows all lines from the start of the first excerpt to the end of the last."""
-    edges = (time for each in excerpts for time in (each.start, each.end, each.lines[0].at, each.lines[-1].at))
+def _command(report: ReportContent, excerpt: schema.LogExcerpt) -> str:
+    """Return the command that shows all lines of the period of an excerpt."""
+    edges = (excerpt.start, excerpt.end, excerpt.lines[0].at, excerpt.lines[-1].at)
     return timeline_command(report.doc, known_times(*edges))

@@ -69,14 +69,6 @@ class Quotes:
         line = self._evidence[key]
         return self._panes.anchor_of(line) or key, _link_text(line)
 
-    def distinct_links(self, citations: Iterable[Iterable[str]]) -> list[tuple[str, str] | None]:
-        """Return the link of each sentence in a paragraph, or None if an earlier sentence has the same link."""
-        links: list[tuple[str, str] | None] = []
-        for keys in citations:
-            link = self.link(keys)
-            links.append(None if link in links else link)
-        return links
-
     def remaining(self, cited: Iterable[str]) -> tuple[list[str], int]:
         """Return the linked and cited lines that are not quoted yet, file by file, and how many more are left out."""
         linked = [key for key in self._linked if key not in self._quoted]

@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.case import schema
 from pveforensics.incidents.causes.certainty import is_unconfirmed
 from pveforensics.incidents.failures import is_undone_stop
@@ -107,12 +109,14 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
             text = " ".join(dict.fromkeys(sentences))
             yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, lines)
         if view.status == Status.NO_FAILURE and not has_rows and not view.guest:
-            yield _gap(_NOT_CHECKED)
+            yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, _NOT_CHECKED)
     if may_lack_logs(report.doc):
-        yield _gap("Part of the logs could not be read, so events may be missing.")
+        yield _unread("Part of the logs could not be read, so events may be missing.")
     elif report.has_internal_error:
-        yield _gap("Part of the analysis failed, so events may be missing.")
+        yield _unread("Part of the analysis failed, so events may be missing.")
+    elif report.is_incomplete and view.is_lead:
+        yield replace(_unread("Part of the bundle is missing or unreadable."), is_internal=True)
 
 
-def _gap(text: str) -> schema.StoryStatement:
-    return state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, text)
+def _unread(text: str) -> schema.StoryStatement:
+    return state(StoryPart.STATUS, StatementKind.UNREAD, StoryBasis.UNKNOWN, text)

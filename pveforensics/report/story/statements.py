@@ -43,6 +43,7 @@ class StatementKind(StrEnum):
     SELECTION = "selection"
     STATE = "state"
     GAP = "gap"
+    UNREAD = "unread"
     KEY_FACT = "key_fact"
     STILL_AFFECTED = "still_affected"
     DATA_LOSS = "data_loss"

@@ -1,5 +1,5 @@
 "use strict";
-// "Prepare for ticket". body.html.j2 in brief/ describes the marks that this script relies on.
+// The editor of the brief. body.html.j2 in brief/ describes the marks that this script relies on.
 (() => {
   const template = document.getElementById("brief-editor"), { frame, style } = template.dataset;
   const report = document.querySelector("main"), reportStyle = document.styleSheets[0];
@@ -112,7 +112,7 @@
       const ticket = fieldOf(draft.editor, "ticket").value.match(/[\w-]+/g) ?? [];
       const link = document.createElement("a");
       link.href = URL.createObjectURL(new Blob([asHtml(finish(draft))], { type: "text/html" }));
-      link.download = `${["incident-report", ...ticket].join("-")}.html`;
+      link.download = `${["incident-brief", ...ticket].join("-")}.html`;
       link.click();
       markSaved(draft, "Saved.");
     },

@@ -1,0 +1,59 @@
+"""Chooses the line at which the logs of a story open, and says what that line is."""
+
+from collections.abc import Iterator, Sequence
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.report.content import ReportContent
+from pveforensics.report.phrases import time_us
+from pveforensics.report.story.proofs import ProvenClaim
+from pveforensics.timebase import SECOND
+
+_LABELS = {
+    ProvenClaim.CAUSE.value: "Evidence of how it began",
+    ProvenClaim.FAILURE.value: "Evidence of the failure",
+    ProvenClaim.SIGN.value: "Evidence of the failure",
+}
+_OF_HEADLINE = "Evidence of the headline"
+
+
+class LogFocus(NamedTuple):
+    """The highlighted line of a pane."""
+
+    line: schema.ExcerptLine
+    label: str
+
+
+def find_focus(report: ReportContent, story: schema.Story, excerpts: Sequence[schema.LogExcerpt]) -> LogFocus | None:
+    """Return the last line before an unexplained crash, or else the first line that the story cites, if any is there."""
+    return _before_crash(report, story, excerpts) or next(_cited_lines(report, story, excerpts), None)
+
+
+def _before_crash(report: ReportContent, story: schema.Story, excerpts: Sequence[schema.LogExcerpt]) -> LogFocus | None:
+    """Return the last line of a node that went down silently. What proves that crash was logged only afterward."""
+    incident = report.summaries.get(story.incident)
+    crash = report.findings.get(incident.cause.finding or incident.head) if incident else None
+    crash_us = time_us(crash.start) if crash and crash.class_ == "unclean_boot" else None
+    if crash is None or crash_us is None:
+        return None
+    for excerpt in excerpts:
+        own = (line for line in excerpt.lines if line.node in crash.nodes)
+        earlier = [line for line in own if (time_us(line.at) or 0) <= crash_us + SECOND]
+        if earlier and crash_us <= (time_us(excerpt.end) or 0):
+            last = earlier[-1]
+            scope = " in this excerpt" if last.node in excerpt.incomplete_nodes else ""
+            return LogFocus(last, f"Last line of {last.node}{scope} before it went down")
+    return None
+
+
+def _cited_lines(
+    report: ReportContent, story: schema.Story, excerpts: Sequence[schema.LogExcerpt]
+) -> Iterator[LogFocus]:
+    lines = {(line.path, line.line): line for excerpt in excerpts for line in excerpt.lines}
+    claims = [(_LABELS[proof.claim], proof.evidence[:1]) for proof in story.proofs if proof.claim in _LABELS]
+    claims += [(_LABELS[proof.claim], proof.evidence[1:]) for proof in story.proofs if proof.claim in _LABELS]
+    if not story.proofs:
+        claims.append((_OF_HEADLINE, story.statements[0].evidence))
+    for label, keys in claims:
+        cited = (report.doc.evidence[key] for key in keys if key in report.doc.evidence)
+        yield from (LogFocus(lines[each.path, each.line], label) for each in cited if (each.path, each.line) in lines)
