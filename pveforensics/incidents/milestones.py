@@ -34,7 +34,7 @@ _NEARFULL = ("Ceph warned of low space",) * 2
 _NETWORK_LIKELY_LOST = ("{} likely lost its network connection", "{} likely lost their network connections")
 _NETWORK_LOST = ("{} lost its network connection", "{} lost their network connections")
 _BOOTED = ("{} booted",) * 2
-_QUORATE = ("{} had quorum again",) * 2
+_QUORATE = ("{} was back in the cluster with quorum",) * 2
 _REJOINED = ("{} rejoined the cluster",) * 2
 
 
@@ -52,7 +52,7 @@ class Milestone(Struct, frozen=True):
 
     @property
     def is_return_of_quorum(self) -> bool:
-        """Whether the node logged that it had quorum again."""
+        """Whether the node logged that it had quorum after a boot."""
         return self.sentences == _QUORATE
 
     @property

@@ -57,6 +57,8 @@ class DisplayedRepair(NamedTuple):
     protects_data: bool
     is_alternative: bool = False
     is_leftover: bool = False
+    goal: str = ""
+    """The title without its label."""
     id: str = ""
     """The ID of the repair in the JSON report. The steps that must precede a repair share it."""
 
@@ -224,6 +226,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
         protects_data=repair.stage == RepairStage.DATA,
         is_alternative=is_alternative,
         is_leftover=is_leftover,
+        goal=as_sentence(repair.goal),
         id=repair.id,
     )
 

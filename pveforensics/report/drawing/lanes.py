@@ -9,8 +9,7 @@ from pveforensics.case import schema
 from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import join_restarts, sum_periods, total_of_impact
+from pveforensics.incidents.totals import join_restarts, total_of_impact
 from pveforensics.model import NODE_ENDING_CLASSES, OutageRow
 from pveforensics.model.wording import count_words, guest_label, sort_names, without_parentheses
 from pveforensics.report.content import ReportContent
@@ -281,23 +280,22 @@ def _guest_lanes(report: ReportContent, window: tuple[int, int]) -> Iterator[Lan
         bars = [bar._replace(shorter_labels=("No network",)) for bar in losses]
         ends_of_losses = {bar.start: bar.end for bar in bars}
         for span in spans:
-            # The duration of a row that begins with the loss of the network is not that of the downtime alone.
+            # A row that begins with the loss of the network has a guest that was still running at first.
             down_from = ends_of_losses.get(span.start) if span.row.effect == "down" else None
             bars.append(Bar("down", down_from, span.end, "Down") if down_from else _guest_bar(span))
         yield Lane(guest_label(guest), _flatten(bars, window))
 
 
 def _guest_bar(span: GuestSpan) -> Bar:
-    """Return the bar of one row, such as `Down for about 75 s`."""
+    """Return the bar of one row, such as `Down`. Its duration is stated once, in the table."""
     row, start, end, effect = span
-    label = f"{effect} for {describe_length_so_far([sum_periods([row])])}"
     certainty = certainty_of([row])
     if certainty is BarCertainty.REPORTED:
-        return Bar("reported", start, end, label, (effect,))
+        return Bar("reported", start, end, effect)
     if certainty is BarCertainty.BOUNDED:
-        return Bar("bounded", start, end, f"{label} within this period", (label,))
+        return Bar("bounded", start, end, f"{effect} within this period")
     state = "down" if row.effect in _WITHOUT_WORK else "degraded"
-    return Bar(state, start, end, f"{label} (inferred)" if row.basis == "inferred" else label, (label, effect))
+    return Bar(state, start, end, f"{effect} (inferred)" if row.basis == "inferred" else effect, (effect,))
 
 
 def _network_losses_by_guest(report: ReportContent) -> Mapping[str, Sequence[schema.Interval]]:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
-from pveforensics.report.story.proofs import ProvenClaim
+from pveforensics.report.story.proofs import ProvenClaim, is_quotable
 from pveforensics.timebase import SECOND
 
 _LABELS = {
@@ -53,7 +53,8 @@ def _cited_lines(
     claims = [(_LABELS[proof.claim], proof.evidence[:1]) for proof in story.proofs if proof.claim in _LABELS]
     claims += [(_LABELS[proof.claim], proof.evidence[1:]) for proof in story.proofs if proof.claim in _LABELS]
     if not story.proofs:
-        claims.append((_OF_HEADLINE, story.statements[0].evidence))
+        of_title = (key for key in story.statements[0].evidence if key in report.doc.evidence)
+        claims.append((_OF_HEADLINE, [key for key in of_title if is_quotable(report.doc.evidence[key])]))
     for label, keys in claims:
         cited = (report.doc.evidence[key] for key in keys if key in report.doc.evidence)
         yield from (LogFocus(lines[each.path, each.line], label) for each in cited if (each.path, each.line) in lines)

@@ -91,7 +91,7 @@ def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schem
     for repair in saving:
         data = f"the data of {list_guests(repair.guests)}" if repair.guests else "data"
         text = f"A separate problem puts {data} at risk, so its repair comes before any other change."
-        yield _hazard(view, repair, text)
+        yield _about_repair(view, repair, StatementKind.HAZARD, text)
     diverged = (
         (repair, finding)
         for repair in foreign
@@ -99,12 +99,14 @@ def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schem
         if finding.class_ == "replication_divergence" and repair not in saving
     )
     for repair, finding in list(diverged)[:_MOST_HAZARDS]:
-        yield _hazard(view, repair, f"A separate problem: {as_sentence(finding.title)}")
+        yield _about_repair(
+            view, repair, StatementKind.OTHER_PROBLEM, f"A separate problem: {as_sentence(finding.title)}"
+        )
 
 
-def _hazard(view: Viewpoint, repair: schema.Repair, text: str) -> schema.StoryStatement:
+def _about_repair(view: Viewpoint, repair: schema.Repair, kind: StatementKind, text: str) -> schema.StoryStatement:
     lines = view.proof_of(repair.findings[:1])
-    statement = state(StoryPart.OTHER_MATTERS, StatementKind.HAZARD, StoryBasis.DERIVED, text, lines)
+    statement = state(StoryPart.OTHER_MATTERS, kind, StoryBasis.DERIVED, text, lines)
     return replace(statement, incident=repair.incident, repair=repair.id, is_internal=True)
 
 

@@ -156,7 +156,7 @@ def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, rec
 
 
 def _select_logged(report: ReportContent, lines: _Lines) -> _Lines:
-    return [line for line in lines if is_logged(report, line) and _is_quotable(line)]
+    return [line for line in lines if is_logged(report, line) and is_quotable(line)]
 
 
 def is_logged(report: ReportContent, line: schema.Evidence) -> bool:
@@ -166,7 +166,7 @@ def is_logged(report: ReportContent, line: schema.Evidence) -> bool:
 
 def _stands_alone(report: ReportContent, row: schema.Evidence) -> bool:
     """Return whether an undated line means something without its heading. Others are cited for what their file lacks."""
-    if not _is_quotable(row):
+    if not is_quotable(row):
         return False
     if _GUEST_CONFIGURATION.search(row.path):
         return ",ip=" not in row.text  # The brief hides the address that it is about.
@@ -191,7 +191,8 @@ def has_timestamp(line: schema.Evidence) -> bool:
     return TIME_OF_DAY.search(line.written) is not None
 
 
-def _is_quotable(line: schema.Evidence) -> bool:
+def is_quotable(line: schema.Evidence) -> bool:
+    """Return whether a line shows something to a reader, as opposed to merely dating an event."""
     return _is_verbatim(line) and not _ROUTINE.search(line.text)
 
 

@@ -14,8 +14,8 @@ _ALWAYS = frozenset(
     {"collect", "findings", "internal_error", "latest_evidence", "later_shutdown"}
     | {"nearest_outages", "requested_time", "ticket"}
 )
-_BESIDE_INCIDENT = frozenset({"confidence", "recurrence", "root_cause"})
-"""The story of any incident has its cause and how sure that is."""
+_WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "missing_evidence", "new_messages", "not_checked", "working"}
+"""An all-clear has to state its scope."""
 
 
 def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
@@ -27,10 +27,18 @@ def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 def select_facts(view: Viewpoint) -> list[schema.KeyFact]:
     """Return the key facts of the leading story. Without a failure, they are its content. The appendix has the rest."""
-    facts = view.report.summary.facts
-    if view.is_failure and view.incident.narrative:
-        return [fact for fact in facts if fact.topic in _ALWAYS]
-    return [fact for fact in facts if not (view.incident.narrative and fact.topic in _BESIDE_INCIDENT)]
+    return [fact for fact in view.report.summary.facts if _is_needed(view, fact)]
+
+
+def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
+    if view.is_failure:
+        # The report of an early release has no narrative, and its key facts take that place.
+        return fact.topic in _ALWAYS or not view.incident.narrative
+    if fact.topic == "changes":
+        return not (view.has_happened and view.incident.narrative) or view.is_old_news
+    if fact.topic == "confidence":
+        return not view.id and bool(fact.detail)  # It explains why the lines of an excerpt are harmless.
+    return fact.topic in _WITHOUT_FAILURE
 
 
 def _state_fact(fact: schema.KeyFact) -> schema.StoryStatement:
