@@ -1,12 +1,12 @@
 """Which findings are failures, and when each one happened."""
 
 import errno
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lock_holders import lock_in_error
-from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, FailureHarm, Finding, Interval
+from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Evidence, FailureHarm, Finding, Interval
 from pveforensics.model.outages import Aspect
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -141,6 +141,11 @@ def confidence_word(confidence: float) -> str:
 def nodes_of(group: Sequence[Finding]) -> list[str]:
     """Return the named nodes of all findings in a group."""
     return list(dict.fromkeys(node for finding in group for node in finding.nodes if node != UNKNOWN_NODE))
+
+
+def lines_of(findings: Iterable[Finding]) -> list[Evidence]:
+    """Return the lines of findings, for each one beginning with those that prove it."""
+    return [line for finding in findings for line in (*finding.proof, *finding.evidence)]
 
 
 def has_held_up_guest(finding: Finding) -> bool:

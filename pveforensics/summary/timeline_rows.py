@@ -13,7 +13,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.durations import bound_of
-from pveforensics.incidents.failures import failure_time, is_risk, nodes_of
+from pveforensics.incidents.failures import failure_time, is_risk, lines_of, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.start_times import first_seen
@@ -32,7 +32,6 @@ from pveforensics.model.wording import (
 )
 from pveforensics.summary.clauses import as_sentence, describe, describe_working_again, write_clause
 from pveforensics.summary.last_messages import is_logged_again, recurs_until_end
-from pveforensics.summary.stories.statements import lines_of
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 

@@ -13,6 +13,7 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     is_failure,
     is_only_observed,
+    lines_of,
     quoted_reason,
     runs_twice,
 )
@@ -31,7 +32,7 @@ from pveforensics.summary.gaps import describe_deciding_evidence
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import find_earlier_fault, with_equals
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.summary.triggers import describe_aggravation, describe_trigger, told_trigger
 from pveforensics.timebase import duration_words

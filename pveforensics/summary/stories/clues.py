@@ -5,7 +5,13 @@ from collections.abc import Iterator
 from pveforensics.history.storage.sampled_storages import find_exhaustion
 from pveforensics.history.storage.storage_signs import STORAGE_EVENTS, may_be_storage_trouble
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, is_orderly_shutdown, lacks_path_in_hook, quoted_reason
+from pveforensics.incidents.failures import (
+    failure_time,
+    is_orderly_shutdown,
+    lacks_path_in_hook,
+    lines_of,
+    quoted_reason,
+)
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
@@ -15,7 +21,7 @@ from pveforensics.model.actions import Verb
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import list_guests, list_nodes
 from pveforensics.setup.earlier.storages import storages_at
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time
 from pveforensics.timebase import MINUTE, Instant
 

@@ -8,6 +8,7 @@ from msgspec import Struct
 from pveforensics.common.grouping import only_name
 from pveforensics.findings.matched_facts import agreed_fields, matches_of, read_part
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.index.timeline_index import TimelineIndex
@@ -17,7 +18,6 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import Setup
 from pveforensics.summary.stories.guests import label_guests
-from pveforensics.summary.stories.statements import lines_of
 from pveforensics.timebase import MINUTE, Instant
 
 _MOST_CITED_MATCHES = 5

@@ -11,7 +11,7 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.fences import describe_lost_locks, describe_survivors
 from pveforensics.incidents.causes.root_cause import find_ancestors
-from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk
+from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk, lines_of
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
@@ -30,7 +30,7 @@ from pveforensics.model import (
 from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.quotes import quote_error
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 

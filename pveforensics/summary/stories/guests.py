@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age
-from pveforensics.incidents.failures import failure_time, quoted_reason
+from pveforensics.incidents.failures import failure_time, lines_of, quoted_reason
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, NarrativeTopic, join_names
@@ -15,7 +15,7 @@ from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.preludes import is_failed_reboot_after
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning
 

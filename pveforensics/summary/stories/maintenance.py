@@ -5,12 +5,12 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, GuestOutage, NarrativeRole
 from pveforensics.model.wording import list_guests
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import sentence_time
 from pveforensics.summary.total_words import times_words
 

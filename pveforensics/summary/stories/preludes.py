@@ -15,13 +15,14 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     is_reboot,
     is_skipped_at_boot,
+    lines_of,
 )
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import DAY, Instant
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
-from pveforensics.incidents.failures import is_reboot
+from pveforensics.incidents.failures import is_reboot, lines_of
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -12,7 +12,7 @@ from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import NarrativeRole, NarrativeTopic, NodeState, join_names
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import SECOND
 

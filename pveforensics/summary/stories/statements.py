@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.model import Evidence, Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
@@ -33,11 +33,6 @@ class Statement(Struct, frozen=True):
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         link = self.link if self.link in self.text else ""
         return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph, self.topic)
-
-
-def lines_of(findings: Iterable[Finding]) -> list[Evidence]:
-    """Return the lines of findings, for each one beginning with those that prove it."""
-    return [line for finding in findings for line in (*finding.proof, *finding.evidence)]
 
 
 def merge_by_time(passages: Iterable[Sequence[Statement]]) -> list[Statement]:

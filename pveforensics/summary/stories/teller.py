@@ -10,7 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
-from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, role_of_requirement
+from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, role_of_requirement
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
@@ -38,7 +38,7 @@ from pveforensics.summary.stories.preludes import (
     tell_unrequested_stops,
 )
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
-from pveforensics.summary.stories.statements import Statement, lines_of, merge_by_time, without_repeated_times
+from pveforensics.summary.stories.statements import Statement, merge_by_time, without_repeated_times
 from pveforensics.summary.tickets.narrative import tell_answers, tell_report
 from pveforensics.summary.triggers import deed_as_reason
 

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from pveforensics.incidents.failures import lines_of
 from pveforensics.model import Finding, Interval
 from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
-from pveforensics.summary.stories.statements import lines_of
 from pveforensics.timebase import MINUTE, SECOND
 
 FACTS = {
