@@ -6,12 +6,13 @@ from functools import partial
 from typing import NamedTuple
 
 from pveforensics.findings.matched_facts import conditions_hold, fill_placeholders, resolve_optional, write_names
+from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.model import Evidence, NarrativeRole
 from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
 from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.stories.context import StoryFact
 from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.stories.values import word_value
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import Instant
 
@@ -69,7 +70,7 @@ def _look_up(names_or_conditions: Sequence[str], facts: KnownFacts) -> list[Stor
 
 
 def _applies(part: Conditional, facts: KnownFacts) -> bool:
-    return conditions_hold(part, lambda name: fact.value if (fact := facts(name)) else None)
+    return conditions_hold(part, lambda name: word_value(fact.value) if (fact := facts(name)) else None)
 
 
 def _write(facts: KnownFacts, placeholder: re.Match[str], before: str) -> str | None:
@@ -78,7 +79,8 @@ def _write(facts: KnownFacts, placeholder: re.Match[str], before: str) -> str | 
     if fact is None:
         return None
     if not placeholder["form"]:
-        names = "" if isinstance(fact.value, bool) else fact.value
+        value = word_value(fact.value)
+        names = "" if isinstance(value, bool) else value
         return write_names(placeholder, (names,) if isinstance(names, str) else names, fact.count)
     if fact.at is None:
         return None

@@ -10,6 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
+from pveforensics.incidents.circumstances.story_context import StoryContext
 from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, role_of_requirement
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
@@ -21,7 +22,6 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dated import Setup
 from pveforensics.summary.stories import background, clues, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
-from pveforensics.summary.stories.context import StoryContext
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return

@@ -9,6 +9,7 @@ from small_cases import NIC_HANG, account, at, finding, line
 from pveforensics.authoring.run_examples import compare_narrative
 from pveforensics.authoring.template_lint import story_problems
 from pveforensics.errors import RulePackError
+from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.index.tracker_runs import STRICT
 from pveforensics.model import Cause, Cluster, Course, NarrativeRole, Timeline
@@ -16,7 +17,6 @@ from pveforensics.rulepack.stories import StoryExample
 from pveforensics.rulepack.story_files import load_stories
 from pveforensics.sources.identity import name_nodes
 from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.stories.context import StoryFact
 from pveforensics.summary.stories.fill import fill_story
 from pveforensics.summary.stories.statements import Statement, merge_by_time
 from pveforensics.summary.stories.teller import Storyteller

@@ -1,17 +1,23 @@
-"""The facts that stories can use. Each module describes its facts in `FACTS` and returns them from `find_facts`."""
+"""Gathers the facts of a story. Values come from `incidents.story_facts`, and the modules here add clauses.
 
+Each module describes its facts in `FACTS` and returns them from `find_facts`.
+"""
+
+import functools
 import importlib
 import pkgutil
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from types import ModuleType
 
-from pveforensics.summary.stories.context import StoryContext, StoryFact
+from pveforensics.incidents import story_facts
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact
 from pveforensics.summary.stories.fill import KnownFacts
+from pveforensics.summary.stories.values import word_value
 
 
 def list_fact_modules() -> list[str]:
     """Return the names that a story can give under `facts`."""
-    return [module.name for module in pkgutil.iter_modules(__path__)]
+    return sorted(_find_modules())
 
 
 def describe_facts(modules: Sequence[str]) -> dict[str, str]:
@@ -28,10 +34,21 @@ def gather_facts(modules: Sequence[str], context: StoryContext) -> KnownFacts:
 
     def look_up(name: str) -> StoryFact | None:
         fact = derived[name] if name in derived else context.matched_fact(name)
-        return fact if fact and fact.value else None
+        return fact if fact and word_value(fact.value) else None
 
     return look_up
 
 
 def _load(modules: Sequence[str]) -> list[ModuleType]:
-    return [importlib.import_module(f"{__name__}.{name}") for name in ("common", *modules)]
+    return [importlib.import_module(_find_modules()[name]) for name in ("common", *modules)]
+
+
+@functools.cache
+def _find_modules() -> Mapping[str, str]:
+    """Return the full name of each module by the name that a story gives."""
+    packages = {story_facts.__name__: story_facts.__path__, __name__: __path__}
+    return {
+        module.name: f"{package}.{module.name}"
+        for package, path in packages.items()
+        for module in pkgutil.iter_modules(path)
+    }

@@ -3,12 +3,12 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.quotes import quote_error
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_end, describe_reason, time_of_last
 from pveforensics.summary.triggers import told_trigger
 

@@ -2,9 +2,9 @@
 
 from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.causes.fences import WITHOUT_QUORUM, describe_lost_locks, find_fence_facts, mechanism_clause
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.model import LIKELY
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_own_reason, describe_reason
 from pveforensics.timebase import MINUTE
 

@@ -1,8 +1,9 @@
 """The facts about nodes that lost quorum."""
 
+from pveforensics.incidents.causes.fences import was_ha_disarmed
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.model import LIKELY
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.summary.stories.general import describe_own_reason, describe_reason
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -31,5 +32,5 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "last_turn": StoryFact(at=max(starts)) if is_in_turns else None,
         "last_loss": None if is_simultaneous else StoryFact(at=max(starts)),
         "reason": describe(context.incident, context.group),
-        "is_disarmed": bool(context.index.series("ha:cluster", "disarmed").spans.around(min(starts), 0)),
+        "is_disarmed": was_ha_disarmed(context.index, min(starts)),
     }

@@ -1,7 +1,7 @@
 """The facts about a kernel panic or oops."""
 
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import failure_time
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "crash": "The crash, if there was only one.",

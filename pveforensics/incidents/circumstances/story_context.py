@@ -1,6 +1,6 @@
 """What a module of facts can read, and what it returns."""
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import TypeAlias
 
 from msgspec import Struct
@@ -13,16 +13,35 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Finding, StepMatch
-from pveforensics.model.wording import list_nodes
+from pveforensics.model.actions import Action
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import Setup
-from pveforensics.summary.stories.guests import label_guests
 from pveforensics.timebase import MINUTE, Instant
 
 _MOST_CITED_MATCHES = 5
 
-FactValue: TypeAlias = str | bool | Sequence[str]
+
+class GuestNames(Struct, frozen=True):
+    """The name of each of some guests by its ID. It is empty if the bundle does not have it."""
+
+    names: Mapping[str, str]
+
+
+class NodeGroup(Struct, frozen=True):
+    """Some nodes, and the size of their cluster at the time, which is 0 if it is unknown."""
+
+    names: Collection[str]
+    cluster_size: int
+
+
+class ErrorToQuote(Struct, frozen=True):
+    """The whole text of an error, which a sentence quotes."""
+
+    text: str
+
+
+FactValue: TypeAlias = str | bool | Sequence[str] | GuestNames | NodeGroup | ErrorToQuote | Action
 
 
 class StoryFact(Struct, frozen=True):
@@ -123,14 +142,14 @@ class StoryContext(Struct, frozen=True):
         return StoryFact(value, (*dating, *lines), at, findings)
 
     def name_guests(self, guests: Iterable[str]) -> StoryFact:
-        """Return a fact such as `VM 100 (dc01)` or `12 guests`."""
+        """Return a fact that reads `VM 100 (dc01)` or `12 guests`."""
         names = {guest: self.index.record_of(guest).name for guest in guests}
-        return StoryFact(label_guests(names), count=len(names))
+        return StoryFact(GuestNames(names), count=len(names))
 
     def name_nodes(self, nodes: Iterable[str]) -> StoryFact:
-        """Return a fact such as `alpha and beta` or `all 3 nodes`."""
+        """Return a fact that reads `alpha and beta` or `all 3 nodes`."""
         names = set(nodes)
-        return StoryFact(list_nodes(names, self.index.count_nodes(self.finding.start)), count=len(names))
+        return StoryFact(NodeGroup(names, self.index.count_nodes(self.finding.start)), count=len(names))
 
 
 def first_event(events: Iterable[Event], field: str = "") -> StoryFact | None:

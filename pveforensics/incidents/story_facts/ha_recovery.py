@@ -2,9 +2,8 @@
 
 from collections.abc import Sequence
 
+from pveforensics.incidents.circumstances.story_context import ErrorToQuote, StoryContext, StoryFact, StoryFacts
 from pveforensics.model import Finding, Interval, join_names
-from pveforensics.summary.quotes import quote_error
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
 
 FACTS = {
@@ -72,7 +71,7 @@ def _find_first_start(context: StoryContext, guest: str, start: Instant) -> Stor
     return {
         "retry_failed": StoryFact(last.node, last.evidence, retried) if last.node != first.node else None,
         "start_failed": StoryFact(first.node, first.evidence, at, failures),
-        "start_error": quote_error(error) if error else None,
+        "start_error": ErrorToQuote(error) if error else None,
     }
 
 

@@ -2,9 +2,9 @@
 
 from msgspec.structs import replace
 
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.impact.last_backups import backups_by_guest
 from pveforensics.rulepack.errors import look_up_error
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "unsaved": "The guests whose backup failed.",

@@ -2,8 +2,8 @@
 
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.history.nodes.promised_memory import overcommitment_of_memory
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.index.evidence import line_of_field, whole_number
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "memory": "The size of the node's memory.",

@@ -2,8 +2,8 @@
 
 from pveforensics.bundle.limits import KIB, size_words
 from pveforensics.findings.matched_facts import matches_of
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts, first_event
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "type": "The type of the storage, such as `nfs` or `zfspool`.",

@@ -1,8 +1,8 @@
 """The facts of a replication job that cannot update its replica."""
 
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts, first_event
 from pveforensics.incidents.implied_actions import find_set_aside_disks
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "job": "The ID of the job.",

@@ -1,6 +1,6 @@
 """The facts of a disk with I/O errors, and of the file system on it."""
 
-from pveforensics.summary.stories.context import StoryContext, StoryFacts, first_event
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFacts, first_event
 
 FACTS = {
     "operation": "`READ` or `WRITE`, for the first request that failed.",

@@ -1,11 +1,11 @@
 """The facts about a node name that pmxcfs could not resolve."""
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts, first_event
 from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.model import Event
 from pveforensics.setup.dependencies.node_name import management_address
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts, first_event
 
 FACTS = {
     "is_name_unresolved": "pmxcfs could not resolve the name of its node.",

@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import lines_of
 from pveforensics.model import Finding, Interval
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import MINUTE, SECOND
 
 FACTS = {

@@ -1,11 +1,11 @@
 """The facts about nodes that lost their corosync connection."""
 
 from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import lines_of
 from pveforensics.outlook.cluster_state.network import links_of_member
 from pveforensics.outlook.cluster_state.settings import corosync_settings
 from pveforensics.setup.dated import setup_of
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "contact_lost": "The loss of the connection, if it happened once and at a known time.",

@@ -1,6 +1,6 @@
 """The facts about a node whose loss only the other nodes logged."""
 
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import MINUTE
 
 FACTS = {

@@ -4,7 +4,7 @@ from pveforensics.history.guests.erased_guests import find_erasing_restore
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import task_logs_by_upid
 from pveforensics.history.operations.record import GuestRequest
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import FOREVER_US
 
 FACTS = {

@@ -1,10 +1,8 @@
 """The facts about a guest that a user stopped, or whose process ended without a request."""
 
-from pveforensics.model.action_wording import describe_deed
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.model.actions import Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.model.wording import guest_label
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "stopped": "The stop, if there was one of a single guest.",
@@ -33,7 +31,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "stopped": context.fact_of([finding]),
         "guest_type": guest.partition(":")[0],
         "request": operation if operation in _NAMED_OPERATIONS else None,
-        "hook_owner": guest_label(owner, context.index.name_of_guest(owner)) if owner else None,
+        "hook_owner": context.name_guests([owner]) if owner else None,
         "is_unmanaged": not is_managed and context.configuration.resources is not None,
         "stays_down": StoryFact(stop.end is None, guests=(guest,)),
         "restart": _find_restart(context, guest),
@@ -46,4 +44,4 @@ def _find_restart(context: StoryContext, guest: str) -> StoryFact | None:
         return None
     actions = context.index.actions.on_resource(Resource(ResourceKind.GUEST, guest), stop.start.us, stop.end.us)
     start = next((action for action in reversed(actions) if action.verb is Verb.START), None)
-    return StoryFact(describe_deed(start), start.evidence, start.at) if start else None
+    return StoryFact(start, start.evidence, start.at) if start else None

@@ -6,18 +6,18 @@ from typing import NamedTuple
 
 from pveforensics.bundle.limits import MIB, size_words
 from pveforensics.history.storage.thin_provisioning import find_first_warning, find_grown_guest, overcommitment_of_pool
+from pveforensics.incidents.circumstances.story_context import (
+    StoryContext,
+    StoryFact,
+    StoryFacts,
+    first_event,
+)
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import Snapshot
 from pveforensics.model.wording import count_words
 from pveforensics.setup.dependencies.disks import name_thin_pool
 from pveforensics.setup.parts import parse_mib
-from pveforensics.summary.stories.context import (
-    StoryContext,
-    StoryFact,
-    StoryFacts,
-    first_event,
-)
 
 FACTS = {
     "pool": "The name of the pool, such as `pve/data`.",

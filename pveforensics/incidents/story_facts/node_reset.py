@@ -1,8 +1,8 @@
 """The facts about a node that went down without a shutdown."""
 
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import failure_time
 from pveforensics.model import Finding
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import SECOND
 
 FACTS = {

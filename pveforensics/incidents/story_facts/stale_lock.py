@@ -1,10 +1,10 @@
 """The facts about a guest lock that no task holds."""
 
 from pveforensics.history.actions.resources import guest_resource
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.model import StepMatch
 from pveforensics.model.actions import Verb
 from pveforensics.sources.task_types import NO_RESULT, noun_of_task
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import FOREVER_US
 
 FACTS = {

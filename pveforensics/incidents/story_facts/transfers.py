@@ -1,7 +1,7 @@
 """The facts of the migrations that failed because their target could not receive guests."""
 
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "first_migration": "The guest of the first failed migration, with the time of the failure.",

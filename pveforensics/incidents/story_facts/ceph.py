@@ -1,8 +1,8 @@
 """The facts of a Ceph cluster that blocks I/O."""
 
 from pveforensics.history.storage.ceph_settings import find_low_full_ratio
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.index.evidence import line_of_field, lines_of_rows
-from pveforensics.summary.stories.context import StoryContext, StoryFact, StoryFacts
 
 FACTS = {
     "stopped": "The daemons that were stopped on request, with the time of the last request.",
