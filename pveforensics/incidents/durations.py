@@ -5,6 +5,9 @@ from collections.abc import Sequence
 from pveforensics.model import ImpactRow
 from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_words, upper_bound_words
 
+BRIEF_S = 5
+"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
+
 
 def bound_of(meaning: Meaning) -> str:
     """Return how a table qualifies a time: `exact`, `earliest`, `latest` or `detected`."""
@@ -24,9 +27,17 @@ def bounded_duration(seconds: float, bound: str) -> str:
     return f"about {duration_words(seconds)}" if bound == "about" else duration_words(seconds)
 
 
+BRIEF_S = 5
+"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
+
+
 def bound_of_span(start: Instant, end: Instant) -> str:
     """Return how the time between two edges is to be read: `exact`, `at_least`, `at_most` or `about`."""
     return bound_of_edges(bound_of(start.meaning), bound_of(end.meaning))
+
+
+BRIEF_S = 5
+"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
 def bound_of_edges(start_bound: str, end_bound: str) -> str:
@@ -48,6 +59,10 @@ def bound_so_far(start_bound: str) -> str:
 def duration_between(start: Instant, end: Instant) -> str:
     """Return the time from a start to an end, with the bound that follows from their meanings."""
     return bounded_duration(end.seconds_since(start), bound_of_span(start, end))
+
+
+BRIEF_S = 5
+"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
 def bound_of_duration(row: ImpactRow) -> str:

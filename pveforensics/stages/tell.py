@@ -7,6 +7,8 @@ from pveforensics.clocks import DatedEvents
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.assess import Assessment
+from pveforensics.incidents.circumstances.case_leads import find_case_leads
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case
@@ -27,7 +29,7 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     case, assessment = decided
     case = replace(case, downtimes=assessment.table.downtimes, outages=assessment.table.rows)
     planner = RepairPlanner(pack.procedures, observed.view)
-    teller = Storyteller(pack.stories, observed.view)
+    teller = Storyteller(pack.stories, CircumstanceFinder(observed.view))
     if case.options.guest is not None:
         from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
 
@@ -52,7 +54,9 @@ def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEve
 def _add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
     """Return the case with the leads for its unknown causes. If they fail, the case only gains a note."""
     notes = list(case.notes)
-    with_leads = attempt(notes, case, add_leads, case, assessment, messages, view, loss="the leads were left out")
+    loss = "the leads were left out"
+    leads = attempt(notes, None, find_case_leads, case, assessment, messages, view, loss=loss)
+    with_leads = attempt(notes, case, add_leads, case, leads, loss=loss) if leads else case
     return replace(with_leads, notes=tuple(notes))
 
 

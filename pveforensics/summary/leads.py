@@ -6,19 +6,16 @@ from msgspec.structs import replace
 
 from pveforensics.advice.answered_checks import without_answered_checks
 from pveforensics.common.masking import mask_secrets
-from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
+from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.assess import Assessment
-from pveforensics.incidents.causes.leads import LeadFinder, Occurrence, find_later_network_work
+from pveforensics.incidents.causes.leads import Occurrence
+from pveforensics.incidents.circumstances.case_leads import CaseLeads
 from pveforensics.incidents.failed_objects import (
     Obstruction,
     WaitingProcess,
-    find_blocked_work,
-    find_obstructions,
     is_unfinished_task,
 )
-from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Case, KeyFact, Status
+from pveforensics.model import Case, KeyFact
 from pveforensics.model.action_wording import describe_actions, describe_login, name_command, name_resource
 from pveforensics.model.actions import Action
 from pveforensics.model.summary import Lead
@@ -26,7 +23,6 @@ from pveforensics.summary.quotes import quote_within
 
 _QUOTED_WORDS = 24
 _QUOTED_CHARACTERS = 240
-_MOST_OBSTRUCTIONS = 3
 _WAITS = {
     "fuse": "waiting for a FUSE mount",
     "nfs": "waiting for an NFS server",
@@ -37,39 +33,18 @@ _WAITS = {
 }
 
 
-def add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
-    """Return a summarized case with the leads of each incident that has a narrative, and with the related key facts."""
-    index, incidents, _ = assessment
+def add_leads(case: Case, leads: CaseLeads) -> Case:
+    """Return a summarized case with the leads of its incidents, and with the related key facts."""
     summary = case.summary
-    finder = LeadFinder(index, messages)
-    narrated = {entry.incident for entry in summary.incidents if entry.narrative}
-    shown = [incident for incident in incidents if incident.id in narrated]
-    shown.sort(key=lambda incident: (incident.id != summary.incident, incident.rank))
-    found = {incident.id: finder.leads_of(incident) for incident in shown}
+    found, obstructions, new_messages, later_work = leads
     entries = tuple(replace(entry, leads=word_leads(found.get(entry.incident, ()))) for entry in summary.incidents)
-
-    first_leads = found.get(summary.incident or "", ())
-    obstructions = [sign for sign in find_obstructions(index, shown, messages, view) if sign not in first_leads]
-    is_all_clear = summary.status is Status.NO_FAILURE and case.guest_story is None
-    if is_all_clear:
-        obstructions += find_blocked_work(index, view)
-    obstructions = obstructions[:_MOST_OBSTRUCTIONS]
     facts = list(as_key_fact("latest_evidence", list(map(_word_obstruction, obstructions))))
-    if is_all_clear:
-        facts += as_key_fact("new_messages", word_leads(finder.new_at_last_boot()))
-    later = _describe_later_work(case, assessment)
+    facts += as_key_fact("new_messages", word_leads(new_messages))
+    later = as_key_fact("later_work", word_leads(later_work))
     steps = without_answered_checks(case, {sign.node for sign in obstructions if isinstance(sign, WaitingProcess)})
     return replace(
         case, steps=steps, summary=replace(summary, incidents=entries, facts=(*facts, *summary.facts, *later))
     )
-
-
-def _describe_later_work(case: Case, assessment: Assessment) -> Iterator[KeyFact]:
-    """Yield the work on the network after the leading incident, unless a time or a guest was asked for."""
-    index, incidents, _ = assessment
-    lead = next((incident for incident in incidents if incident.id == case.summary.incident), None)
-    if lead is not None and not (case.options.at or case.reported) and case.guest_story is None:
-        yield from as_key_fact("later_work", word_leads(find_later_network_work(index, lead)))
 
 
 def as_key_fact(topic: str, leads: Sequence[Lead]) -> Iterator[KeyFact]:

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import BRIEF_S
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Evidence, GuestOutage, ImpactRow, Phrase, StoryRow
@@ -24,8 +25,6 @@ _PURPOSES = {
 }
 _VERBS = {"hibernation": "hibernated", "migration": "migrated", "reboot": "rebooted", "stop": "stopped"}
 _MOST_ROWS = 8
-BRIEF_S = 5
-"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
 class PlannedStop(NamedTuple):

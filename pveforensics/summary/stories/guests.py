@@ -2,9 +2,8 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
-from msgspec import Struct
-
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.circumstances.start_settings import StartSettings
 from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.failures import failure_time, lines_of, quoted_reason
 from pveforensics.incidents.length_words import joint_duration
@@ -56,15 +55,6 @@ def label_guests(names: Mapping[str, str]) -> str:
     if len(names) > _MOST_NAMES:
         return list_guests(names, _MOST_IDS)
     return join_names([guest_label(guest, names[guest]) for guest in sort_names(names)])
-
-
-class StartSettings(Struct, frozen=True):
-    """What starts the guests of an incident."""
-
-    managed: Collection[str] = ()
-    """The collected HA resources, for the guests that are still down. Without any, HA is not worth mentioning."""
-    manual: Collection[str] = ()
-    """The guests that neither HA nor the boot of their node was going to start."""
 
 
 class GuestPart:

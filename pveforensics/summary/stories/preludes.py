@@ -1,30 +1,28 @@
 """Tells what is logged before a failure, as an order of events and without claiming a cause."""
 
 from collections.abc import Collection, Iterator, Sequence
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.openings import find_opening_action, find_repetitions
+from pveforensics.incidents.circumstances.preludes import find_earlier_disk_errors, find_opening_shutdowns
 from pveforensics.incidents.failures import (
     failure_time,
     has_held_up_guest,
     is_failed_start,
     is_reboot,
-    is_skipped_at_boot,
     lines_of,
 )
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.timebase import DAY, Instant
+from pveforensics.timebase import Instant
 
 _PURPOSES = {
     "reboot": "for a requested reboot",
@@ -40,16 +38,7 @@ _DEEDS = {
     "rollback": "began a snapshot rollback, which stopped {guests}",
     "stop": "stopped {guests}",
 }
-_DISK_RULES = frozenset(
-    {"disk-errors", "disk-vanished", "several-disks-fail", "disks-fail-behind-one-controller", "disk-controller-fails"}
-)
 _MOST_DEVICES = 6
-
-
-class _DiskError(NamedTuple):
-    at: Instant
-    line: Evidence
-    fault: Finding
 
 
 def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
@@ -116,11 +105,7 @@ def tell_opening_shutdowns(
     index: CaseIndex, incident: AssessedIncident, covered: Collection[str]
 ) -> Iterator[Statement]:
     """Yield the reboots from which guests did not return, or only without a network. These precede the failure."""
-    restarts = [down for down in incident.guests if down.is_failed_restart]
-    restarts += _stops_before_skipped_starts(index, incident)
-    restarts += _stops_before_boot_without_network(index, incident)
-    ends = index.look_up(dict.fromkeys(key for down in restarts for key in down.ended_by[:1] if key not in covered))
-    shutdowns = sorted((end for end in ends if end.rule == "orderly-shutdown"), key=time_order)
+    shutdowns = [shutdown for shutdown in find_opening_shutdowns(index, incident) if shutdown.id not in covered]
     by_deed = group_by_key(("rebooted" if is_reboot(shutdown) else "shut down", shutdown) for shutdown in shutdowns)
     for deed, alike in by_deed.items():
         times = [shutdown.start for shutdown in alike if shutdown.start]
@@ -128,30 +113,6 @@ def tell_opening_shutdowns(
             continue
         text = _describe_shutdowns({shutdown.nodes[0] for shutdown in alike}, deed, times)
         yield Statement(NarrativeRole.MECHANISM, text, lines_of(alike), deed, times[0], topic=NarrativeTopic.PRELUDE)
-
-
-def _stops_before_skipped_starts(index: CaseIndex, incident: AssessedIncident) -> Iterator[GuestOutage]:
-    """Yield the downtimes of the guests that a boot left off. These count as planned, so no failure has them."""
-    for skipped in filter(is_skipped_at_boot, incident.view.group):
-        downtimes = (down for guest in skipped.guests for down in index.outages_of(guest))
-        yield from (down for down in downtimes if down.down_from == skipped.start)
-
-
-def _stops_before_boot_without_network(index: CaseIndex, incident: AssessedIncident) -> Iterator[GuestOutage]:
-    """Yield the downtimes for a reboot, if the network of the node failed between its boot and the start of a guest."""
-    head = incident.view.head
-    if head.class_ != "network_failure" or head.start is None or len(head.nodes) != 1:
-        return
-    node, failed_us = head.nodes[0], head.start.us
-    downtimes = (
-        down for row in incident.impact for down in index.downtimes_of(row.guest).touching(failed_us, failed_us)
-    )
-    for down in downtimes:
-        if down.down_from is None or down.node_before != node:
-            continue
-        was_rebooted = any(map(is_reboot, index.look_up(down.ended_by[:1])))
-        if was_rebooted and index.returns_of(node).any_between(down.down_from.us, failed_us):
-            yield down
 
 
 def _describe_shutdowns(nodes: Collection[str], deed: str, times: Sequence[Instant]) -> str:
@@ -205,9 +166,7 @@ def tell_earlier_disk_errors(
 ) -> Iterator[Statement]:
     """Yield the disk errors that a node logged in the last day before it hung or went down."""
     head = incident.view.head
-    if head.start is None or len(head.nodes) != 1 or not (head.is_node_end or head.class_ == "kernel_crash"):
-        return
-    errors = [error for error in _disk_errors_before(index, head.nodes[0], head.start) if error.fault.id not in covered]
+    errors = [error for error in find_earlier_disk_errors(index, incident) if error.fault.id not in covered]
     if not errors:
         return
     devices = sort_names({name for error in errors for name in _devices_of(error.fault)})
@@ -217,14 +176,6 @@ def tell_earlier_disk_errors(
     )
     lines = (errors[0].line, errors[-1].line)
     yield Statement(NarrativeRole.MECHANISM, text, lines, "disk errors", topic=NarrativeTopic.EXPLANATION)
-
-
-def _disk_errors_before(index: CaseIndex, node: str, failed_at: Instant) -> list[_DiskError]:
-    since_us = failed_at.us - DAY
-    near = index.dated_findings.touching(since_us, failed_at.us)
-    faults = (finding for finding in near if finding.rule in _DISK_RULES and finding.nodes == (node,))
-    errors = (_DiskError(line.at, line, fault) for fault in faults for line in fault.evidence if line.at)
-    return sorted((error for error in errors if since_us <= error.at.us <= failed_at.us), key=lambda error: error.at.us)
 
 
 def _devices_of(fault: Finding) -> list[str]:

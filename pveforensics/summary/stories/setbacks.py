@@ -2,19 +2,15 @@
 
 from collections.abc import Collection, Iterator
 
-from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.failure_rows import SAME_SPAN_US
+from pveforensics.incidents.circumstances.relapses import find_nodes_down_again, find_power_off
 from pveforensics.incidents.failures import is_reboot, lines_of
-from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.index.sorted_times import SortedTimes
-from pveforensics.model import NarrativeRole, NarrativeTopic, NodeState, join_names
+from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.timebase import SECOND
 
 _MOST_LISTED = 3
 _DEPARTURES = ("corosync-stopped", "left-cleanly", "removed-while-running", "stop-announced")
@@ -58,7 +54,7 @@ def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
     lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
     if incident.view.head.is_node_end:
         # The story of a node's end dates only the first one, and the table of the brief joins them all.
-        text = f"{list_nodes(_nodes_down_again(incident))} went down again {when}."
+        text = f"{list_nodes(find_nodes_down_again(incident))} went down again {when}."
         yield Statement(NarrativeRole.EFFECT, text, lines, at=later[0])
     else:
         yield Statement(
@@ -68,43 +64,10 @@ def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
 
 def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield a long shutdown between the periods of an outage. The table would suggest that all had worked meanwhile."""
-    first_us, last_us = incident.main.first.end_us, incident.main.last.start_us
-    nodes = (logs.nodes[name] for name in _affected_nodes(incident) if name in logs.nodes)
-    stops = ((node.name, period) for node in nodes for period in node.periods if period.planned)
-    between = {
-        name: (period.start, period.end, period.evidence)
-        for name, period in stops
-        if period.state is NodeState.SHUT_DOWN and period.start and period.end
-        if _is_long_and_within(period.start.us, period.end.us, first_us, last_us)
-    }
-    if not between:
+    power_off = find_power_off(logs, incident)
+    if power_off is None:
         return
-    starts, ends, lines = zip(*between.values(), strict=True)
-    if max(starts) >= min(ends):
-        return  # The nodes were off in turn, so no period holds for all of them.
-    subject = f"{list_nodes(between, logs.count_nodes())} {'was' if len(between) == 1 else 'were'}"
-    text = f"From {max(starts).utc_words()} to {min(ends).utc_words()}, {subject} shut down on request."
-    yield Statement(NarrativeRole.EFFECT, text, lines[0], at=max(starts))
-
-
-def _affected_nodes(incident: AssessedIncident) -> list[str]:
-    return sorted({name for finding in incident.view.findings for name in finding.nodes})
-
-
-def _is_long_and_within(start_us: int, end_us: int, first_us: int, last_us: int) -> bool:
-    return first_us <= start_us and start_us + LONG_OUTAGE_S * SECOND <= end_us <= last_us
-
-
-def _nodes_down_again(incident: AssessedIncident) -> set[str]:
-    """Return the node of the main failure, and the others that failed with it each time."""
-    head = incident.view.head
-    alike = (end for end in incident.view.own_problems if end.rule == head.rule)
-    by_node = group_by_key((node, end.start) for end in alike for node in end.nodes if end.start)
-    nodes = set(head.nodes)
-    for node, starts in by_node.items():
-        ends = SortedTimes.build(starts)
-        if all(
-            ends.any_between(row.start_us - SAME_SPAN_US, row.start_us + SAME_SPAN_US) for row in incident.main.rows
-        ):
-            nodes.add(node)
-    return nodes
+    nodes, start, end, lines = power_off
+    subject = f"{list_nodes(nodes, logs.count_nodes())} {'was' if len(nodes) == 1 else 'were'}"
+    text = f"From {start.utc_words()} to {end.utc_words()}, {subject} shut down on request."
+    yield Statement(NarrativeRole.EFFECT, text, lines, at=start)

@@ -1,7 +1,6 @@
 """Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
 
 from collections.abc import Collection, Iterable, Iterator, Sequence
-from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -10,22 +9,19 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
-from pveforensics.incidents.circumstances.story_context import StoryContext
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
 from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, role_of_requirement
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.tracker_runs import attempt
-from pveforensics.model import Event, Finding, ImpactRow, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
-from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.dated import Setup
 from pveforensics.summary.stories import background, clues, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
-from pveforensics.summary.stories.guests import GuestPart, StartSettings
+from pveforensics.summary.stories.guests import GuestPart
 from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.maintenance import tell_chores
 from pveforensics.summary.stories.preludes import (
@@ -51,20 +47,20 @@ _Group = Sequence[Finding]
 class Storyteller:
     """Holds what stories need apart from the case. A stored report lacks it, and gets the general form."""
 
-    def __init__(self, stories: Iterable[StoryTemplate] = (), view: TimelineIndex | None = None) -> None:
+    def __init__(self, stories: Iterable[StoryTemplate] = (), finder: CircumstanceFinder | None = None) -> None:
         ordered = sorted(stories, key=lambda story: story.id)
         self._by_rule = group_by_key((rule, story) for story in ordered for rule in story.rules)
-        self._view = view
+        self._finder = finder or CircumstanceFinder()
         self.notes: list[str] = []
 
     def write_narrative(self, index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
         """Return the sentences about one incident in reading order, each once."""
         if incident.is_only_reported:
-            return tell_report(index, incident, self._view)
+            return tell_report(index, incident, self._finder)
         # A requested stop has a list of steps only with a ticket.
         is_listed_as_step = incident.is_undone_stop and incident.response is not None
         by_text: dict[str, NarrativeSentence] = {}
-        statements = _Narration(self, index, incident).write()
+        statements = _Narration(self, index, incident, self._finder.circumstances_of(index, incident)).write()
         # The headline for a late ticket only dates the outage, so the story has to say what failed.
         for statement in map(_as_other_failure, statements) if incident.late_ticket else statements:
             is_step = is_listed_as_step and statement.role is NarrativeRole.RECOVERY
@@ -73,9 +69,9 @@ class Storyteller:
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
         """Return the sentences of the first story that can tell a group of equal findings, if there is one."""
-        if self._view is None or group[0].earlier:
+        context = self._finder.context_of(index, incident, group)
+        if context is None:
             return []
-        context = StoryContext(index, incident, group, self._view)
         for story in self._by_rule.get(context.finding.rule, ()):
             if doubt_about(context.finding) and not story.hedges:
                 continue
@@ -85,49 +81,6 @@ class Storyteller:
             if any(sentence.statement.role not in (*_LABELED_ROLES, NarrativeRole.RECOVERY) for sentence in sentences):
                 return sentences
         return []
-
-    def start_settings(self, incident: AssessedIncident) -> StartSettings:
-        """Return what starts the guests of an incident, as far as the bundle has their configuration."""
-        if self._view is None:
-            return StartSettings()
-        setup = Setup(self._view)
-        manual = {row.guest for row in incident.impact if _needed_manual_start(setup, row)}
-        return StartSettings(self._managed_guests, manual)
-
-    def tell_full_storage(self, index: CaseIndex, incident: AssessedIncident) -> list[Statement]:
-        """Return what only the metrics show about the storage of a guest that failed."""
-        if self._view is None:
-            return []
-        return list(clues.tell_full_storage(index, incident, self._view))
-
-    def tell_unaffected_clients(self, incident: AssessedIncident) -> list[Statement]:
-        """Return what the other nodes show about a storage that one node lost."""
-        if self._view is None:
-            return []
-        return list(clues.tell_unaffected_clients(incident, self._view))
-
-    def find_removals_from_ha(self, incident: AssessedIncident) -> dict[str, Event]:
-        """Return the line of the removal for each guest that HA no longer managed when its node failed."""
-        if self._view is None:
-            return {}
-        setup = Setup(self._view)
-        with_node = (down for down in incident.guests if down.state == "node" and not down.planned)
-        removals = {down.guest: setup.removal_from_ha(down.guest, down.down_from) for down in with_node}
-        return {guest: removal for guest, removal in removals.items() if removal}
-
-    @cached_property
-    def _managed_guests(self) -> set[str]:
-        resources = None if self._view is None else configuration_of_view(self._view).resources
-        return {resource.sid for resource in resources or ()}
-
-
-def _needed_manual_start(setup: Setup, row: ImpactRow) -> bool:
-    """Return whether neither HA nor the boot of its node was going to start a guest when it went down."""
-    guest = setup.guest(row.guest, row.start).value
-    if not setup.has_all_guests or guest is None or not guest.options:
-        return False
-    is_managed = setup.ha_resource(row.guest, row.start).value is not None
-    return not is_managed and setup.option(row.guest, "onboot", row.start).value in ("", "0")
 
 
 def _as_other_failure(statement: Statement) -> Statement:
@@ -144,10 +97,11 @@ def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) ->
 class _Narration:
     """Writes one narrative, and records what has been said so that nothing is said twice."""
 
-    def __init__(self, teller: Storyteller, index: CaseIndex, incident: AssessedIncident) -> None:
+    def __init__(self, teller: Storyteller, index: CaseIndex, incident: AssessedIncident, found: Circumstances) -> None:
         self._teller = teller
         self._index = index
         self._incident = incident
+        self._found = found
         self._general = GeneralForm(index, incident)
         self._covered: dict[str, Finding] = {}
         self._with_recovery: set[str] = set()
@@ -155,7 +109,7 @@ class _Narration:
         self._replaced: set[str] = set()
         self._labeled: list[Statement] = []
         self._next_obstacles: list[Statement] = []
-        self._clues_of_peers = teller.tell_unaffected_clients(incident)
+        self._clues_of_peers = list(clues.tell_unaffected_clients(found.unaffected_clients))
 
     def write(self) -> Iterator[Statement]:
         """Yield what happened, why it became an outage, and what is unknown. A claim without a line is left out."""
@@ -188,7 +142,7 @@ class _Narration:
     def _tell_events(self) -> list[Statement]:
         index, incident = self._index, self._incident
         chain = self._tell_chain()
-        guests = GuestPart(incident, self._covered, self._teller.start_settings(incident))
+        guests = GuestPart(incident, self._covered, self._found.start_settings)
         if SharedPart.GUESTS not in self._replaced:
             self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
         consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
@@ -202,7 +156,7 @@ class _Narration:
         if SharedPart.SURVIVORS not in self._replaced:
             effects += map(Statement.as_detail, self._general.tell_survivors())
         restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
-        restarts += background.tell_removals_from_ha(self._teller.find_removals_from_ha(incident))
+        restarts += background.tell_removals_from_ha(self._found.removals_from_ha)
         restarts += clues.tell_left_out(index, incident)
         restarts += background.tell_old_replica(index, incident, self._covered)
         aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
@@ -221,7 +175,7 @@ class _Narration:
             [*tell_opening_action(index, incident)],
             [*tell_repetition(index, incident)],
             [*tell_unrequested_stops(incident, self._covered)],
-            self._teller.tell_full_storage(index, incident),
+            [*clues.tell_full_storages(self._found.full_storages)],
         ]
         effects += clues.tell_stale_mount(index, incident)
         effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
 from pveforensics.incidents.failures import is_failed_start, is_skipped_at_boot
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.network_restarts import as_network_restart, guests_running_through
@@ -15,7 +16,6 @@ from pveforensics.incidents.tickets.actions import find_earlier_changes
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.tickets.needs import find_planned_losses, nodes_of_subject
 from pveforensics.incidents.totals import sum_periods
-from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import (
@@ -47,7 +47,7 @@ _ON_NETWORK = ("vm", "ct", "node", "web")
 
 
 def tell_report(
-    index: CaseIndex, incident: AssessedIncident, view: TimelineIndex | None
+    index: CaseIndex, incident: AssessedIncident, finder: CircumstanceFinder
 ) -> tuple[NarrativeSentence, ...]:
     """Return the narrative of an incident that has only tickets. Only a defect of that time is stated as a cause."""
     matches = incident.tickets[:_MOST_TICKETS]
@@ -57,14 +57,20 @@ def tell_report(
     sentences = [*_tell_last_outage(index, matches[0]), *_tell_planned_losses(index, matches[0])]
     sentences += _tell_changes(changes[-_MOST_CHANGES:])
     sentences += _tell_detached_guest(index, matches[0], changes[-_MOST_CHANGES:])
+    of_guests = []
     for match in matches:
-        sentences += _tell_guest(index, match, view) if match.ticket.guest else _tell_other(index, match)
+        if match.ticket.guest:
+            inside = finder.signs_from_inside(index, match)
+            of_guests.append((match, inside))
+            sentences += _tell_guest(index, match, inside)
+        else:
+            sentences += _tell_other(index, match)
     if defect := matches[0].ticket.defect:
         sentences.insert(0, _fact(incident.view.head.headline.lead, defect.evidence))
     else:
         sentences += _tell_open_questions(changes)
         sentences += _tell_unlogged_link(index, matches[0])
-        sentences += _tell_inside(index, matches, view)
+        sentences += _tell_inside(index, of_guests)
     return tuple(dict.fromkeys(sentences))
 
 
@@ -156,13 +162,13 @@ def _without_login(action: Action) -> Action:
     return replace(action, actor="", login=None) if action.login else action
 
 
-def _tell_guest(index: CaseIndex, match: TicketMatch, view: TimelineIndex | None) -> Iterator[NarrativeSentence]:
+def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -> Iterator[NarrativeSentence]:
     guest = guest_label(match.ticket.guest)
     activity = signs.find_guest_activity(index, match)
     yield from _tell_fall(match.ticket)
-    if view and (unanswered := signs.find_unanswered_command(index, view, match)):
+    if inside.unanswered_command:
         # The metrics also count a process that hangs as running.
-        at, error = unanswered
+        at, error = inside.unanswered_command
         yield _fact(f"At {at.utc_words()}, the QEMU process of {guest} did not respond to a command.", error.evidence)
         yield _unknown(f"Whether {guest} was hung or only busy.")
     elif activity and activity.kept_running:
@@ -176,8 +182,7 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, view: TimelineIndex | None
     elif not activity.sample.is_running and not index.downtimes_of(match.ticket.guest).around(activity.sample.at):
         yield _fact(f"{guest} was not running, and no stop is logged.", [cite_sample(activity.sample)])
     yield from _tell_own_log(index, match)
-    processes = list(signs.find_started_processes(index, view, match)) if view else []
-    for process in processes[-_MOST_PROCESSES:]:
+    for process in inside.started_processes[-_MOST_PROCESSES:]:
         yield _fact(f"The process {process.name} in {guest} was started at {process.at.utc_words()}.", process.evidence)
 
 
@@ -225,18 +230,17 @@ def _tell_open_questions(changes: Sequence[Action]) -> Iterator[NarrativeSentenc
 
 
 def _tell_inside(
-    index: CaseIndex, matches: Sequence[TicketMatch], view: TimelineIndex | None
+    index: CaseIndex, of_guests: Sequence[tuple[TicketMatch, SignsFromInside]]
 ) -> Iterator[NarrativeSentence]:
     """Yield what is unknown inside the guests. A log shows failed units, but not an application that misbehaves."""
-    of_guests = [match for match in matches if match.ticket.guest]
     if not of_guests:
         return
-    inside = guest_label(of_guests[0].ticket.guest) if len(of_guests) == 1 else "the guests"
-    logs = view.timeline.guest_logs if view else ()
-    limits = (_limit_of(index, match, log) for match in of_guests for log in logs if log.guest == match.ticket.guest)
+    first, _ = of_guests[0]
+    inside = guest_label(first.ticket.guest) if len(of_guests) == 1 else "the guests"
+    limits = (_limit_of(index, match, log) for match, found in of_guests for log in found.logs)
     if limit := next(filter(None, limits), ""):
         yield _unknown(f"What happened inside {inside}, and in the network beyond the node. {limit}")
-    elif view is not None and all(signs.has_own_log(index, view, match) for match in of_guests):
+    elif all(found.is_logged for _, found in of_guests):
         yield _unknown(f"What happened in the applications of {inside}, and in the network beyond the node.")
     else:
         yield _unknown(f"What happened inside {inside}, and in the network beyond the node.")

@@ -9,6 +9,7 @@ from small_cases import NIC_HANG, account, at, finding, line
 from pveforensics.authoring.run_examples import compare_narrative
 from pveforensics.authoring.template_lint import story_problems
 from pveforensics.errors import RulePackError
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.index.tracker_runs import STRICT
@@ -45,7 +46,7 @@ def story(tmp_path):
 
 def narrate(template, *findings):
     view = index_timeline(Timeline(()), name_nodes((), ()), Cluster())
-    return add_summary(account(*findings), teller=Storyteller([template], view))
+    return add_summary(account(*findings), teller=Storyteller([template], CircumstanceFinder(view)))
 
 
 def texts_of(case):
