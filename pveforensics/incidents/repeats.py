@@ -13,10 +13,11 @@ from pveforensics.model import (
     Course,
     Finding,
 )
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, Instant
 
 _SIMILAR_US = 5 * MINUTE
 _MOST_SIMILAR = 2
+_AFTER_BACKUP_US = 30 * MINUTE
 
 
 def find_similar_tasks(index: CaseIndex, view: IncidentView, root: Finding) -> list[Finding]:
@@ -56,3 +57,10 @@ def _last_repetition(index: CaseIndex, event: Finding) -> Finding | None:
     if event.class_ != "resource_exhaustion":
         return None
     return index.latest_like(event, same_guests=event.headline.about != "nodes")
+
+
+def follow_backup_starts(index: CaseIndex, starts: Sequence[Instant], nodes: Sequence[str]) -> bool:
+    """Return whether one of these nodes began a backup shortly before each start."""
+    kinds = ("backup.job_start", "backup.guest_start")
+    backups = [index.event_series(node, kind).by_time for node in nodes for kind in kinds]
+    return all(any(events.touching(start.us - _AFTER_BACKUP_US, start.us) for events in backups) for start in starts)

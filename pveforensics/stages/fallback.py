@@ -76,7 +76,7 @@ def compile_findings(
 
 def _focus_on_guest(case: Case, given: str) -> Case:
     """Return the case about one guest. All findings count, because nothing has decided which of them affected it."""
-    from pveforensics.summary.one_guest.restrict import find_guest  # noqa: PLC0415 - Few runs need it.
+    from pveforensics.incidents.one_guest.lookup import find_guest  # noqa: PLC0415 - Few runs need it.
 
     guest = find_guest(case, given)
     name = case.history.guest_names.get(guest, "")

@@ -21,6 +21,8 @@ from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
+from pveforensics.incidents.circumstances.extent import find_time_of_collection
+from pveforensics.incidents.circumstances.listed_changes import mark_relevant_changes
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone
@@ -65,7 +67,7 @@ from pveforensics.summary.other_problems import (
     list_other_problems,
 )
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
-from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes, mark_relevant_changes
+from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
 from pveforensics.summary.status_line import write_status
@@ -364,13 +366,7 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
         return last.start if opening.incident.has_relapsed and is_later_day else opening.incident.at
     moments = [failure_time(finding) or finding.end for finding in opening.findings]
     moments += (row.at for row in opening.timeline)
-    return min(filter(None, moments), default=index.end or _time_of_collection(index))
-
-
-def _time_of_collection(index: CaseIndex) -> Instant | None:
-    """Return the latest time at which command output lists a node or guest, or else that any output states."""
-    listed = (each.start for each in index.case.history.intervals if each.state == "listed" and each.start)
-    return max(listed, key=lambda moment: moment.us, default=index.case.history.last_output)
+    return min(filter(None, moments), default=index.end or find_time_of_collection(index))
 
 
 def _key_facts(

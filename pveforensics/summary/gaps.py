@@ -7,6 +7,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.root_cause import is_cause_settled
+from pveforensics.incidents.circumstances.extent import expected_votes_beyond_nodes, find_nodes_with_only
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
@@ -23,7 +24,7 @@ from pveforensics.model import (
     join_names,
 )
 from pveforensics.model.evidence import is_unfinished_query
-from pveforensics.model.wording import count_words, list_nodes, sort_names
+from pveforensics.model.wording import count_words, list_nodes
 
 _STORAGE_COMMANDS = ("storage", "pvesm", "df", "zpool", "zfs", "lvs", "pvs", "lsblk", "ceph", "iscsi", "multipath")
 _CLUSTER_COMMANDS = ("pvecm", "corosync", "ip-")
@@ -79,9 +80,9 @@ def _missing_logs(index: CaseIndex) -> list[str]:
         return ["The bundle has no system logs."]
     if share := _share_of_logged_nodes(index, logged):
         return share
-    missing = _nodes_with(index, "none")
+    missing = find_nodes_with_only(index, "none")
     if not missing:
-        loose = _nodes_with(index, "excerpts")
+        loose = find_nodes_with_only(index, "excerpts")
         sentence = [f"The bundle has no system logs from {list_nodes(loose)}, only excerpts."] if loose else []
         return _votes_without_logs(index) or sentence
     # A log whose node has no real name may belong to one of the missing nodes.
@@ -89,12 +90,6 @@ def _missing_logs(index: CaseIndex) -> list[str]:
         return [f"No log could be attributed to {join_names(missing)}."]
     logs = "logs" if index.nodes_with_task_logs().isdisjoint(missing) else "system logs"
     return [f"The bundle has no {logs} from {list_nodes(missing)}."]
-
-
-def _nodes_with(index: CaseIndex, logs: str) -> list[str]:
-    """Return the nodes whose state `no_log` says that they have only these logs."""
-    gaps = (gap for node in index.nodes.keys() - {UNKNOWN_NODE} for gap in index.intervals(f"node:{node}", "no_log"))
-    return sort_names(gap.node for gap in gaps if gap.fields.get("logs") == logs)
 
 
 def _share_of_logged_nodes(index: CaseIndex, logged: set[str]) -> list[str]:
@@ -107,12 +102,11 @@ def _share_of_logged_nodes(index: CaseIndex, logged: set[str]) -> list[str]:
 
 def _votes_without_logs(index: CaseIndex) -> list[str]:
     """Return a sentence for a cluster whose other nodes show only in its votes. A node can have several votes."""
-    cluster = index.case.history.cluster
-    votes = (cluster.expected_votes or 0) - cluster.qdevice_votes
-    if index.size.is_exact or votes <= len(index.nodes):
+    expected = expected_votes_beyond_nodes(index)
+    if expected is None:
         return []
     logged = count_words(len(index.nodes), "node")
-    return [f"The cluster expects {cluster.expected_votes} votes, but the bundle has logs from only {logged}."]
+    return [f"The cluster expects {expected} votes, but the bundle has logs from only {logged}."]
 
 
 def _uncollected_logs(index: CaseIndex) -> list[str]:

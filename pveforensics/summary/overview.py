@@ -16,6 +16,7 @@ from pveforensics.incidents.impact.impact_level import outage_rows
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
+from pveforensics.incidents.repeats import follow_backup_starts
 from pveforensics.incidents.standing import counted_at_us
 from pveforensics.incidents.totals import as_estimate, sum_most_noticeable
 from pveforensics.model import Finding, ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
@@ -33,7 +34,6 @@ _LEAST_REPEATS = 3
 
 _SAME_TIME_MINUTES = 30
 _MINUTES_PER_DAY = 24 * 60
-_AFTER_BACKUP_US = 30 * MINUTE
 
 
 class _Length(NamedTuple):
@@ -295,7 +295,7 @@ def describe_pattern(index: CaseIndex, starts: Sequence[Instant], failure: Findi
         parts.append(f"on a {WEEKDAYS[days[0].weekday()]}")
     if typical := _typical_time(index, starts):
         parts.append(f"at about {time_words(typical, index.clock)}")
-    if failure.class_ != "task_failure" and _follow_backup_starts(index, starts, failure.nodes):
+    if failure.class_ != "task_failure" and follow_backup_starts(index, starts, failure.nodes):
         parts.append("within 30 minutes after the start of a backup")
     return f"Each began {' '.join(parts)}." if parts else ""
 
@@ -314,10 +314,3 @@ def _typical_time(index: CaseIndex, starts: Sequence[Instant]) -> Instant | None
     ordered = sorted(starts, key=distance)
     is_close = distance(ordered[-1]) - distance(ordered[0]) <= _SAME_TIME_MINUTES
     return ordered[len(ordered) // 2] if is_close else None
-
-
-def _follow_backup_starts(index: CaseIndex, starts: Sequence[Instant], nodes: Sequence[str]) -> bool:
-    """Return whether one of these nodes began a backup shortly before each start."""
-    kinds = ("backup.job_start", "backup.guest_start")
-    backups = [index.event_series(node, kind).by_time for node in nodes for kind in kinds]
-    return all(any(events.touching(start.us - _AFTER_BACKUP_US, start.us) for events in backups) for start in starts)

@@ -7,26 +7,25 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.marks import WITHHELD
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.prerequisites import terms_in
+from pveforensics.incidents.circumstances.listed_changes import find_untried_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Change, KeyFact, Phrase, join_names
+from pveforensics.model import Change, KeyFact, Phrase, join_names
 from pveforensics.model.action_wording import describe_setting
 from pveforensics.model.change_wording import name_subject, word_edit
-from pveforensics.model.changes import HOST_KEYS, REWRITTEN_FILES, SECTION_KEY, ChangeRole, ValueSource
+from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.edit_phrases import phrase_of
 from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.triggers import describe_trigger, told_trigger, trigger_clause
-from pveforensics.timebase import DAY, FOREVER_US, MINUTE, Instant
+from pveforensics.timebase import MINUTE, Instant
 
 _PENDING = "It is not in effect yet."
 _MOST_SHOWN = 3
-_RECENT_US = 7 * DAY
 _LONGEST_HEADLINE_VALUES = 70
 _SOURCES = {
     ValueSource.BASELINE: "the baseline",
@@ -39,19 +38,6 @@ _SOURCES = {
 }
 
 _Dated = tuple[Instant, Change]
-
-
-def mark_relevant_changes(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Case:
-    """Return the case with the incident and role of each relevant change. The most important incident has precedence."""
-    marked: dict[Change, Change] = {}
-    for incident, candidate in list_relevant_changes(index, incidents):
-        marked.setdefault(candidate.change, replace(candidate.change, incident=incident, role=candidate.role))
-    # A command becomes a change only if the repair shows it to be the cause.
-    listed = set(case.history.changes) if marked else set()
-    every = [*case.history.changes, *(change for change in marked if change not in listed)]
-    every.sort(key=lambda change: change.at.us if change.at else FOREVER_US)
-    changes = tuple(marked.get(change, change) for change in every)
-    return replace(case, history=replace(case.history, changes=changes)) if marked else case
 
 
 def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> KeyFact | None:
@@ -72,28 +58,11 @@ def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> Key
 
 def describe_last_changes(index: CaseIndex) -> KeyFact | None:
     """Return the newest changes that could matter although nothing has failed."""
-    since_us = _start_of_untried_us(index)
-    changes = filter(_could_matter, reversed(index.case.history.changes))
-    recent = [(change.at, change) for change in changes if change.at and (change.is_pending or change.at.us > since_us)]
+    recent = find_untried_changes(index)
     shown = _group_equal(recent)[:_MOST_SHOWN]
     if not shown:
         return None
     return _as_fact(index, shown, _PENDING if recent[0][1].is_pending else "")
-
-
-def _start_of_untried_us(index: CaseIndex) -> int:
-    """Return since when a change can still matter. One from before the last day is cleared once all nodes have booted."""
-    if index.end is None:
-        return 0
-    last_boots_us = {boot.node: boot.start.us for boot in index.case.history.boots if boot.start}
-    booted_us = min((last_boots_us.get(node, 0) for node in index.nodes), default=0)
-    return max(index.end.us - _RECENT_US, min(booted_us, index.end.us - DAY))
-
-
-def _could_matter(change: Change) -> bool:
-    if change.old_source is ValueSource.SNAPSHOT and not change.is_time_exact:
-        return change.is_pending  # It may be as old as the snapshot.
-    return change.subject not in ("", *REWRITTEN_FILES) and change.topic != "routine" and not change.reverted_at
 
 
 def _as_fact(logs: LogContext, shown: Sequence[Sequence[_Dated]], remark: str) -> KeyFact:

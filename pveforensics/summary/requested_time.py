@@ -2,20 +2,25 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.extent import is_logged_at
+from pveforensics.incidents.circumstances.requested_time import (
+    find_actions_near,
+    find_new_errors,
+    find_stopped_metrics,
+    find_stored_changes_near,
+    guest_of_series,
+)
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.selection import NEAR_US, distance_us, is_new_at_requested_time
+from pveforensics.incidents.selection import NEAR_US, distance_us
 from pveforensics.metrics.samples import MetricSubject
-from pveforensics.metrics.stops import MetricStop, find_stops
+from pveforensics.metrics.stops import MetricStop
 from pveforensics.model import KeyFact, cite_sample, join_names
-from pveforensics.model.actions import Action, Verb
 from pveforensics.model.summary import Lead
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.leads import as_key_fact, word_leads
-from pveforensics.timebase import MINUTE, SECOND, Instant, duration_words, parse_moment
+from pveforensics.timebase import SECOND, Instant, duration_words, parse_moment
 
 _TOPIC = "requested_time"
 _MOST_OF_A_KIND = 3
@@ -30,7 +35,7 @@ def describe_requested_time(index: CaseIndex, lead: AssessedIncident | None) -> 
         return None
     leads = [
         *_closest(_actions(index, moment), moment),
-        *_closest(word_leads(list(_new_errors(index))), moment),
+        *_closest(word_leads(list(find_new_errors(index))), moment),
         *_closest(_stopped_metrics(index, moment), moment),
     ]
     leads.sort(key=_time_us)
@@ -46,33 +51,14 @@ def _closest(leads: Iterable[Lead], moment: Instant) -> list[Lead]:
 
 
 def _actions(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
-    history = index.case.history
-    near = [action for action in history.actions if abs(action.at.us - moment.us) <= NEAR_US]
-    yield from word_leads([action for action in near if _is_deliberate(action)])
-    # A stored report has only its changes.
-    for change in () if history.actions else history.changes:
-        if change.at and change.is_time_exact and abs(change.at.us - moment.us) <= NEAR_US:
-            where = f" on {change.node}" if change.node else ""
-            text = as_sentence(f"{change.what}{where} at {change.at.utc_words()}")
-            yield Lead(change.at, change.node, text, change.evidence[:1])
-
-
-def _is_deliberate(action: Action) -> bool:
-    """Return whether somebody chose to do something that can break or repair anything."""
-    return not (action.is_routine or action.is_harmless or action.is_automatic or action.verb is Verb.BOOT)
-
-
-def _new_errors(index: CaseIndex) -> Iterator[ErrorMessage]:
-    for error in index.case.unexplained:
-        if error.at and is_new_at_requested_time(index.case, error):
-            node = error.fields["nodes"].partition(" ")[0]
-            yield ErrorMessage(error.at, error.at, node, error.program, error.fields["text"], error.evidence)
+    yield from word_leads(find_actions_near(index, moment))
+    for at, change in find_stored_changes_near(index, moment):
+        where = f" on {change.node}" if change.node else ""
+        yield Lead(at, change.node, as_sentence(f"{change.what}{where} at {at.utc_words()}"), change.evidence[:1])
 
 
 def _stopped_metrics(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
-    stops = find_stops(index.case.metric_store, Instant(moment.us - NEAR_US), Instant(moment.us + NEAR_US))
-    simultaneous = group_by_key(((stop.fall is None, stop.sample.at.us // MINUTE), stop) for stop in stops)
-    return (_word_stops(index, group) for group in simultaneous.values())
+    return (_word_stops(index, group) for group in find_stopped_metrics(index, moment))
 
 
 def _word_stops(index: CaseIndex, stops: Sequence[MetricStop]) -> Lead:
@@ -89,12 +75,12 @@ def _word_stops(index: CaseIndex, stops: Sequence[MetricStop]) -> Lead:
 
 def _name_subject(index: CaseIndex, subject: MetricSubject) -> str:
     if subject.kind == "guest":
-        return guest_label(f"{'ct' if subject.name in index.case.history.containers else 'vm'}:{subject.name}")
+        return guest_label(guest_of_series(index, subject))
     return f"storage {subject.name} on {subject.node}" if subject.kind == "storage" else subject.name
 
 
 def _describe_silence(index: CaseIndex, moment: Instant) -> KeyFact:
-    if not any(index.node_series(node).coverage.around(moment) for node in index.nodes):
+    if not any(is_logged_at(index, node, moment) for node in index.nodes):
         return KeyFact(_TOPIC, "No log in the bundle covers that time.")
     period = duration_words(NEAR_US / SECOND)
     return KeyFact(_TOPIC, f"No change and no new unrecognized error was found within {period} of that time.")

@@ -11,6 +11,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import end_us
 from pveforensics.history.guests.records import GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
@@ -40,7 +41,7 @@ from pveforensics.model.wording import count_words, list_guests, list_nodes, sor
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
-from pveforensics.summary.last_messages import describe_repetition, recurs_until_end, seconds_of_silence
+from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
 from pveforensics.summary.newer_data import describe_unproven_overwrites, find_unproven_overwrites
 from pveforensics.timebase import duration_words
 

@@ -12,6 +12,14 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.circumstances.failure_edges import (
+    follows_link_loss,
+    is_moment_of_recovery,
+    is_wait_after_boot,
+    lines_of_end,
+    peer_lines_at,
+)
+from pveforensics.incidents.circumstances.last_messages import is_logged_again
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import failure_time, is_risk, lines_of, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
@@ -31,7 +39,7 @@ from pveforensics.model.wording import (
     without_parentheses,
 )
 from pveforensics.summary.clauses import as_sentence, describe, describe_working_again, write_clause
-from pveforensics.summary.last_messages import is_logged_again, recurs_until_end
+from pveforensics.summary.last_messages import recurs_until_end
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant, Meaning
 
@@ -264,7 +272,7 @@ def _start_entries(
     for at, group in _group_simultaneous(starts, is_same_failure):
         kind = (group[0].rule, group[0].nodes)
         priority = _REPEATED if kind in rules_seen else _IMPORTANT
-        if _is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
+        if is_wait_after_boot(index, group[0]) or _is_told_by_cause(view, group[0]):
             priority = _ROUTINE
         if group[0].id in view.passing_failures:
             priority = _ROUTINE
@@ -282,15 +290,6 @@ def _is_told_by_cause(view: IncidentView, task: Finding) -> bool:
     ids = view.causes_of.get(task.id, ())
     causes = (cause for cause in view.look_up(ids) if cause.impact.effect == "down")
     return any((cause.start, cause.guests) == (task.start, task.guests) for cause in causes)
-
-
-def _is_wait_after_boot(index: CaseIndex, finding: Finding) -> bool:
-    """Return whether a finding only says that a node had no quorum between its boot and its return to the cluster."""
-    if finding.class_ != "quorum_loss" or finding.ending is not Ending.RECOVERY:
-        return False
-    series = (index.series(f"node:{node}", "inquorate") for node in finding.nodes)
-    windows = (window for of_node in series for window in of_node.starting_at(finding.start))
-    return any(window.fields.get("opened_by") == "start" for window in windows)
 
 
 def _without_mirrors(findings: Sequence[Finding], leading: Sequence[str]) -> list[Finding]:
@@ -325,7 +324,7 @@ def _priority_of_end(index: CaseIndex, view: IncidentView, at: Instant, group: S
     """Return the priority of an end. After a long wait for quorum, a node was back in service only then."""
     if any(each.id == view.head.id for each in group):
         return _ESSENTIAL
-    is_long_wait = _is_wait_after_boot(index, group[0]) and at.us - start_us(group[0]) >= MINUTE
+    is_long_wait = is_wait_after_boot(index, group[0]) and at.us - start_us(group[0]) >= MINUTE
     return _IMPORTANT if is_long_wait else _SUPPORTING
 
 
@@ -338,19 +337,12 @@ def _output_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], prior
     lines = tuple(line for finding in group for line in finding.recovery_proof)
     nodes = tuple(nodes_of(group))
     entry = _Entry(at, clause, group[0], lines, priority, nodes, clause=clause, is_end=True, is_generic=not recovery)
-    if _is_moment_of_recovery(index, at, group) and index.lines_at(at, lines):
+    if is_moment_of_recovery(index, at, group) and index.lines_at(at, lines):
         return replace(entry, at=at.meant_as(Meaning.ITSELF))
     shown = "the next success was logged" if at.meaning is Meaning.DETECTED else "the state was recorded"
     why = f"This is when {shown}. The problem may have ended earlier."
     recorded = at.meant_as(Meaning.OUTPUT)
     return replace(entry, at=recorded, text=clause + timeline_time(recorded), why=why)
-
-
-def _is_moment_of_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> bool:
-    """Return whether all that had failed began to work at this very time, as with the start of a guest or service."""
-    proofs = [outage.worked_again for outage in index.outages.of_findings(group)]
-    exact = (proof for proof in proofs if proof and proof.dates_recovery and proof.at.meaning is Meaning.ITSELF)
-    return bool(proofs) and sum(proof.at == at for proof in exact) == len(proofs)
 
 
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
@@ -386,7 +378,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priori
     lines = index.lines_at(at, lines_of(group))
     is_node_end = first.is_node_end and first.course is Course.EVENT
     if is_node_end and at.meaning is not Meaning.ITSELF:
-        lines = _last_line_first(index, group, lines) or _peer_lines_at(index, first, at)
+        lines = _last_line_first(index, group, lines) or peer_lines_at(index, first, at)
     is_state = at.meaning is Meaning.OUTPUT
     clause = describe(group, index, is_state=is_state)
     text = clause if is_state else _with_time_of_start(clause, at, group)
@@ -439,12 +431,10 @@ def _loss_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priorit
         why = "The loss itself is not in the logs."
         return _Entry(at, text, group[0], tuple(lines_of(group)), priority, nodes, why=why, clause=clause)
     # If the loss of its links has a row of its own, this one is about the later change of the membership.
-    recent = index.dated_findings.touching(at.us - MINUTE, at.us)
-    link_losses = (loss for loss in recent if loss.class_ == "network_failure" and loss.nodes == nodes)
-    has_own_row = any(loss.start and 0 <= at.us - loss.start.us <= MINUTE for loss in link_losses)
+    has_own_row = follows_link_loss(index, nodes, at)
     text = start_with_nodes(f"{names} {'dropped out of the cluster' if has_own_row else 'became unreachable'}")
     text += _spread_words(filter(None, map(failure_time, group)))
-    lines = index.lines_at(at, lines_of(group)) or _peer_lines_at(index, group[0], at)
+    lines = index.lines_at(at, lines_of(group)) or peer_lines_at(index, group[0], at)
     why = "" if lines else _APPROXIMATE
     return _Entry(at, text, group[0], lines or tuple(lines_of(group)), priority, nodes, why=why)
 
@@ -454,12 +444,6 @@ def _spread_words(moments: Iterable[Instant]) -> str:
     seconds = [moment.us // SECOND for moment in moments]
     spread = max(seconds, default=0) - min(seconds, default=0)
     return f" (within {spread + 1} s)" if spread else ""
-
-
-def _peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evidence, ...]:
-    """Return the lines in which other nodes report the loss of the finding's nodes at a time."""
-    lines = (line for node in finding.nodes for line in index.cited_lines_at(at, f"node:{node}", "unreachable"))
-    return tuple(dict.fromkeys(lines))
 
 
 def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority: int) -> _Entry | None:
@@ -483,34 +467,8 @@ def _end_entry(index: CaseIndex, at: Instant, group: Sequence[Finding], priority
         text = f"{describe(group, index)} (last logged occurrence)"
     if not clause:
         return None
-    lines = _lines_of_end(index, at, group)
+    lines = lines_of_end(index, at, group)
     return _Entry(at, text, first, lines, priority, tuple(nodes_of(group)), clause=clause, is_end=True)
-
-
-def _lines_of_end(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tuple[Evidence, ...]:
-    """Return the log lines to cite for the end of a group of findings at the time `at`.
-
-    These are normally the group's own lines from that time. For a lost node that recovered, the lines of its rejoin are
-    preferred, because the lines of its loss may be from the same second. For another recovery without such a line, the
-    messages about restored corosync links are used.
-    """
-    first = group[0]
-    lines = index.lines_at(at, reversed(lines_of(group)))
-    if first.ending is not Ending.RECOVERY:
-        return lines
-    if first.class_ == "node_lost":
-        joins = (line for node in nodes_of(group) for line in index.join_lines_at(node, at))
-        return tuple(dict.fromkeys(joins)) or lines
-    return lines or _lines_of_restored_links(index, at, first)
-
-
-def _lines_of_restored_links(index: CaseIndex, at: Instant, finding: Finding) -> tuple[Evidence, ...]:
-    """Return the lines in which corosync reports a link as up at the end of a loss of connectivity."""
-    troubles = (index.series(f"node:{node}", "network_trouble").ending_at(at) for node in finding.nodes)
-    if finding.class_ != "network_failure" or not any(troubles):
-        return ()
-    ups = (up for node in index.nodes for up in index.event_series(node, "knet_link_up").by_time.around(at))
-    return index.lines_at(at, (line for up in ups for line in up.evidence[:1]))
 
 
 def _time_of_recovery(at: Instant, group: Sequence[Finding]) -> tuple[Instant, str]:

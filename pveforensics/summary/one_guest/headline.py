@@ -4,9 +4,9 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.guests.mentions import number_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.root_cause import Explanation
+from pveforensics.incidents.circumstances.extent import is_logged_at
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.downtime import has_node_survived, is_loss_inferred, network_loss_before
 from pveforensics.incidents.impact.exposed_guests import find_node_outages
@@ -15,6 +15,7 @@ from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.network_restarts import find_network_restart
+from pveforensics.incidents.one_guest.traces import has_failed_start_task
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.unanswered_commands import find_unanswered_commands
@@ -308,12 +309,14 @@ class GuestHeadline:
     def _lack_of_evidence_at(self, at: Instant) -> Sentence:
         if not self._node or self._node not in self._index.log_ends:
             return self.doubt()
-        is_covered = self._index.node_series(self._record.node_at(at) or self._node).coverage.around(at)
+        is_covered = is_logged_at(self._index, self._record.node_at(at) or self._node, at)
         return self._lack_of_logs() if is_covered else (Phrase(", but the logs do not cover that time"),)
 
     def may_have_stopped_guest(self, failure: Finding) -> bool:
         """Return whether a failure names the guest, and is more than a failed job that leaves a guest running."""
-        return self._guest in failure.guests and (not are_operations([failure]) or self._has_failed_start())
+        return self._guest in failure.guests and (
+            not are_operations([failure]) or has_failed_start_task(self._index, self._guest)
+        )
 
     def _migrations(self) -> Sentence:
         """Return a sentence on the migrations of the guest, or nothing if there are none."""
@@ -324,11 +327,6 @@ class GuestHeadline:
         if len(targets) > 2:
             return (Phrase(f" It was migrated {len(targets)} times, most recently to {targets[-1]}."),)
         return (Phrase(f" It was migrated to {' and then to '.join(targets)}."),) if targets else ()
-
-    def _has_failed_start(self) -> bool:
-        """Return whether a task failed to start the guest, which then was not running."""
-        tasks = (f"task:{kind}:{number_of(self._guest)}" for kind in ("qmstart", "vzstart", "hastart"))
-        return any(self._index.intervals(f"{task}@{node}", "failed") for task in tasks for node in self._index.nodes)
 
     def doubt(self) -> Sentence:
         """Return why the logs cannot rule out a downtime, as the end of a sentence, or nothing if they can."""

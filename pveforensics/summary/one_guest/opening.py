@@ -4,14 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import only_name
-from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.history.guests.mentions import number_of, numbers_in_event
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure, is_problem
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.impact.impact_rows import select_other_effects
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
+from pveforensics.incidents.one_guest.traces import find_node_of_guest
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US, distance_to_outage_us, distance_us, find_incident_at
@@ -36,26 +34,8 @@ class GuestOpener:
         self._record = index.record_of(state.guest)
         self._outages = index.outages_of(state.guest)
         self._asked_at = parse_moment(index.case.options.at) if index.case.options.at else None
-        node = self._find_node()
-        self.node = "" if node == UNKNOWN_NODE else node
+        self.node = find_node_of_guest(index, state)
         self._headline = GuestHeadline(index, TimePhrases(index.clock, index.start, index.end), state, self.node)
-
-    def _find_node(self) -> str:
-        """Return the node on which the guest was last seen or is configured, or an empty string."""
-        last_seen = self._state.node or self._record.last_node
-        return last_seen or self._source_of_failed_migration() or self._only_node_that_names_guest()
-
-    def _source_of_failed_migration(self) -> str:
-        """Return the node that the guest failed to leave. The target names the guest too, but never took it over."""
-        failed = (each.fields for each in self._index.case.history.intervals if each.state == "failed")
-        sources = {each.get("from_node", "") for each in failed if each.get("guest") == self._guest} - {""}
-        return only_name(sources)
-
-    def _only_node_that_names_guest(self) -> str:
-        """Return the one node whose messages name the guest. The HA manager names the guests of every node."""
-        events = (each for each in self._index.case.events if each.program != "pve-ha-crm")
-        nodes = {each.node for each in events if number_of(self._guest) in numbers_in_event(each)}
-        return nodes.pop() if len(nodes) == 1 and nodes <= self._index.nodes.keys() else ""
 
     def open(self, incidents: Sequence[AssessedIncident]) -> tuple[Opening, str]:
         """Return the opening, and a sentence on how its downtime relates to the time of `--at`, if there are both."""

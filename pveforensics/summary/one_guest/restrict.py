@@ -1,18 +1,10 @@
 """Selects the incidents that concern one guest, and writes the first screen, the impact and the steps about it."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.advice.repairs import RepairPlanner
-from pveforensics.errors import UsageError
-from pveforensics.history.guests.lookup import (
-    MOST_SUGGESTIONS,
-    find_similar_guests,
-    label_choice,
-    list_known_guests,
-    match_guests,
-)
 from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
@@ -25,26 +17,22 @@ from pveforensics.incidents.impact.guest_surroundings import find_guest_findings
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
+from pveforensics.incidents.one_guest.lookup import find_guest
+from pveforensics.incidents.one_guest.scope import select_incidents, with_state_of_guest
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.status import status_of_incident
 from pveforensics.incidents.tickets.matching import TicketVerdict
-from pveforensics.incidents.totals import sum_rows
 from pveforensics.model import (
     AdvisedStep,
     Case,
     Downtime,
-    Finding,
     GuestOutage,
     GuestState,
     GuestStory,
     ImpactRow,
     KeyFact,
-    NodeState,
-    OutageRow,
     Status,
     StoryRow,
-    join_names,
 )
 from pveforensics.model.outages import Aspect
 from pveforensics.model.wording import count_words, guest_label
@@ -81,8 +69,8 @@ def restrict_to_guest(
     focus = GuestStory(guest, index.record_of(guest).name, findings=find_guest_findings(index, guest))
     case = replace(index.case, guest_story=focus)
     opener = GuestOpener(index, state, case.counted_findings)
-    scope = CaseIndex(without_accepted(_with_state_of_guest(case, guest, opener.node)))
-    incidents = list(_select_incidents(scope, assessed, guest))
+    scope = CaseIndex(without_accepted(with_state_of_guest(case, guest, opener.node)))
+    incidents = list(select_incidents(scope, assessed, guest))
     opening, selection = _open(scope, opener, incidents)
 
     case = replace(case, steps=_steps_of_guest(case))
@@ -138,73 +126,9 @@ def _suggest_ticket(
     return [suggest_ticket(guest, parse_moment(case.options.at))]
 
 
-def _with_state_of_guest(case: Case, guest: str, home: str) -> Case:
-    """Return the case with the final state and the changes that concern its guest, so that no other sets the status."""
-    findings = case.counted_findings
-    related = {home}.union(*(failure.nodes for failure in filter(is_failure, findings)))
-    nodes = case.at_end.nodes
-    if case.at_end.ongoing or any(node.state is not NodeState.ONLINE for node in nodes):
-        nodes = tuple(node for node in nodes if node.name in related)
-    at_end = replace(case.at_end, nodes=nodes, ongoing=_ongoing_for_guest(case))
-    changes = tuple(change for change in case.history.changes if change.guest in ("", guest))
-    backups = tuple(backup for backup in case.history.guest_backups if backup.guest == guest)
-    return replace(case, at_end=at_end, history=replace(case.history, changes=changes, guest_backups=backups))
-
-
-def _ongoing_for_guest(case: Case) -> tuple[str, ...]:
-    """Return the ongoing failures of the guest, without an event that lasts only because another guest is down."""
-    (state,) = case.at_end.guests
-    unavailable = {node.name for node in case.at_end.nodes if node.is_unavailable}
-    lasting = set()
-    for finding in case.counted_findings:
-        is_over = finding.logged_end is not None and unavailable.isdisjoint(finding.nodes)
-        if not is_over or state.state is GuestState.DOWN:
-            lasting.add(finding.id)
-    return tuple(key for key in case.at_end.ongoing if key in lasting)
-
-
-def _select_incidents(
-    scope: CaseIndex, incidents: Sequence[AssessedIncident], guest: str
-) -> Iterator[AssessedIncident]:
-    """Yield the incidents of a guest without the other guests. Each keeps its main failure, cause and rank."""
-    of_guest = {finding.id for finding in scope.case.counted_findings}
-    for incident in incidents:
-        rows = [row for row in incident.impact if row.guest == guest]
-        problems = [problem for problem in incident.view.problems if problem.id in of_guest]
-        if incident.tickets and not rows and (problems or incident.answers_ticket_about(guest)):
-            # Its status and its rating rest on the ticket, and not on what happened to other guests.
-            yield replace(incident, rows=_without_other_guests(incident.rows, guest), impact=())
-        elif rows or problems:
-            yield _restrict_incident(scope, incident, guest, problems, of_guest)
-
-
-def _restrict_incident(
-    scope: CaseIndex, incident: AssessedIncident, guest: str, problems: Sequence[Finding], of_guest: set[str]
-) -> AssessedIncident:
-    """Return an incident with the status and the rating that follow from the rows and the `problems` of one guest."""
-    rows = [row for row in incident.impact if row.guest == guest]
-    status = status_of_incident(scope, incident.view, rows)
-    own = _without_other_guests(incident.rows, guest)
-    return replace(
-        incident,
-        rows=own,
-        totals=incident.totals._replace(guests=sum_rows(own).guests),
-        guests=tuple(outage for outage in incident.guests if outage.guest == guest),
-        impact=rows,
-        status=status,
-        rating=rate_impact(scope, problems, rows, status),
-        ongoing=[failure for failure in incident.ongoing if failure.id in of_guest],
-        milestones=[milestone for milestone in incident.milestones if milestone.guest in ("", guest)],
-    )
-
-
 def _story_of_guest(case: Case, guest: str) -> tuple[StoryRow, ...]:
     cause = case.summary.root_cause
     return tuple(row for row in case.story if not row.guests or guest in row.guests or row.finding == cause)
-
-
-def _without_other_guests(rows: Sequence[OutageRow], guest: str) -> list[OutageRow]:
-    return [row for row in rows if row.kind != "guest" or row.subject == guest]
 
 
 def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Case:
@@ -280,24 +204,3 @@ def _describe_scope(case: Case, focus: GuestStory) -> KeyFact:
     ongoing = len({failure.id for failure in others}.intersection(case.at_end.ongoing))
     count = count_words(len(others), "other failure") + (f" ({ongoing} ongoing)" if ongoing else "")
     return KeyFact("scope", answer, f"The full report lists {count} under “Other findings”.")
-
-
-def find_guest(case: Case, given: str) -> str:
-    """Return the ID, such as `vm:105`, of the guest that `given` names. Raises UsageError unless there is just one."""
-    names = list_known_guests(case.history, case.events, (guest for each in case.findings for guest in each.guests))
-    matches = match_guests(given, names)
-    if not matches:
-        raise UsageError(f"--guest {given}: The bundle shows no guest with this ID or name. {_suggest(given, names)}")
-    if len(matches) > 1:
-        guests = join_names(matches, None)
-        raise UsageError(f"--guest {given}: This matches more than one guest ({guests}). Specify one of these IDs.")
-    return matches[0]
-
-
-def _suggest(given: str, names: Mapping[str, str]) -> str:
-    """Return a sentence with the guests whose name or number is nearest, or else with the first few."""
-    if not names:
-        return "It shows no guests at all."
-    if near := find_similar_guests(given, names):
-        return f"Did you mean {' or '.join(label_choice(guest, names) for guest in near)}?"
-    return f"It shows {join_names([label_choice(guest, names) for guest in names], MOST_SUGGESTIONS + 1)}."

@@ -1,0 +1,1 @@
+"""Decides what concerns the one guest of `--guest`."""
