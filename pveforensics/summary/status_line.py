@@ -9,8 +9,16 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import end_us
-from pveforensics.history.guests.records import GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.final_state import (
+    GuestLeftBehind,
+    find_all_guests,
+    find_guests_left_behind,
+    find_unsaved_guests,
+    has_regained_quorum,
+    is_in_emergency_mode,
+    is_likely_down,
+)
 from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
@@ -36,7 +44,6 @@ from pveforensics.model import (
     Status,
     join_names,
 )
-from pveforensics.model.backups import UNSAVED_STATES
 from pveforensics.model.wording import count_words, list_guests, list_nodes, sort_names, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
@@ -134,28 +141,21 @@ def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterat
     absent = {node.name for node in index.case.at_end.nodes if _label(node) == "absent"}
     if status is not Status.NO_FAILURE or not absent or index.case.guest_story is not None:
         return
-    hosted = (record for record in index.guests.values() if record.configured_on in absent and not record.is_template)
-    unseen = [record for record in hosted if find_state_of_guest(index, record.guest).state is not GuestState.RUNNING]
-    by_shutdown = group_by_key((_was_shut_down_by_node(index, record), record) for record in unseen)
-    yield from _describe_stopped_guests(by_shutdown[True])
-    yield from _describe_unseen_guests(by_shutdown[False])
+    left_behind = find_guests_left_behind(index, absent)
+    yield from _describe_stopped_guests([guest for guest in left_behind if guest.was_shut_down])
+    yield from _describe_unseen_guests([guest for guest in left_behind if not guest.was_shut_down])
 
 
-def _was_shut_down_by_node(index: CaseIndex, record: GuestRecord) -> bool:
-    last_entries = index.intervals(f"node:{record.configured_on}", "last_word")
-    return any(record.guest in entry.fields.get("stopped_guests", "").split() for entry in last_entries)
-
-
-def _describe_stopped_guests(stopped: Sequence[GuestRecord]) -> Iterator[str]:
-    for node, own in group_by_key((record.configured_on, record.guest) for record in stopped).items():
+def _describe_stopped_guests(stopped: Sequence[GuestLeftBehind]) -> Iterator[str]:
+    for node, own in group_by_key((record.node, record.guest) for record in stopped).items():
         verb = "was" if len(own) == 1 else "were"
         yield f"{list_guests(own, _MOST_UNSEEN_GUESTS)} {verb} shut down before {node} left."
 
 
-def _describe_unseen_guests(unseen: Sequence[GuestRecord]) -> Iterator[str]:
+def _describe_unseen_guests(unseen: Sequence[GuestLeftBehind]) -> Iterator[str]:
     if unseen:
         guests = list_guests((record.guest for record in unseen), _MOST_UNSEEN_GUESTS)
-        nodes = list_nodes({record.configured_on for record in unseen})
+        nodes = list_nodes({record.node for record in unseen})
         # These guests may have been shut down, or may keep running on a node that has only stopped corosync.
         yield f"{guests} on {nodes} {'is' if len(unseen) == 1 else 'are'} not known to be running."
 
@@ -282,7 +282,7 @@ def _describe_totals(
     guests = "" if is_misleading else _count_running_guests(index, explained, has_undecided=has_undecided)
     if not guests:
         return []
-    if _has_regained_quorum(index, at_end, leading):
+    if has_regained_quorum(index, at_end, leading):
         return [f"The cluster has quorum, and {guests}."]
     nodes = list(_node_sentences(at_end, _GOOD_NODES, index.count_nodes()))
     return [f"{nodes[0].removesuffix('.')}, and {guests}."] if len(nodes) == 1 else [*nodes, as_sentence(guests)]
@@ -296,27 +296,17 @@ def _may_impair_running_guests(failure: Finding) -> bool:
 
 
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
-    in_emergency = {node.name for node in at_end.nodes if _is_in_emergency_mode(index, node.name)}
+    in_emergency = {node.name for node in at_end.nodes if is_in_emergency_mode(index, node.name)}
     nodes = _node_sentences(_without_nodes(_without_hosts(at_end), in_emergency), _UNKNOWN_NODES, index.count_nodes())
     hosts = _guests_out_of_reach(index.case.at_end)
     others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
-    likely_down = {state.guest: "likely_down" for state in others.guests if _is_likely_down(index, state.guest)}
+    likely_down = {state.guest: "likely_down" for state in others.guests if is_likely_down(index, state.guest)}
     sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS, likely_down)]
     if hosts:
         # No other part of the first screen names these guests.
         guests = list_guests(list(hosts), _MOST_UNSEEN_GUESTS)
         sentences.append(f"The state of {guests} on {list_nodes(set(hosts.values()))} is unknown.")
     return sentences
-
-
-def _is_in_emergency_mode(index: CaseIndex, node: str) -> bool:
-    return any(period.end is None for period in index.intervals(f"node:{node}", "emergency"))
-
-
-def _is_likely_down(index: CaseIndex, guest: str) -> bool:
-    unstarted = index.record_of(guest).unstarted
-    is_undecided = find_state_of_guest(index, guest).state is GuestState.UNKNOWN
-    return is_undecided and unstarted is not None and unstarted.fields["down"] == "likely"
 
 
 def _describe_doubt(
@@ -389,7 +379,7 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
 def _describe_unknown_retry(index: CaseIndex, leading: Sequence[Finding]) -> list[str]:
     if all(_is_settled_by_listing(index, finding) for finding in leading):
         return []
-    unsaved = {row.guest for row in index.case.history.guest_backups if row.state in UNSAVED_STATES}
+    unsaved = find_unsaved_guests(index)
     if all(interrupts_backups(finding) and finding.guests and unsaved >= set(finding.guests) for finding in leading):
         return ["No later successful backup is logged."]
     # Where the logs show a retry that failed too, only what followed that one is unknown.
@@ -602,32 +592,13 @@ def _unit_of(failure: Finding) -> str:
     return failure.subject_name
 
 
-def _has_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> bool:
-    """Return whether quorum was lost, and later command output shows every node of the cluster with quorum."""
-    lost = max((loss.start for loss in leading if loss.class_ == "quorum_loss" and loss.start), default=None)
-    online = [node.name for node in at_end.nodes if node.state is NodeState.ONLINE]
-    if lost is None or not 1 < len(online) == index.count_nodes():
-        return False
-    outputs = (index.working.get(f"quorum@{name}") for name in online)
-    return all(output and output.start and output.start > lost for output in outputs)
-
-
-def _find_all_guests(index: CaseIndex) -> set[str]:
-    """Return the guests of the whole cluster, or none if the bundle may have those of only some nodes."""
-    existing = [record for record in index.guests.values() if record.configured_on or record.listings]
-    hosts = {record.configured_on for record in existing} - {""}
-    if len(hosts) != index.size.nodes:
-        return set()
-    return {record.guest for record in existing if not record.is_template}
-
-
 def _count_running_guests(index: CaseIndex, explained: Collection[str], *, has_undecided: bool) -> str:
     """Return a clause such as `7 of 8 guests are running`, where the others are the `explained` guests.
 
     Any other stopped guest is left out, because it would read as a larger outage. The result is empty if the state of
     a guest is unknown. With `has_undecided`, nothing shows how many were running before.
     """
-    guests = _find_all_guests(index)
+    guests = find_all_guests(index)
     if len(guests) < _FEWEST_COUNTED_GUESTS or not guests.issuperset(explained):
         return ""
     states = {guest: find_state_of_guest(index, guest).state for guest in guests}

@@ -1,7 +1,6 @@
 """What leads a report that has no failure: an unrecognized error, a risk, planned work, or a healthy log."""
 
 from collections.abc import Iterator, Sequence
-from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -10,7 +9,15 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.change_search import find_network_work
+from pveforensics.incidents.circumstances.extent import find_nodes_with_logs, has_recognized_lines
+from pveforensics.incidents.circumstances.quiet_logs import (
+    count_tasks_without_end,
+    count_unexplained_ends,
+    find_failed_units,
+    find_last_rollback,
+    find_network_edit,
+    find_waits_after_start,
+)
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.network_restarts import (
@@ -52,7 +59,6 @@ from pveforensics.model.wording import (
     start_with_nodes,
     time_words,
 )
-from pveforensics.setup.versions.settings import HOSTS, INTERFACES
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.failure_clause import state_failure
 from pveforensics.summary.headline import write_headline
@@ -86,11 +92,6 @@ from pveforensics.timebase import (
 _SHORTEST_QUOTE = 5
 """A quotation of fewer words is left out."""
 
-_SHORTEST_WAIT_S = 60
-"""Every CRM waits for a few rounds after it starts."""
-
-_LONGEST_WAIT_S = 900
-"""A CRM that waits longer without any other sign of trouble is most likely idle."""
 
 _MOST_NAMED_GUESTS = 2
 
@@ -607,23 +608,17 @@ def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]
     if index.end is None or index.case.options.at or _failed_units(index.case):
         return None
     first_us = max(index.end.us - HOUR, *(stop.end.us if stop.end else FOREVER_US for stop in stops))
-    work = find_network_work(index, first_us + 1, index.end.us)
-    edits = [action for action in work if action.resource and action.resource.name == INTERFACES]
-    if not edits:
+    found = find_network_edit(index, first_us, index.end.us)
+    if found is None:
         return None
-    node, at = edits[-1].node, edits[-1].at
+    edit, moved = found
+    node, at = edit.node, edit.at
     clause = f"The network configuration of {node} was changed"
-    address = _tell_new_address(index, node, first_us)
+    address = f" Its address is now {moved.new} instead of {moved.old}." if moved else ""
     why = "This is when the file was last saved."
-    row = StoryRow(at, "", "", f"{clause}.", (node,), basis="inferred", why=why, evidence=edits[-1].evidence[:1])
+    row = StoryRow(at, "", "", f"{clause}.", (node,), basis="inferred", why=why, evidence=edit.evidence[:1])
     headline = (_NO_FAILURE, Phrase(f". {clause}"), *times.at("at", at), Phrase(f".{address}"))
     return Opening(headline, Status.NO_FAILURE, timeline=(row,))
-
-
-def _tell_new_address(index: CaseIndex, node: str, first_us: int) -> str:
-    of_hosts = (change for change in index.case.history.changes if change.subject == f"file:{HOSTS}" and change.old)
-    moved = (change for change in of_hosts if change.node == node and change.at and change.at.us > first_us)
-    return next((f" Its address is now {edit.new} instead of {edit.old}." for edit in moved), "")
 
 
 def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
@@ -651,9 +646,7 @@ def _count_restarts(index: CaseIndex, shown: Sequence[Finding], restarts: Sequen
     """Return a sentence on how often nodes restarted in the period of the headline and in all, or an empty string."""
     nodes = {restart.nodes for restart in shown}
     alike = [restart for restart in restarts if restart.nodes in nodes and restart.rule == shown[-1].rule]
-    # Only the newest restarts have a finding.
-    ends = (end for names in nodes for name in names for end in index.intervals(f"node:{name}", "ended"))
-    total = max(len(alike), sum(end.fields.get("manner") == "unknown" for end in ends))
+    total = max(len(alike), count_unexplained_ends(index, (name for names in nodes for name in names)))
     is_series = len(shown) > len(nodes)
     if total <= len(shown):
         return f" This happened {len(shown)} times." if is_series else ""
@@ -675,7 +668,7 @@ def _is_unexplained_restart(finding: Finding) -> bool:
 
 def _nothing_to_judge(case: Case) -> Opening | None:
     """Return a headline that says that the input could not be assessed, or None if any line was recognized."""
-    if case.events or any(source.recognized for source in case.sources):
+    if has_recognized_lines(case):
         return None
     headline = (Phrase("The input could not be assessed.", strong=True), Phrase(" None of its lines was recognized."))
     return Opening(headline, Status.UNKNOWN)
@@ -707,7 +700,7 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
         return Opening((_NO_FAILURE, limit, *_tasks_without_end(case)), Status.NO_FAILURE)
     by_path = group_by_key((source.path, source.lines) for source in logs)
     lines = sum(map(max, by_path.values()))
-    nodes = _nodes_with_logs(case)
+    nodes = find_nodes_with_logs(case)
     scope = f" in {count_words(lines, 'line')}"
     if nodes:
         scope += f" from {list_nodes(nodes, index.count_nodes())}"
@@ -741,7 +734,7 @@ def _with_planned_stops(index: CaseIndex, times: TimePhrases, headline: Sentence
 
 def _failed_units(case: Case) -> Sentence:
     """Mention the failed units that are not among the services of Proxmox VE, because only the user can judge them."""
-    units = sorted({each.fields["unit"] for each in case.history.intervals if each.state == "listed_failed"})
+    units = find_failed_units(case)
     if not units:
         return ()
     others = f" and {count_words(len(units) - 1, 'other unit')}" if len(units) > 1 else ""
@@ -757,7 +750,7 @@ def _logged_risk(case: Case) -> Sentence:
 
 def _tasks_without_end(case: Case) -> Sentence:
     """Mention task logs without a result, because such a task may have hung or failed after its last line."""
-    count = sum(each.state == "breaks_off" for each in case.history.intervals)
+    count = count_tasks_without_end(case)
     if not count:
         return ()
     subject = "One task log ends" if count == 1 else f"{count} task logs end"
@@ -766,7 +759,7 @@ def _tasks_without_end(case: Case) -> Sentence:
 
 def _slow_ha_start(index: CaseIndex) -> Sentence:
     """Mention a long wait of the CRM. Only its state is named, because a CRM without resources stays in it too."""
-    waits = [(seconds, node) for node in index.nodes for seconds in _waits_after_start(index, node)]
+    waits = [(seconds, node) for node in index.nodes for seconds in find_waits_after_start(index, node)]
     if not waits:
         return ()
     longest = duration_words(max(seconds for seconds, _ in waits))
@@ -775,31 +768,12 @@ def _slow_ha_start(index: CaseIndex) -> Sentence:
     return (Phrase(f" After starting, HA stayed in `wait_for_quorum` for {bound}{longest} on {nodes}."),)
 
 
-def _waits_after_start(index: CaseIndex, node: str) -> Iterator[int]:
-    """Yield the seconds that a node's CRM spent in `wait_for_quorum` after each start, if that is 1 to 15 minutes."""
-    # Each change names the state that it leaves, so the wait runs from leaving `startup` to the next change.
-    changes = [(each.at, each.fields.get("from")) for each in index.events(node, "crm_status_changed") if each.at]
-    for (start, first), (end, second) in pairwise(sorted(changes, key=lambda change: change[0].us)):
-        seconds = round(end.seconds_since(start))
-        if (first, second) == ("startup", "wait_for_quorum") and _SHORTEST_WAIT_S <= seconds <= _LONGEST_WAIT_S:
-            yield seconds
-
-
-def _nodes_with_logs(case: Case) -> list[str]:
-    """Return the nodes that have a log of their own, or lines in a log of several nodes."""
-    owners = {source.path: source.node for source in case.sources if source.format}
-    writers = {event.node for event in case.events if any(line.path in owners for line in event.evidence)}
-    logged = writers.union(owners.values()) - {UNKNOWN_NODE}
-    return [node.name for node in case.nodes if node.in_bundle and node.name in logged]
-
-
 def _with_rollback(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Opening:
     """Return the opening, with a sentence on the last rollback if all rollbacks concern the same guest.
 
     A rollback is mentioned because it discards data on request and often surprises somebody else.
     """
-    rollbacks = [each for each in index.case.history.changes if each.topic == "rollback"]
-    last = rollbacks[-1] if len({each.guest for each in rollbacks}) == 1 else None
+    last = find_last_rollback(index.case)
     if last is None or last.at is None or not last.evidence:
         return Opening(headline, Status.NO_FAILURE)
     clause = f"{guest_label(last.guest)} was rolled back to a snapshot"

@@ -2,6 +2,7 @@
 
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.model import Case
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant
 
@@ -28,3 +29,16 @@ def find_time_of_collection(index: CaseIndex) -> Instant | None:
 def is_logged_at(index: CaseIndex, node: str, moment: Instant) -> bool:
     """Return whether the log of a node covers a time."""
     return bool(index.node_series(node).coverage.around(moment))
+
+
+def find_nodes_with_logs(case: Case) -> list[str]:
+    """Return the nodes that have a log of their own, or lines in a log of several nodes."""
+    owners = {source.path: source.node for source in case.sources if source.format}
+    writers = {event.node for event in case.events if any(line.path in owners for line in event.evidence)}
+    logged = writers.union(owners.values()) - {UNKNOWN_NODE}
+    return [node.name for node in case.nodes if node.in_bundle and node.name in logged]
+
+
+def has_recognized_lines(case: Case) -> bool:
+    """Return whether any line of the input was recognized."""
+    return bool(case.events) or any(source.recognized for source in case.sources)

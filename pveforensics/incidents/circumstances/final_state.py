@@ -1,0 +1,73 @@
+"""Finds the details of the state at the end of the logs that the status line reports."""
+
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
+
+from pveforensics.history.guests.records import GuestRecord
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.model import (
+    AtEnd,
+    Finding,
+    GuestState,
+    NodeState,
+)
+from pveforensics.model.backups import UNSAVED_STATES
+
+
+class GuestLeftBehind(NamedTuple):
+    """A guest of a node that has left the cluster, and whether that node shut it down first."""
+
+    guest: str
+    node: str
+    was_shut_down: bool
+
+
+def find_guests_left_behind(index: CaseIndex, absent: Collection[str]) -> list[GuestLeftBehind]:
+    """Return the guests of absent nodes that are not known to be running."""
+    hosted = (record for record in index.guests.values() if record.configured_on in absent and not record.is_template)
+    unseen = (record for record in hosted if find_state_of_guest(index, record.guest).state is not GuestState.RUNNING)
+    return [
+        GuestLeftBehind(record.guest, record.configured_on, _was_shut_down_by_node(index, record)) for record in unseen
+    ]
+
+
+def _was_shut_down_by_node(index: CaseIndex, record: GuestRecord) -> bool:
+    last_entries = index.intervals(f"node:{record.configured_on}", "last_word")
+    return any(record.guest in entry.fields.get("stopped_guests", "").split() for entry in last_entries)
+
+
+def find_unsaved_guests(index: CaseIndex) -> set[str]:
+    """Return the guests whose last backup failed, was aborted or did not run."""
+    return {row.guest for row in index.case.history.guest_backups if row.state in UNSAVED_STATES}
+
+
+def is_in_emergency_mode(index: CaseIndex, node: str) -> bool:
+    """Return whether the last boot of a node has not left the emergency mode."""
+    return any(period.end is None for period in index.intervals(f"node:{node}", "emergency"))
+
+
+def is_likely_down(index: CaseIndex, guest: str) -> bool:
+    """Return whether a guest of unknown state should have started, and likely has not."""
+    unstarted = index.record_of(guest).unstarted
+    is_undecided = find_state_of_guest(index, guest).state is GuestState.UNKNOWN
+    return is_undecided and unstarted is not None and unstarted.fields["down"] == "likely"
+
+
+def has_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> bool:
+    """Return whether quorum was lost, and later command output shows every node of the cluster with quorum."""
+    lost = max((loss.start for loss in leading if loss.class_ == "quorum_loss" and loss.start), default=None)
+    online = [node.name for node in at_end.nodes if node.state is NodeState.ONLINE]
+    if lost is None or not 1 < len(online) == index.count_nodes():
+        return False
+    outputs = (index.working.get(f"quorum@{name}") for name in online)
+    return all(output and output.start and output.start > lost for output in outputs)
+
+
+def find_all_guests(index: CaseIndex) -> set[str]:
+    """Return the guests of the whole cluster, or none if the bundle may have those of only some nodes."""
+    existing = [record for record in index.guests.values() if record.configured_on or record.listings]
+    hosts = {record.configured_on for record in existing} - {""}
+    if len(hosts) != index.size.nodes:
+        return set()
+    return {record.guest for record in existing if not record.is_template}
