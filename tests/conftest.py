@@ -13,7 +13,7 @@ from support.shared_work import keeping_memory, sharing_work
 from support.simulations import compose
 from support.variations import RUNS_ALL
 
-from pveforensics.index.tracker_runs import STRICT
+from pveforensics.common.attempts import STRICT
 
 # No test may depend on the current speed of the machine.
 settings.register_profile("no clock", deadline=None, suppress_health_check=[HealthCheck.too_slow])

@@ -36,11 +36,11 @@ from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
 from pveforensics.advice.taken_addresses import adapt_starts_to_addresses, forbid_starts_with_taken_address
 from pveforensics.advice.unreachable_nodes import require_access
+from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case, GuestStory, Repair, RepairStage
 from pveforensics.model.advice import FixAim
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition

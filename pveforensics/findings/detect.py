@@ -6,6 +6,7 @@ from itertools import chain
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import STRICT, describe_error
 from pveforensics.findings.apply_rule import FindingDraft, apply_to_match
 from pveforensics.findings.causes import first_evidence
 from pveforensics.findings.checks import find_inconclusive_check, qualify_checks, withhold_pass, write_checks
@@ -18,7 +19,6 @@ from pveforensics.findings.sentences import UNKNOWN_NODE, SentenceWords
 from pveforensics.findings.shared_ids import SharedIds
 from pveforensics.findings.starts import mark_starts
 from pveforensics.findings.time_order import time_order
-from pveforensics.index.tracker_runs import STRICT, describe_error
 from pveforensics.model import Benign, Check, Criticality, Facts, Finding, Interval, Outcome, Verdicts, join_names
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.rulepack import RulePack

@@ -2,10 +2,10 @@
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.history.cluster.outdated_copies import find_outdated_nodes
 from pveforensics.history.nodes import node_life
 from pveforensics.index.timeline_index import TimelineIndex, index_timeline
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Cluster, Timeline
 from pveforensics.setup.quorum_votes import choose_cluster_configuration
 from pveforensics.sources.readings import NodeNames

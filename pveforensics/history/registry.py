@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.history.cluster import (
     crm,
     departed_guests,
@@ -81,7 +82,6 @@ from pveforensics.history.storage import (
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.storage.thin_provisioning import find_overcommitted_pools
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Interval
 
 TRACKERS = (

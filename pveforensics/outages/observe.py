@@ -2,8 +2,8 @@
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import History
 from pveforensics.model.outages import Observation
 from pveforensics.outages.fold import fold_outages, fold_with_states

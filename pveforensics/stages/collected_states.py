@@ -4,6 +4,7 @@ from collections.abc import Callable, Iterable, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.findings.replicas import diverged_replicas, recovered_guests
 from pveforensics.findings.requirements import (
     address_conflicts,
@@ -17,7 +18,6 @@ from pveforensics.findings.requirements.storages_and_jobs import find_lost_serve
 from pveforensics.history.registry import add_fields
 from pveforensics.history.storage.removed_storages import mark_explained_needs
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import History, Interval
 from pveforensics.model.backups import GuestBackup
 from pveforensics.outages.checked_scope import find_scope

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.findings.checks import report_unknown_names
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.errors.unexplained import account_for_errors, drop_lines_of_successful_tasks
@@ -20,7 +21,6 @@ from pveforensics.incidents.earlier_failures import (
 from pveforensics.incidents.linking import KnownLinks
 from pveforensics.incidents.unexplained_outages import report_unexplained_outages
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Facts, History, Timeline, Verdicts
 from pveforensics.outages.fold import with_findings

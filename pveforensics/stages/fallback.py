@@ -15,11 +15,11 @@ from pveforensics.case import schema
 from pveforensics.case.compile import compile_case
 from pveforensics.case.document import replace_summary
 from pveforensics.case.restore import restore_case
+from pveforensics.common.attempts import STRICT, is_note_of_error
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import AcceptWarning, PveForensicsError, is_out_of_memory, place_of_error
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.incidents.log_context import find_wall_clock
-from pveforensics.index.tracker_runs import STRICT, is_note_of_error
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,

@@ -4,11 +4,11 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.window import parse_ticket_times
+from pveforensics.common.attempts import attempt
 from pveforensics.history.cluster import partitions
 from pveforensics.history.nodes.node_periods import record_node_periods
 from pveforensics.history.storage.sampled_storages import cite_storage_usage
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Belief, History, Interval, Options, Partition, WallClock
 from pveforensics.model.tickets import Ticket
 from pveforensics.outages.observe import add_observations, add_tracked_outages

@@ -8,6 +8,7 @@ from collections.abc import Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.history.actions.assemble import find_actions
 from pveforensics.history.actions.logins import find_collections, find_logins
 from pveforensics.history.actions.notifications import find_notifications
@@ -23,7 +24,6 @@ from pveforensics.history.jobs.tasks import names_in_backup_logs
 from pveforensics.history.nodes import boot_records, versions
 from pveforensics.history.registry import TRACKERS, with_effects
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Change, History, Interval, Timeline
 from pveforensics.outages.symptoms import flagged_rows
 from pveforensics.outlook.placement import move_stranded_guests_back

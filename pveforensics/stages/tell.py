@@ -4,13 +4,13 @@ from msgspec.structs import replace
 
 from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.clocks import DatedEvents
+from pveforensics.common.attempts import attempt
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.circumstances.case_leads import find_case_leads
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Case
 from pveforensics.rulepack import RulePack
 from pveforensics.sources.read import Sources

@@ -7,7 +7,7 @@ from support.command_line import run
 from support.recordings.index import recording_path
 
 import pveforensics
-from pveforensics.index.tracker_runs import STRICT
+from pveforensics.common.attempts import STRICT
 from pveforensics.report import html
 
 DECIDE, TELL = "pveforensics.stages.decide.decide", "pveforensics.stages.tell.tell"

@@ -37,9 +37,9 @@ from pveforensics.case.restore import restore_case
 from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import parse_incident_time
 from pveforensics.clocks.sample_times import make_metric_store
+from pveforensics.common.attempts import STRICT
 from pveforensics.common.raw_lines import shown_line, shown_part
 from pveforensics.errors import InputError, UsageError
-from pveforensics.index.tracker_runs import STRICT
 from pveforensics.model import BundleInfo, Options, WallClock, cite_sample
 from pveforensics.pipeline import finish_case, make_case
 from pveforensics.redaction.name_map import read_map

@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import doubt_about
@@ -13,7 +14,6 @@ from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circ
 from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, role_of_requirement
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.index.tracker_runs import attempt
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.summary.stories import background, clues, plot

@@ -8,11 +8,11 @@ from small_cases import NIC_HANG, account, at, finding, line
 
 from pveforensics.authoring.run_examples import compare_narrative
 from pveforensics.authoring.template_lint import story_problems
+from pveforensics.common.attempts import STRICT
 from pveforensics.errors import RulePackError
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.index.timeline_index import index_timeline
-from pveforensics.index.tracker_runs import STRICT
 from pveforensics.model import Cause, Cluster, Course, NarrativeRole, Timeline
 from pveforensics.rulepack.stories import StoryExample
 from pveforensics.rulepack.story_files import load_stories

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from support.bundles.whatif_clusters import SampleCluster, SampleGuest
 
 import pveforensics as pf
-from pveforensics.index.tracker_runs import STRICT
+from pveforensics.common.attempts import STRICT
 from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.report.whatif.terminal import whatif_terminal

@@ -1,4 +1,4 @@
-"""Runs trackers so that the failure of one does not affect the rest of the analysis."""
+"""Runs a tracker or another part of the analysis so that its failure does not affect the rest."""
 
 import os
 from collections.abc import Callable, Iterator
