@@ -2,11 +2,10 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
-from msgspec import Struct
-
 from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.circumstances.start_settings import StartSettings
 from pveforensics.incidents.durations import joint_data_age
-from pveforensics.incidents.failures import failure_time, quoted_reason
+from pveforensics.incidents.failures import failure_time, lines_of, quoted_reason
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, NarrativeTopic, join_names
@@ -15,7 +14,7 @@ from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, describe_impact, group_by_outcome
 from pveforensics.summary.stories.general import stated_reason, time_of_last
 from pveforensics.summary.stories.preludes import is_failed_reboot_after
-from pveforensics.summary.stories.statements import Statement, lines_of
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import SECOND, Instant, Meaning
 
@@ -56,15 +55,6 @@ def label_guests(names: Mapping[str, str]) -> str:
     if len(names) > _MOST_NAMES:
         return list_guests(names, _MOST_IDS)
     return join_names([guest_label(guest, names[guest]) for guest in sort_names(names)])
-
-
-class StartSettings(Struct, frozen=True):
-    """What starts the guests of an incident."""
-
-    managed: Collection[str] = ()
-    """The collected HA resources, for the guests that are still down. Without any, HA is not worth mentioning."""
-    manual: Collection[str] = ()
-    """The guests that neither HA nor the boot of their node was going to start."""
 
 
 class GuestPart:
