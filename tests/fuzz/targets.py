@@ -45,12 +45,12 @@ from pveforensics.pipeline import finish_case, make_case
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import SignatureIndex
@@ -257,7 +257,7 @@ def _analyze(files: dict[str, bytes], options: Options = Options(), redactor: Re
     postmortem_markdown(report)
     report_html(report)
     brief_html(report)
-    downtime_csv(ReportContent(report))
+    downtime_csv(ToldReport(report))
 
 
 def _sample_logs(step: int, count: int, first: int = 0) -> Iterator[bytes]:

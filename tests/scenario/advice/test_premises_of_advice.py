@@ -11,16 +11,15 @@ from pveforensics.advice.plan.drafts import write_goal
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 
 SHARE = "nfs: ssd\n\tserver 192.0.2.9\n\texport /vms\n\tcontent images\n"
 
 
 def follow_ups(case):
-    report = ReportContent(make_document(case))
-    return [goal.text for goal in Brief(report, report.lead, Anonymizer(report.doc)).follow_ups]
+    report = ToldReport(make_document(case))
+    return [goal.text for goal in Brief(report).follow_ups]
 
 
 def failed_start(folder, error, *, later_storages=""):

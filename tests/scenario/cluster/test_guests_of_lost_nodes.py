@@ -14,7 +14,7 @@ from support.simulations.simulations_split import CUT, start_with_guests
 from pveforensics.case.document import make_document
 from pveforensics.model.actions import Verb
 from pveforensics.pipeline import analyze
-from pveforensics.report.content import read_report
+from pveforensics.report.story.compose import tell_report
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND
 
@@ -126,7 +126,7 @@ def test_a_log_that_the_reset_cut_off_leaves_no_such_doubt(cluster, tmp_path, pe
 
 
 def test_an_all_clear_names_only_the_guests_of_the_node_that_is_off():
-    status = read_report(make_document(recording_case("second-node-off"))).status_text
+    status = tell_report(make_document(recording_case("second-node-off"))).status_text
     assert [vmid for vmid in ("100", "101", "201", "202") if vmid in status] == ["101", "202"]
 
 

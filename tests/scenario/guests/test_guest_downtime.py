@@ -13,7 +13,7 @@ from support.checks.case_facts import (
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
-from pveforensics.report.content import read_report
+from pveforensics.report.story.compose import tell_report
 from pveforensics.report.terminal import answer_sections
 from pveforensics.rulepack import load_pack
 
@@ -55,7 +55,7 @@ def case_of(tmp_path, pack):
 
 def opening_of(case):
     """Return what the terminal shows before the steps."""
-    sections = answer_sections(read_report(make_document(case)), 200)
+    sections = answer_sections(tell_report(make_document(case)), 200)
     return " ".join(" ".join((*sections.opening, sections.story)).split())
 
 

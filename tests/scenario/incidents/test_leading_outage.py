@@ -12,8 +12,7 @@ from support.recordings.text_episodes import KERNEL_START
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 
 BEGIN = datetime(2026, 3, 2, tzinfo=UTC)
 HOUR = 3600
@@ -86,8 +85,8 @@ def command_output(command, text):
 
 
 def brief_of(case):
-    report = ReportContent(make_document(case))
-    return Brief(report, report.lead, Anonymizer(report.doc))
+    report = ToldReport(make_document(case))
+    return Brief(report)
 
 
 @pytest.mark.parametrize("lesser", [[], offline("vault", END - 600), offline("vault", 20)], ids=["none", "new", "old"])

@@ -23,9 +23,9 @@ from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.selection import find_incident_at
-from pveforensics.report.content import ReportContent
 from pveforensics.report.incidents import at_option
 from pveforensics.report.next_incidents import NextIncidents
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.timebase import parse_moment
 
@@ -87,7 +87,7 @@ def known(case):
 def test_the_printed_time_selects_its_incident(archive):
     case = shared_case(archive)
     incidents = assess_case(case).incidents
-    report = ReportContent(make_document(case))
+    report = ToldReport(make_document(case))
     values = {entry.incident: value for entry in report.summary.incidents if (value := at_option(entry, report))}
     assert {key: find_incident_at(incidents, parse_moment(value)).id for key, value in values.items()} == {
         key: key for key in values
@@ -342,13 +342,13 @@ def test_the_headline_names_a_removed_guest_that_had_started_at_boot(analyze, wa
 
 @pytest.mark.parametrize("name", TICKETS)
 def test_a_full_terminal_keeps_the_time_of_each_known_problem(name):
-    report = ReportContent(make_document(recording_case(name)))
+    report = ToldReport(make_document(recording_case(name)))
     times = [at_option(report.summaries[problem.incident], report) for problem in report.known_problems]
     assert missing_from(terminal_answer(report, 100), *times) == []
 
 
 def test_planned_downtime_is_stated_without_a_level_that_denies_it():
-    report = ReportContent(make_document(recording_case("routed-nat")))
+    report = ToldReport(make_document(recording_case("routed-nat")))
     assert report.summary.impact_level == "none"
     assert report.describe_rating() == report.summary.impact_reason != ""
 
@@ -366,5 +366,5 @@ def test_a_hanging_start_after_a_shutdown_is_found_in_a_large_log(analyze, has_r
 def test_only_a_short_stop_yields_its_line_to_an_ongoing_failure(analyze, stop_s, outage_s, yields):
     stop = [*task(60, "qmstart", 101), *task(600, "qmstop", 101), *task(600 + stop_s, "qmstart", 101)]
     case = analyze([*stop, *offline("nas", HOUR, outage_s)], 2 * HOUR, vmids=(100, 101))
-    others = NextIncidents(ReportContent(make_document(case)))
+    others = NextIncidents(ToldReport(make_document(case)))
     assert list(map(others.is_minor, others.listed)) == [yields]

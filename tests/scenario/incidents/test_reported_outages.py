@@ -18,7 +18,7 @@ from pveforensics.errors import UsageError
 from pveforensics.model import ImpactLevel, NarrativeRole, Options, Status
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import MINUTE
 
@@ -199,7 +199,7 @@ def test_a_ticket_about_a_paste_without_a_date_or_a_node_makes_up_neither(tmp_pa
 @pytest.mark.parametrize("at", ["02:31", "02:40"], ids=["in time", "late"])
 def test_no_page_calls_a_stop_planned_that_somebody_reported(tmp_path, at):
     case = quiet_night(tmp_path, *task(1800, "qmstop", 100), *task(2100, "qmstart", 100), outages=("100",), at=at)
-    report = ReportContent(make_document(case))
+    report = ToldReport(make_document(case))
     (stop,) = (row for row in report.unavailable(report.lead_id) if row.is_planned)
     assert stop.effect == "Down (requested)"
     assert stop.effect in brief_of(case)

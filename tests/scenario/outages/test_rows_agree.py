@@ -11,8 +11,7 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 
 CONTAINER = f"{NODE}/lxc/200.conf"
 AT_BOOT = {CONTAINER: "hostname: a\nonboot: 1\nrootfs: thin:vm-200-disk-0,size=8G\n"}
@@ -57,8 +56,8 @@ def backup(second, vmid, error=""):
 
 
 def brief_of(case):
-    report = ReportContent(make_document(case))
-    return Brief(report, report.lead, Anonymizer(report.doc))
+    report = ToldReport(make_document(case))
+    return Brief(report)
 
 
 def edges_in(recording, subject):

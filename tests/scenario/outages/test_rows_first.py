@@ -10,9 +10,9 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.incidents.length_words import joint_duration
-from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.lanes import guest_spans
 from pveforensics.report.impact_table import duration_text
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.timebase import SECOND
 
 ON_SHARE = {
@@ -135,7 +135,7 @@ def test_every_view_includes_the_stop_for_a_restart_that_failed():
     case = recording_case("data-disk-not-mounted")
     (unplanned,) = (row for row in case.downtimes if row.incident == case.summary.incident and not row.planned)
     document = make_document(case)
-    (span,) = guest_spans(ReportContent(document))[unplanned.guest]
+    (span,) = guest_spans(ToldReport(document))[unplanned.guest]
     (impact,) = (row for row in document.impact if (row.guest, row.incident) == (unplanned.guest, unplanned.incident))
     assert impact.duration_s > unplanned.duration_s + 30
     assert (span.end - span.start) / SECOND == pytest.approx(impact.duration_s, abs=0.01)

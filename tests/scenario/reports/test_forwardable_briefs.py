@@ -13,7 +13,7 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Capability
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.timebase import Instant
 
 NOT_ONLINE = "storage 'nas' is not online"
@@ -22,8 +22,8 @@ NO_METRICS = "status update error: couldn't create carbon socket [192.0.2.9]:200
 
 def brief_of(name):
     document = make_document(recording_case(name))
-    report = ReportContent(document)
-    return Brief(report, report.lead, Anonymizer(document))
+    report = ToldReport(document)
+    return Brief(report)
 
 
 @pytest.mark.parametrize(

@@ -10,15 +10,14 @@ from pveforensics.case.document import add_annotations, make_document
 from pveforensics.model.case import CAUSE, FIX, Annotation
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import read_report
+from pveforensics.report.story.compose import tell_report
 
 SNIPPET = "/var/lib/vz/snippets/user.yaml"
 
 
 def brief_of(document):
-    report = read_report(document)
-    return Brief(report, report.lead, Anonymizer(report.doc))
+    report = tell_report(document)
+    return Brief(report)
 
 
 def split_page(document):
@@ -111,7 +110,7 @@ def test_a_data_loss_is_stated_once_and_a_repeated_step_is_marked():
 def test_a_later_restart_does_not_hide_the_starts_that_ended_the_outage():
     document = make_document(recording_case("ha-local-directory"))
     brief = brief_of(document)
-    response = read_report(document).lead.response
+    response = tell_report(document).lead.response
     last = response[-1]
     response[:] = [
         replace(last, short="Earlier starts.", routine=True, result="ended"),

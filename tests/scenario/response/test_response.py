@@ -14,7 +14,7 @@ from support.simulations.random_histories import log_task
 
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.summary.response import UNKNOWN_FIX
 
 
@@ -200,7 +200,7 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
     last_guest = "vm:106" if has_guest_without_ha else "vm:105"
     assert incident.milestones.restored == ends[last_guest]
     # The status speaks of the whole incident, which is not over while its node is down.
-    report = ReportContent(make_document(case))
+    report = ToldReport(make_document(case))
     assert report.recovery_of(report.lead).seconds_since(max(ends.values())) == pytest.approx(0, abs=0.001)
 
 

@@ -11,9 +11,9 @@ from support.recordings.unpacking import unpack
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
-from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.response import FIRST_SCREEN_STEPS
+from pveforensics.report.story.compose import ToldReport
 
 POWER_CUT = "power-cut-one-node-returns"
 FROZEN_NAS = "nas-frozen-wrong-node-rebooted"
@@ -138,7 +138,7 @@ def test_the_start_of_one_double_run_does_not_date_a_later_one():
 
 @pytest.mark.parametrize(("surplus", "is_folded"), [(1, False), (2, True)])
 def test_the_page_does_not_fold_a_single_step(surplus, is_folded):
-    report = ReportContent(make_document(recording_case(TAKEOVER)))
+    report = ToldReport(make_document(recording_case(TAKEOVER)))
     step = report.lead.response[0]
     report.lead.response[:] = [replace(step, text=f"Step {number}.") for number in range(FIRST_SCREEN_STEPS + surplus)]
     assert (f"<summary>{surplus} more action" in report_html(report)) == is_folded

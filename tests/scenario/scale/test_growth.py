@@ -9,9 +9,9 @@ from support.variations import RUNS_ALL
 from pveforensics.case.document import document_json, make_document
 from pveforensics.common.grouping import group_by_key
 from pveforensics.pipeline import analyze
-from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 
 FACTOR = 4
@@ -22,7 +22,7 @@ TESTED_AXES = list(AXES) if RUNS_ALL else ["fences", "mixed-faults", "recovered-
 def write_reports(bundle):
     """Analyze a bundle, render its reports and return the JSON report."""
     document = make_document(analyze([str(bundle)], PACK))
-    content = ReportContent(document)
+    content = ToldReport(document)
     document_json(document)
     report_html(content)
     markdown_summary(content)

@@ -11,7 +11,7 @@ from pveforensics.incidents.failures import is_failure, runs_twice
 from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model.actions import START_AT_BOOT, Verb
-from pveforensics.report.brief.rows import select_rows
+from pveforensics.report.story.rows import select_rows
 from pveforensics.summary.incident_summary import NO_DOWNTIME
 from pveforensics.timebase import MINUTE, SECOND
 from support.checks.case_facts import sentences_about

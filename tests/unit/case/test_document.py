@@ -15,9 +15,9 @@ from support.variations import rounds
 from pveforensics.case import document, schema
 from pveforensics.errors import UsageError
 from pveforensics.model import Event, Options
-from pveforensics.report.content import ReportContent, read_report
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.terminal import terminal_summary
 
 GOLDEN = Path(__file__).parents[1] / "report" / "golden" / "fenced.json"
@@ -124,7 +124,7 @@ def test_a_document_read_back_draws_the_same_bytes(name):
 @pytest.mark.parametrize("name", cases.ALL)
 def test_a_summary_that_was_made_once_gives_every_output(name):
     whole = document.case_document(cases.ALL[name]())
-    summary = ReportContent(whole)
+    summary = ToldReport(whole)
     for _ in range(2):
         assert report_html(summary) == report_html(whole)
         assert markdown_summary(summary) == markdown_summary(whole)
@@ -296,7 +296,7 @@ def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, valu
         loaded = document.load_document(json.dumps(whole).encode("utf-8", "surrogatepass"))
     except UsageError:
         return
-    report = read_report(loaded)
+    report = tell_report(loaded)
     assert report_html(report).startswith("<!doctype html>")
     assert len(markdown_summary(report)) <= 4000
     terminal_summary(report)

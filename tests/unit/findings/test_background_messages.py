@@ -16,8 +16,8 @@ from pveforensics.model import Options
 from pveforensics.model.findings import has_no_effect
 from pveforensics.pipeline import make_case
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.content import ReportContent
 from pveforensics.report.details import unrecognized_errors
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
 
@@ -118,7 +118,7 @@ def test_background_is_listed_once_and_stored_and_counts_for_the_exit_code(tmp_p
     document = make_document(case)
     assert [each.id for each in document.findings if each.background] == [finding.id]
     assert [each.id for each in restore_case(document).background] == [finding.id]
-    (row,) = unrecognized_errors(ReportContent(document)).rows
+    (row,) = unrecognized_errors(ToldReport(document)).rows
     assert "cannot frob the lease" in row.text
 
     path = tmp_path / "accept.yaml"

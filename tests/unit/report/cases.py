@@ -35,14 +35,14 @@ from pveforensics.model import (
     RuledOut,
     SourceInfo,
 )
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.timebase import Instant
 from pveforensics.version import __version__
 
 
 def first_sentence(document) -> str:
     """As every output begins."""
-    return ReportContent(document).summary.headline
+    return ToldReport(document).summary.headline
 
 
 T0 = datetime.datetime(2026, 3, 14, 2, 0, tzinfo=datetime.UTC)

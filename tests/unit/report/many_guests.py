@@ -4,7 +4,7 @@ import cases
 from msgspec.structs import replace
 
 from pveforensics.case.document import make_document
-from pveforensics.report.content import ReportContent
+from pveforensics.report.story.compose import ToldReport
 
 OUTCOMES = (
     {"restarted_by": "node"},
@@ -15,7 +15,7 @@ OUTCOMES = (
 
 
 def report_with_guests(count):
-    document = ReportContent(make_document(cases.fenced())).doc
+    document = ToldReport(make_document(cases.fenced())).doc
     plain = replace(next(row for row in document.impact if row.end), data_age_s=None)
     rows = [
         replace(

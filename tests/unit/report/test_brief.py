@@ -19,8 +19,8 @@ from pveforensics.report.brief.html import brief_html
 from pveforensics.report.brief.log_lines import select_lines
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.completeness import may_lack_logs
-from pveforensics.report.content import ReportContent
 from pveforensics.report.html import report_html
+from pveforensics.report.story.compose import ToldReport
 
 REPORT = schema.Document(
     schema=schema.SCHEMA,
@@ -181,7 +181,7 @@ def test_the_notice_of_a_recording_has_no_other_guest_in_its_source():
 
 
 def test_other_incidents_are_left_out_but_one_that_lasts_is_named():
-    report = ReportContent(make_document(several_outages()))
+    report = ToldReport(make_document(several_outages()))
     other = next(outage for outage in report.other_outages if outage.nodes != report.lead.nodes)
     assert other.title not in text_of(brief_html(report))
     lasting = replace(report.doc, at_end=replace(report.doc.at_end, ongoing=[other.head]))
@@ -203,7 +203,7 @@ def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_st
 
 def test_notes_and_the_cause_are_marked_and_those_of_other_incidents_are_left_out():
     document = make_document(cases.fenced())
-    document = ReportContent(document).doc
+    document = ToldReport(document).doc
     notes = [
         schema.Annotation(text="Replaced the <cable>"),
         schema.Annotation(text="Earlier work", incident="i-other"),

@@ -8,8 +8,9 @@ from msgspec.structs import replace
 from pveforensics.case import document, schema
 from pveforensics.model import NotRead
 from pveforensics.report import details
-from pveforensics.report.content import describe_occurrences, read_report
+from pveforensics.report.content import describe_occurrences
 from pveforensics.report.details import sources
+from pveforensics.report.story.compose import tell_report
 
 
 def test_the_count_of_an_unrecognized_error_is_a_lower_bound():
@@ -22,7 +23,7 @@ def test_the_count_of_an_unrecognized_error_is_a_lower_bound():
 
 def test_a_file_with_ambiguous_dates_is_not_called_incomplete():
     problem = NotRead("alpha/syslog", "dates such as 03/04/2026 were read as month, day, year")
-    report = read_report(document.case_document(next(iter(cases.ALL.values()))()))
+    report = tell_report(document.case_document(next(iter(cases.ALL.values()))()))
     report.doc = replace(report.doc, not_read=[problem])
     fold = sources(report)
     assert fold.rows[0].name == "Reading problem:"

@@ -12,11 +12,11 @@ from pveforensics.case import schema
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.model import FindingRole, Link, Phrase
 from pveforensics.report import details, incidents
-from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.lanes import find_lanes
 from pveforensics.report.html import report_html
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_summary
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
@@ -27,7 +27,7 @@ def at(seconds):
 
 
 def completed(case):
-    return ReportContent(make_document(case)).doc
+    return ToldReport(make_document(case)).doc
 
 
 @pytest.fixture(scope="module")
@@ -51,7 +51,7 @@ def with_summary(document, **changes):
 
 
 def with_head(document, **changes):
-    head = ReportContent(document).lead.head
+    head = ToldReport(document).lead.head
     return replace(document, findings=[replace(f, **changes) if f.id == head else f for f in document.findings])
 
 
@@ -176,7 +176,7 @@ def test_only_an_https_address_is_linked(fenced, address):
 def test_only_measured_steps_of_a_fence_are_counted(fenced):
     steps = [schema.Measure(step="Step", expected_s=(60, 60), measured_s=seconds) for seconds in (60, 200, None)]
     untimed = replace(fenced, findings=[replace(finding, stopwatch=[]) for finding in fenced.findings])
-    fold = details.fencing_timing(ReportContent(with_head(untimed, stopwatch=steps)))
+    fold = details.fencing_timing(ToldReport(with_head(untimed, stopwatch=steps)))
     assert fold.result == "1 of 2 measured steps as expected; 1 could not be measured"
 
 
@@ -187,7 +187,7 @@ def test_recent_changes_are_neither_logins_nor_later_than_the_failure(fenced):
         schema.Change(at=at(-20), what="a backup ran", kind="task", topic="routine"),
         schema.Change(at=at(3000), what="a kernel was installed", kind="kernel"),
     ]
-    report = ReportContent(replace(fenced, changes=changes))
+    report = ToldReport(replace(fenced, changes=changes))
     assert [row.text for row in details.recent_changes(report).rows] == ["corosync was upgraded."]
     assert len(details.other_activity(report).rows) == 3
     for fold in (details.recent_changes(report), details.other_activity(report)):
@@ -206,7 +206,7 @@ def test_all_checks_are_named_and_their_reason_is_stated_once(fenced):
 
 def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     document = completed(cases.many(incidents=400))
-    kinds = incidents.other_incidents(ReportContent(document), ())
+    kinds = incidents.other_incidents(ToldReport(document), ())
     listed = [each for kind in kinds for each in kind.incidents]
     assert sum(kind.total for kind in kinds) == 399
     assert len(listed) == incidents.MOST_LISTED
@@ -224,7 +224,7 @@ def lane_of(document, node, *intervals):
 
 
 def bars_of(document, node):
-    lanes, _ = find_lanes(ReportContent(document), (cases.t(0).us, cases.t(600).us))
+    lanes, _ = find_lanes(ToldReport(document), (cases.t(0).us, cases.t(600).us))
     return [(bar.state, bar.label) for bar in next(lane for lane in lanes if lane.name == node).bars]
 
 

@@ -10,13 +10,13 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
 from pveforensics.excerpts.steps import LINES_OF_OTHERS, choose_incidents
 from pveforensics.model import IncidentCategory, IncidentSummary, Overview, OverviewRow, Summary
-from pveforensics.report.content import ReportContent
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import MARKDOWN, markdown_summary
 from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.unattended.boot_text import describe_outcome, mail_body
 
@@ -25,7 +25,7 @@ CASE = "qemu-process-killed"
 
 @pytest.fixture(scope="module")
 def report():
-    return ReportContent(make_document(recording_case(CASE)))
+    return ToldReport(make_document(recording_case(CASE)))
 
 
 @pytest.fixture(scope="module")
@@ -81,7 +81,7 @@ def test_other_problems_precede_the_status_at_the_end(report, write):
 
 def test_the_actor_is_the_last_column_of_the_downtimes(report):
     row = replace(report.doc.downtimes[0], actor="helpdesk@pve")
-    header, line = downtime_csv(ReportContent(replace(report.doc, downtimes=[row]))).splitlines()
+    header, line = downtime_csv(ToldReport(replace(report.doc, downtimes=[row]))).splitlines()
     assert header.endswith('"incident","actor"')
     assert line.endswith('"helpdesk@pve"')
 
@@ -115,5 +115,5 @@ def test_the_boot_mail_keeps_only_the_safeguards_of_past_incidents(report, past_
         step("Copy the disk.", "press", "overwritten"),
         step("Do not replicate.", "hold", "again"),
     ]
-    body = mail_body(ReportContent(replace(report.doc, steps=steps)), [report.lead])
+    body = mail_body(ToldReport(replace(report.doc, steps=steps)), [report.lead])
     assert [step.remedy.text in body for step in steps] == [False, True, True]

@@ -12,13 +12,13 @@ from pveforensics.incidents.selection import assign_own_times
 from pveforensics.model import Criticality, Headline
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.status_axis import FULL_WIDTH
 from pveforensics.report.drawing.status_lanes import MOST_LANES, draw_status
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.next_incidents import NextIncidents, describe_duration
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer, terminal_summary
 from pveforensics.summary.migration import lead_with_time
 from pveforensics.summary.response import UNKNOWN_FIX
@@ -27,7 +27,7 @@ from pveforensics.timebase import SECOND
 
 @pytest.fixture(scope="module")
 def report():
-    return ReportContent(make_document(several_outages()))
+    return ToldReport(make_document(several_outages()))
 
 
 def row(incident, subject, start, end, **keys):
@@ -36,12 +36,12 @@ def row(incident, subject, start, end, **keys):
 
 
 def with_rows(report, *rows):
-    return ReportContent(replace(report.doc, outages=list(rows)))
+    return ToldReport(replace(report.doc, outages=list(rows)))
 
 
 def with_changed(report, incident, **changes):
     incidents = [replace(each, **changes) if each == incident else each for each in report.summary.incidents]
-    return ReportContent(replace(report.doc, summary=replace(report.doc.summary, incidents=incidents)))
+    return ToldReport(replace(report.doc, summary=replace(report.doc.summary, incidents=incidents)))
 
 
 def brief_of(report, incident):
@@ -72,7 +72,7 @@ def test_an_outage_at_the_same_time_is_listed_whatever_its_rank(report, start, i
     assert ("at the same time" in line) == is_simultaneous
     known = with_changed(report, last, long_standing=True)
     assert not brief_of(known, known.lead).other_outage
-    of_guest = ReportContent(replace(report.doc, guest_story=schema.GuestStory(guest="vm:100")))
+    of_guest = ToldReport(replace(report.doc, guest_story=schema.GuestStory(guest="vm:100")))
     assert not brief_of(of_guest, of_guest.lead).other_outage
 
 
@@ -92,14 +92,14 @@ def test_the_brief_of_a_stop_does_not_borrow_the_leading_outage():
     case = account(
         replace(stop, guests=("vm:200",)), reset(start=2000, end=2100), intervals=downtime("vm:104", 2000, None)
     )
-    report = ReportContent(make_document(case))
+    report = ToldReport(make_document(case))
     brief = brief_of(report, report.happened[1])
     assert "VM 200" in brief.headline[0]
     assert brief.status != report.summary.status
 
 
 def test_one_incident_has_neither_list_nor_chart():
-    report = ReportContent(make_document(weeks(reset())))
+    report = ToldReport(make_document(weeks(reset())))
     assert NextIncidents(report).listed == []
     assert draw_status(report) is None
 
@@ -122,7 +122,7 @@ def test_hundreds_of_guests_share_lanes_but_not_with_those_still_down(report):
 def test_a_lasting_side_effect_does_not_extend_a_mark(report, is_main_failure):
     at_end = replace(report.doc.at_end, ongoing=[report.lead.head if is_main_failure else "f-side-effect"])
     lasting = replace(with_changed(report, report.lead, status="ongoing").doc, at_end=at_end, outages=[])
-    (lane,) = draw_status(ReportContent(lasting)).lanes
+    (lane,) = draw_status(ToldReport(lasting)).lanes
     assert any(mark.end_x == FULL_WIDTH for mark in lane.marks) == is_main_failure
 
 
@@ -141,7 +141,7 @@ def test_a_gap_in_the_logs_is_drawn_but_not_a_reboot(report, pause_s, gaps):
         for start, end in ((0, DAY_S), (DAY_S + pause_s, 21 * DAY_S))
     ]
     first, *others = report.doc.nodes
-    chart = draw_status(ReportContent(replace(report.doc, nodes=[replace(first, coverage=spans), *others])))
+    chart = draw_status(ToldReport(replace(report.doc, nodes=[replace(first, coverage=spans), *others])))
     assert sum(mark.style == "gap" for lane in chart.lanes for mark in lane.marks) == gaps
 
 

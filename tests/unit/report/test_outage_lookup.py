@@ -7,8 +7,8 @@ from small_cases import several_outages
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
-from pveforensics.report.content import ReportContent
 from pveforensics.report.page.outage_lookup import prepare_lookup
+from pveforensics.report.story.compose import ToldReport
 
 
 @functools.cache
@@ -17,7 +17,7 @@ def document():
 
 
 def lookup_with(**changes):
-    return prepare_lookup(ReportContent(replace(document(), **changes)))
+    return prepare_lookup(ToldReport(replace(document(), **changes)))
 
 
 def outage(subject, day=14):

@@ -10,9 +10,9 @@ from msgspec.structs import replace
 
 from pveforensics.case import document
 from pveforensics.model import AdvisedStep, NotRead, Remedy
-from pveforensics.report.content import read_report
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.story.compose import tell_report
 from pveforensics.report.terminal import terminal_summary
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
@@ -29,7 +29,7 @@ def test_the_ticket_summary_stays_below_its_limit(name):
 def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     whole = document.case_document(EVERY[name]())
     sentence = first_sentence(whole)
-    report = read_report(whole)
+    report = tell_report(whole)
     assert len(sentence.split()) <= 30
     assert " ".join(terminal_summary(report).partition("\n\n")[0].split()) == sentence
     plain = re.sub(r"\\(.)", r"\1", markdown_summary(report).partition("\n\n")[0].replace("**", ""))
@@ -81,7 +81,7 @@ def test_evidence_never_becomes_a_link_or_a_mention(text, parted):
 @pytest.mark.parametrize("width", [60, 80, 100])
 @pytest.mark.parametrize("name", EVERY)
 def test_the_terminal_view_keeps_to_its_width_but_for_commands(name, width):
-    report = read_report(document.case_document(EVERY[name]()))
+    report = tell_report(document.case_document(EVERY[name]()))
     lines = terminal_summary(report, width, wraps_logs=True).splitlines()
     assert {line.strip() for line in lines if len(line) > width} <= {action.command for action in report.actions}
 

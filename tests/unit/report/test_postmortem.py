@@ -12,9 +12,10 @@ from support.shared_cases import recording_case
 from pveforensics.case import schema
 from pveforensics.case.document import case_document, document_json, load_document, make_document
 from pveforensics.model import Acceptance
-from pveforensics.report.content import location_of, read_report
+from pveforensics.report.content import location_of
 from pveforensics.report.jira import JiraMarkup, jira_summary
 from pveforensics.report.postmortem import _describe_equals, postmortem_markdown
+from pveforensics.report.story.compose import tell_report
 from pveforensics.report.what_to_do import action_of
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
@@ -43,7 +44,7 @@ def test_every_postmortem_has_all_sections_and_its_blanks(name):
 
 
 def test_an_outage_is_filled_in_from_the_logs():
-    document = read_report(make_document(cases.fenced())).doc
+    document = tell_report(make_document(cases.fenced())).doc
     sections = sections_of(cases.fenced())
     assert document.summary.headline in sections["Summary"]
     assert "No outage" not in sections["Summary"]
@@ -65,14 +66,14 @@ def test_the_summary_says_that_there_was_no_outage(make_case):
 
 def test_no_outage_is_denied_without_evidence_or_while_a_guest_is_down():
     assert "do not show whether there was an outage" in sections_of(cases.empty())["Summary"]
-    document = read_report(make_document(cases.nothing())).doc
+    document = tell_report(make_document(cases.nothing())).doc
     at_end = replace(document.at_end, guests=[schema.GuestAtEnd(guest="vm:7", state="down")])
     assert "No outage" not in postmortem_markdown(replace(document, at_end=at_end))
 
 
 def test_each_other_outage_has_one_line_and_no_events():
     case = cases.many(nodes=4, incidents=5)
-    report = read_report(make_document(case))
+    report = tell_report(make_document(case))
     sections = sections_of(case)
     others = sections["Summary"].partition("### Other outages")[2].strip().splitlines()
     assert len(others) == len(report.other_outages) > 1
@@ -91,7 +92,7 @@ def test_a_finding_of_several_nodes_is_summarized_once(switch_outage):
 
 
 def test_a_guest_that_a_user_stopped_has_a_cause_and_no_all_clear():
-    document = read_report(make_document(cases.nothing())).doc
+    document = tell_report(make_document(cases.nothing())).doc
     cause = schema.IncidentCause(text="helpdesk stopped it.")
     stop = schema.IncidentSummary(incident="i-1", category="planned", cause=cause, impact="It was requested.", rank=1)
     text = postmortem_markdown(replace(document, summary=replace(document.summary, incident="i-1", incidents=[stop])))
@@ -113,7 +114,7 @@ def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
 
 
 def test_the_repair_of_another_problem_keeps_its_caution_and_protects_data():
-    document = read_report(make_document(cases.fenced())).doc
+    document = tell_report(make_document(cases.fenced())).doc
     step = schema.RepairStep(text="Take a snapshot.", command="zfs snapshot tank@a")
     repair = schema.Repair(goal="Save it.", cautions=["Do not migrate it."], steps=[step], findings=["f-other"])
     for stage in ("data", "guests"):
@@ -123,7 +124,7 @@ def test_the_repair_of_another_problem_keeps_its_caution_and_protects_data():
 
 
 def test_a_failure_with_an_unknown_effect_on_a_guest_is_no_outage():
-    document = read_report(make_document(cases.fenced())).doc
+    document = tell_report(make_document(cases.fenced())).doc
     findings = [replace(each, class_="task_failure") for each in document.findings]
     # Incidents without a rank get their category when the report is read.
     unranked = [replace(incident, rank=0) for incident in document.summary.incidents]
@@ -134,7 +135,7 @@ def test_a_failure_with_an_unknown_effect_on_a_guest_is_no_outage():
 
 
 def test_an_immediate_action_is_not_repeated_as_a_follow_up():
-    report = read_report(make_document(cases.fenced()))
+    report = tell_report(make_document(cases.fenced()))
     first = report.immediate[0]
     before = postmortem_markdown(report)
     report.actions.append(first._replace(is_immediate=False, command=" ".join(reversed(first.command.split()))))
@@ -199,7 +200,7 @@ def test_jira_markup_is_escaped_only_where_it_has_an_effect(text, escaped):
 
 
 def test_an_accepted_finding_is_listed_only_with_its_reason():
-    document = read_report(make_document(cases.nothing())).doc
+    document = tell_report(make_document(cases.nothing())).doc
     acceptance = Acceptance(reason="scratch <disks>", expires="2027-03-31")
     finding = schema.Finding(id="f-1", title="Unsafe cache", summary="The cache is unsafe.", accepted=acceptance)
     text = postmortem_markdown(replace(document, findings=[finding]))
@@ -209,7 +210,7 @@ def test_an_accepted_finding_is_listed_only_with_its_reason():
 
 
 def test_the_story_of_a_guest_does_not_deny_the_outages_of_others():
-    document = read_report(make_document(cases.nothing())).doc
+    document = tell_report(make_document(cases.nothing())).doc
     finding = schema.Finding(id="f-1", class_="fencing", title="beta was fenced")
     text = postmortem_markdown(replace(document, findings=[finding], guest_story=schema.GuestStory(guest="vm:7")))
     assert "No outage" not in text
@@ -218,7 +219,7 @@ def test_the_story_of_a_guest_does_not_deny_the_outages_of_others():
 
 
 def test_checks_and_cautions_belong_to_the_item_that_is_assigned():
-    report = read_report(make_document(cases.fenced()))
+    report = tell_report(make_document(cases.fenced()))
     remedies = (
         ("diagnose", schema.Remedy(text="Check alpha", step="look", command="uptime")),
         ("diagnose", schema.Remedy(text="Check beta", step="look")),
@@ -237,7 +238,7 @@ def test_checks_and_cautions_belong_to_the_item_that_is_assigned():
 
 
 def test_planned_work_is_not_the_first_sign_of_a_failure():
-    document = read_report(make_document(cases.fenced())).doc
+    document = tell_report(make_document(cases.fenced())).doc
     first = min((row for row in document.story if row.at), key=lambda row: row.at)
     planned = schema.Finding(id="f-planned", class_="planned_shutdown")
     row = replace(first, at="2026-03-14T00:00:00.000Z", finding=planned.id, text="alpha was rebooted as planned.")
@@ -248,7 +249,7 @@ def test_planned_work_is_not_the_first_sign_of_a_failure():
 
 
 def test_without_a_failure_the_title_names_the_worst_risk():
-    document = read_report(make_document(cases.nothing())).doc
+    document = tell_report(make_document(cases.nothing())).doc
     summary = replace(document.summary, facts=[schema.KeyFact(topic="risk", answer="Corosync has only one link.")])
     assert "# Post-mortem: Corosync has only one link (no failure found)\n" in postmortem_markdown(
         replace(document, summary=summary)

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
+from pveforensics.report.brief.story import RepeatFilter
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case import schema
@@ -13,15 +14,14 @@ from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model import NotRead, WallClock
 from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.brief.rows import select_bars, select_rows
-from pveforensics.report.brief.story import RepeatFilter
 from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import may_hide_something
-from pveforensics.report.content import ReportContent, list_known_problems
+from pveforensics.report.content import list_known_problems
 from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.rows import select_bars, select_rows
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.timebase import parse_moment
 
@@ -37,8 +37,8 @@ def outage(subject, start, end, **fields):
 
 
 def brief_of(document):
-    report = ReportContent(document)
-    return Brief(report, report.lead, Anonymizer(report.doc))
+    report = ToldReport(document)
+    return Brief(report)
 
 
 CLOCK = ReportClock(WallClock(), time_us(at("02:00")))

@@ -9,8 +9,8 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import main
-from pveforensics.report.content import ReportContent, read_report
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
@@ -29,7 +29,7 @@ def test_a_recorded_outage_fits_on_one_screen():
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
 def test_a_shortened_list_of_guests_keeps_the_one_that_is_still_down(write):
-    document = read_report(make_document(cases.fenced())).doc
+    document = tell_report(make_document(cases.fenced())).doc
     rows = [replace(document.impact[0], guest=f"vm:{vmid}", ongoing=vmid == 919) for vmid in range(900, 920)]
     text = write(replace(document, impact=rows))
     assert "VM 919" in text
@@ -45,7 +45,7 @@ def test_a_saved_summary_is_not_evidence(name):
 
 @pytest.mark.parametrize("status", ["No new failure", "Recovered from this incident", "Running again", "Still stopped"])
 def test_a_saved_summary_is_recognized_with_a_rare_status(monkeypatch, status):
-    monkeypatch.setattr(ReportContent, "status_name", status)
+    monkeypatch.setattr(ToldReport, "status_name", status)
     document = make_document(cases.fenced())
     for text in (terminal_summary(document), markdown_summary(document)):
         assert status in text

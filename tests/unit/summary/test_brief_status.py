@@ -8,9 +8,9 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Headline
-from pveforensics.report.content import read_report
 from pveforensics.report.impact_table import filled_columns, impact_cells
 from pveforensics.report.overview import overview_lines
+from pveforensics.report.story.compose import tell_report
 from pveforensics.summary.assemble import add_summary
 
 HOMES = {"vm:101": "alpha", "vm:102": "beta", "vm:103": "gamma"}
@@ -77,7 +77,7 @@ def test_the_headline_has_a_name_that_is_useful_and_fits(name, label):
 
 
 def test_the_rest_of_the_first_screen_does_not_retell_the_leading_incident():
-    report = read_report(make_document(recording_case("qemu-process-killed")))
+    report = tell_report(make_document(recording_case("qemu-process-killed")))
     assert report.status_heading(report.clock) == "Ongoing at 10:07 CET."
     assert report.impact_line == "Impact: critical."
     assert overview_lines(report, 5)[0].startswith("Earlier, at about 10:01, all 3 nodes were reset")

@@ -7,7 +7,7 @@ from pveforensics.model import Course, Ending, GuestEffect, Headline, OutageRow
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.report.brief.rows import select_rows
+from pveforensics.report.story.rows import select_rows
 from pveforensics.timebase import Meaning
 
 

@@ -4,8 +4,8 @@ import pytest
 
 from pveforensics.case import schema
 from pveforensics.model import RepairStage
-from pveforensics.report.content import ReportContent
 from pveforensics.report.repairs import display_repairs, select_repairs
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.unattended.advice_text import advice_part
 from pveforensics.unattended.boot_text import _defer_repairs
 from pveforensics.unattended.mail_text import MailPart, fit_parts
@@ -19,7 +19,7 @@ RESCUE = schema.Repair(
 
 @pytest.mark.parametrize(("preceding", "has_details"), [(100, True), (1680, False), (1790, True)])
 def test_the_warning_about_data_is_never_displaced(preceding, has_details):
-    clock = ReportContent(schema.Document(schema="pveforensics.case/1")).clock
+    clock = ToldReport(schema.Document(schema="pveforensics.case/1")).clock
     advice = advice_part("zfs rename\n" * 200, select_repairs(display_repairs([RESCUE])), (), clock)
     text = fit_parts([MailPart("x" * preceding), advice], 1800)
     assert "Data is at risk." in text
