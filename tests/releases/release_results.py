@@ -94,7 +94,7 @@ def time_during_fault(report):
     return None
 
 
-def _tell_report(report, arguments):
+def _read_report(report, arguments):
     if "--accept" in arguments:
         return {"results": {"accepted findings": sum(bool(finding["accepted"]) for finding in report["findings"])}}
     verdicts = {"severity": highest_severity(report), "statuses": list_statuses(report)}
@@ -117,7 +117,7 @@ def observe(arguments):
         outcome = {"exit": done.returncode, "error": done.stderr.strip()}
         if not report.exists():
             return outcome | {"results": {"rows": len(done.stdout.splitlines())}}
-        return outcome | _tell_report(json.loads(report.read_bytes()), arguments)
+        return outcome | _read_report(json.loads(report.read_bytes()), arguments)
 
 
 def main():
