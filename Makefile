@@ -63,11 +63,11 @@ test-all: system $(DEV) wheel
 	@$(call test_wheel,VARIATIONS=$(or $(VARIATIONS),1) $(PYTEST))
 
 # Update the golden files from the checkout, list those that changed, and count the known faults. Read the diff.
-GOLDEN := tests/golden/test_briefs.py tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
+GOLDEN := tests/golden tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
 golden: $(DEV)
 	@PYTHONPATH=$(CURDIR) UPDATE_GOLDEN=1 $(BIN)/python -P -m pytest -q -n auto --snapshot-update $(GOLDEN)
 	@git diff --stat -- tests
-	@PYTHONPATH=tests $(BIN)/python -m support.checks.brief_verdicts
+	@PYTHONPATH=tests $(BIN)/python -m support.checks.report_verdicts
 
 check: lint types contracts rules
 

@@ -66,7 +66,7 @@ def fixed_choice(test: str, parameters: Iterable[object]) -> bool | None:
         return False
     if any(word in function_of(test) for word in _CHOICE["guard_words"]):
         return True
-    # The golden briefs put the directory before the name of a recording.
+    # The golden reports put the directory before the name of a recording.
     names = (value.rpartition(".")[2] for value in parameters if isinstance(value, str))
     if not _OTHER_RECORDINGS.isdisjoint(names):
         return False

@@ -11,7 +11,7 @@ from support.recordings.index import RECORDINGS, names_with_check
 from support.shared_cases import recording_case
 
 CHECKOUT = Path(__file__).parents[2]
-GOLDEN = "tests/golden/test_briefs.py"
+GOLDEN = "tests/golden/test_reports.py"
 MAIN_FAILURES = {
     "backup-killed-with-clients": "stuck_lock",
     "nas-dies": "storage_failure",
@@ -42,8 +42,8 @@ def test_every_listed_test_exists(entry):
 @pytest.mark.parametrize(
     ("test", "parameters", "choice"),
     [
-        (f"{GOLDEN}::test_brief[storage.nas-dies]", ["storage.nas-dies"], True),
-        (f"{GOLDEN}::test_brief[storage.nas-full]", ["storage.nas-full"], False),
+        (f"{GOLDEN}::test_report[storage.nas-dies]", ["storage.nas-dies"], True),
+        (f"{GOLDEN}::test_report[storage.nas-full]", ["storage.nas-full"], False),
         ("tests/cli/test_new.py::test_a_name_is_redacted[nas-full]", ["nas-full"], True),
         ("tests/cli/test_new.py::test_a_name[secret]", ["secret"], None),
         ("tests/browser/test_new.py::test_a_name_is_redacted", [], False),

@@ -37,7 +37,7 @@ class PrivateNames:
         """Return a statement with its phrases, if its own words mention anybody. Quotations stay as they are."""
         phrases = []
         for number, part in enumerate(QUOTED.split(statement.text)):
-            phrases += [schema.StoryPhrase(text=part)] if number % 2 else self._split(part)
+            phrases += [schema.StoryPhrase(text=part)] if number % 2 else list(self._split(part))
         has_mention = any(phrase.role for phrase in phrases)
         return replace(statement, phrases=[phrase for phrase in phrases if phrase.text]) if has_mention else statement
 

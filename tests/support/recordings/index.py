@@ -8,9 +8,7 @@ import msgspec
 FOLDER = Path(__file__).parents[2] / "fixtures" / "recordings"
 ARCHIVE_SUFFIXES = (".tar.xz", ".tgz")
 
-Check = Literal[
-    "contradictions", "excerpts", "score", "score-with-rows", "short", "ticket", "useless-attempts", "without-rules"
-]
+Check = Literal["contradictions", "score", "score-with-rows", "short", "ticket", "useless-attempts", "without-rules"]
 
 
 class Recording(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

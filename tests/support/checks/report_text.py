@@ -1,0 +1,64 @@
+"""Turns the page of a report into what a reader sees without opening a fold, with a line for each statement."""
+
+import re
+from html.parser import HTMLParser
+
+_PREFIXES = {"h1": "# ", "h2": "## ", "h3": "### ", "li": "- ", "summary": "[folded] ", "tr": "", "p": "", "pre": ""}
+_UNSEEN = ("head", "script", "template", "button", "svg", "thead", "footer")
+"""The footer changes with each version."""
+_EMPTY = ("br", "input", "meta")
+_DECORATIONS = ("legend", "break")
+
+
+class _PageReader(HTMLParser):
+    def __init__(self):
+        super().__init__()
+        self.text = []
+        self._open = []
+        """The tag of each open element, and whether it hides its content."""
+
+    def _is_hidden(self):
+        children = [tag for tag, _ in self._open[1:]] + [""]
+        pairs = zip(self._open, children, strict=False)
+        return any(hides and (tag, child) != ("details", "summary") for (tag, hides), child in pairs)
+
+    def handle_starttag(self, tag, attrs):
+        if tag in _EMPTY:
+            return
+        attributes = dict(attrs)
+        classes = attributes.get("class", "").split()
+        is_other_log_line = "data-l" in attributes and "first" not in classes
+        is_folded = tag == "details" and "open" not in attributes
+        is_unseen = tag in _UNSEEN or "hidden" in attributes or any(name in classes for name in _DECORATIONS)
+        self._open.append((tag, is_unseen or is_folded or is_other_log_line))
+        if not self._is_hidden():
+            self.text.append(self._opening(tag, classes))
+
+    def _opening(self, tag, classes):
+        parent = self._open[-2][0] if self._open[1:] else ""
+        if tag == "p" and parent == "li" and "w" in classes:
+            return ""
+        if tag in _PREFIXES:
+            return f"\n{_PREFIXES[tag]}"
+        if "cmd" in classes:
+            return "\n$ "
+        if "number" in classes:
+            # The page shows the result of a step as the style of its number.
+            return f"[{classes[-1].removeprefix('act-')}] "
+        is_end_of_statement = "cite" in classes and parent == "p"
+        return "\n" if is_end_of_statement else {"td": " | ", "code": " " * (parent == "div")}.get(tag, "")
+
+    def handle_endtag(self, tag):
+        while any(name == tag for name, _ in self._open) and self._open.pop()[0] != tag:
+            pass
+
+    def handle_data(self, data):
+        if not self._is_hidden():
+            self.text.append(re.sub(r"\s+", " ", data))
+
+
+def report_text(page):
+    reader = _PageReader()
+    reader.feed(page)
+    lines = (" ".join(line.strip(" |").split()) for line in "".join(reader.text).splitlines())
+    return "".join(f"{line}\n" for line in lines if line).replace("\n## ", "\n\n## ")
