@@ -7,6 +7,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import CauseBasis, NotRead, Status
 from pveforensics.model.evidence import LIMIT, is_unfinished_query
 from pveforensics.summary.gaps import can_show_failure
+from pveforensics.summary.missing_logs import LOGS_TO_COLLECT
 
 _DUPLICATED_OUTPUT = "/unit-properties.txt"
 """Two other commands also show which services have failed."""
@@ -35,6 +36,16 @@ def _can_answer(damaged: Sequence[NotRead], doc: schema.Document, lead: schema.I
     own = {key for role in lead.roles for key in role.findings}
     classes = {finding.class_ for finding in doc.findings if finding.id in own}
     return any(can_show_failure(entry.path, class_) for entry in damaged for class_ in classes)
+
+
+def has_no_system_logs(doc: schema.Document) -> bool:
+    """Return whether the bundle had no system log. Its status and impact level then rule out no outage."""
+    return any(fact.topic == LOGS_TO_COLLECT.topic for fact in doc.summary.facts)
+
+
+def is_unjudged(doc: schema.Document) -> bool:
+    """Return whether the status would read as an all-clear, although no log could have shown an outage."""
+    return has_no_system_logs(doc) and (doc.summary.news_status or doc.summary.status) == Status.NO_FAILURE
 
 
 def may_lack_logs(doc: schema.Document) -> bool:

@@ -38,10 +38,10 @@ from pveforensics.model.incidents import REPORTED
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import ReportClock, clock_of, date_recovery, timestamp
-from pveforensics.report.completeness import may_hide_something
+from pveforensics.report.completeness import has_no_system_logs, is_unjudged, may_hide_something
 from pveforensics.report.data_loss import describe_data_loss
 from pveforensics.report.guest_groups import MOST_UNGROUPED, GuestGroup, group_guests
-from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATEMENTS, STATUSES, label_of
+from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATEMENTS, STATUSES, UNJUDGED, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import (
@@ -471,6 +471,8 @@ class ReportContent:
             return "Still stopped" if self.is_still_stopped else "Running again"
         if self.summary.status == Status.NO_FAILURE and (stops := self._downtimes_of_guest):
             return "Running again" if stops[-1].end else "Still stopped"
+        if is_unjudged(self.doc):
+            return UNJUDGED
         if self.summary.news_status == Status.NO_FAILURE:
             return "No new failure"
         if self.summary.status == Status.RECOVERED and self.summary.other_problems and self.ongoing:
@@ -562,7 +564,9 @@ class ReportContent:
     def denies_downtime(self) -> bool:
         """Whether the impact level, which rates only failures, would read as a denial of a downtime or a complaint."""
         has_downtime = self._has_planned_downtime or bool(self._downtimes_of_guest)
-        return self.summary.impact_level == "none" and (has_downtime or self.suggests_ticket)
+        return self.summary.impact_level == "none" and (
+            has_downtime or self.suggests_ticket or has_no_system_logs(self.doc)
+        )
 
     @property
     def suggests_ticket(self) -> bool:

@@ -8,6 +8,8 @@ from pveforensics.report.phrases import capitalize
 from pveforensics.timebase import duration_words
 
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure found"}
+UNJUDGED = "Outage not ruled out"
+"""This replaces the name of the status `no_failure` if the bundle has no system log."""
 
 LEADS = "Leads"
 STATEMENTS = {"cause": "Cause, as stated by the administrator", "fix": "Fix, as stated by the administrator"}

@@ -11,6 +11,7 @@ from pveforensics.model import GuestState, IncidentCategory, Purpose
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import timestamp
+from pveforensics.report.completeness import is_unjudged
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.impact_table import filled_columns, impact_cells
@@ -115,7 +116,8 @@ class _Postmortem(MarkupWriter):
         if failure and len(self.outline.failures) > 1 and not self.guest:
             level, reason = failure.impact_level, failure.impact_reason
             status = status_of_incident(failure) + (" (incomplete analysis)" if report.is_incomplete else "")
-        impact = reason if self.guest and report.denies_downtime else f"{capitalize(level)}. {reason}".rstrip()
+        hides_level = report.denies_downtime and (bool(self.guest) or is_unjudged(report.doc))
+        impact = reason if hides_level else f"{capitalize(level)}. {reason}".rstrip()
         return {"Impact": self._prose(impact), "Status": _literal(status)}
 
     def _summary(self) -> Iterator[str]:
@@ -163,8 +165,8 @@ class _Postmortem(MarkupWriter):
 
     @property
     def _is_undecided(self) -> bool:
-        """Whether no failure was identified although something in the logs is unexplained."""
-        return not self.outline.failures and self.report.summary.status == "unknown"
+        """Whether no failure was identified although something in the logs is unexplained, or there are no logs."""
+        return not self.outline.failures and (self.report.summary.status == "unknown" or is_unjudged(self.report.doc))
 
     def _no_outage(self) -> str:
         """Return the statement that there was no outage, which claims no more than the logs show."""
@@ -192,7 +194,7 @@ class _Postmortem(MarkupWriter):
             yield self._prose(caption, report.near(report.summary.findings))
         if report.lead_impact:
             yield self._impact_table()
-        elif report.has_internal_error and not caption:
+        elif (report.has_internal_error or is_unjudged(report.doc)) and not caption:
             yield "The impact on guests was not determined."
         elif not caption:
             has_others = any(failure is not self.outline.failure for failure in self.outline.failures)

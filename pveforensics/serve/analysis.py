@@ -19,6 +19,7 @@ from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_o
 from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
 from pveforensics.report.brief.html import brief_html
+from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
@@ -209,6 +210,7 @@ def _summarize(document: Document, summary: Summary) -> AnalysisResult:
         severity=summary.severity.value,
         impact_level=summary.impact_level.value,
         impact_reason=_one_line(ToldReport(document).impact_reason),
+        has_system_logs=not has_no_system_logs(document),
         cluster=_one_line(document.cluster.name or "", 100) or None,
         day=local_time(summary.at, summary.clock).date().isoformat() if summary.at else None,
         reason=_describe_damage(document),

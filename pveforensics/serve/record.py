@@ -117,6 +117,7 @@ class AnalysisResult(Struct, frozen=True, kw_only=True):
     severity: str | None = None
     impact_level: str | None = None
     impact_reason: str | None = None
+    has_system_logs: bool | None = None
     cluster: str | None = None
     day: str | None = None
     reason: str | None = None

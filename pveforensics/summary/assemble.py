@@ -32,6 +32,7 @@ from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, mark_background_errors
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
+from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import (
     AdvisedStep,
     Case,
@@ -58,8 +59,9 @@ from pveforensics.summary.headline import finish_headline, write_headline
 from pveforensics.summary.headline_parts import StatedFacts, plain_text
 from pveforensics.summary.impact import describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
-from pveforensics.summary.key_facts import describe_needed_collection, describe_scope
+from pveforensics.summary.key_facts import describe_scope
 from pveforensics.summary.known_problems import defer_steps, write_own_headline
+from pveforensics.summary.missing_logs import ask_for_logs
 from pveforensics.summary.other_problems import (
     describe_selection,
     describe_time_since,
@@ -86,6 +88,7 @@ from pveforensics.summary.without_failure import (
     open_with_past_failure,
     open_with_undone_stop,
     open_without_failure,
+    withhold_all_clear,
 )
 from pveforensics.timebase import DAY, Instant
 
@@ -149,6 +152,14 @@ def describe_incidents(
 
 def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:
     """Return a case whose incidents are described with all that depends on the opening: summary, status and steps."""
+    if not lacks_system_logs(case):
+        return _fill_first_screen(case, index, incidents, opening)
+    cautious = withhold_all_clear(opening)
+    case = _fill_first_screen(case, index, incidents, cautious)
+    return ask_for_logs(case, opening.incident, was_all_clear_withheld=cautious.headline != opening.headline)
+
+
+def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:
     if accepted_failures(case):
         opening = admit_accepted_failures(opening)
     lead = opening.incident
@@ -376,7 +387,6 @@ def _key_facts(
     if lead is None:
         yield key_facts.describe_configuration_risk(index)
         yield describe_last_changes(index)
-        yield describe_needed_collection(index)
     elif lead.is_only_reported:
         yield describe_nearest_outages(index, lead, index.case.outages)
         return

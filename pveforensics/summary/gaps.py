@@ -10,6 +10,7 @@ from pveforensics.incidents.causes.root_cause import is_cause_settled
 from pveforensics.incidents.circumstances.extent import expected_votes_beyond_nodes, find_nodes_with_only
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import (
     CONFIRMED,
     LIKELY,
@@ -76,7 +77,7 @@ def can_show_failure(path: str, class_: str) -> bool:
 def _missing_logs(index: CaseIndex) -> list[str]:
     """Return a sentence on the nodes that have no system log, or an empty list if every node has one."""
     logged = {source.node for source in index.case.sources if source.format} | index.log_ends.keys()
-    if not logged:
+    if not logged or lacks_system_logs(index.case):
         return ["The bundle has no system logs."]
     if share := _share_of_logged_nodes(index, logged):
         return share

@@ -8,7 +8,6 @@ from pveforensics.incidents.failures import confidence_word, is_risk
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.notable import view_planned_round
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.status import is_anything_checked
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, Outcome, join_names
 from pveforensics.model.scope import CheckedArea, CheckedScope, NetworkModel
 from pveforensics.model.wording import count_words
@@ -136,14 +135,6 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, scope.quiet_uplink, *scope.unevaluated[:1])
         lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
         yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
-
-
-def describe_needed_collection(index: CaseIndex) -> KeyFact | None:
-    """Return what to collect if no check of logs or state could run."""
-    if is_anything_checked(index):
-        return None
-    how = "`pveforensics analyze --ssh root@NODE` collects and analyzes both."
-    return KeyFact("collect", "The system journal and the current state of each node.", how)
 
 
 def _as_list(names: list[str]) -> str:

@@ -32,6 +32,7 @@ from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.standing import is_dispensable, is_mere_message
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
+from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.incidents.unanswered_commands import UnansweredCommand, find_unanswered_commands
 from pveforensics.model import (
     Case,
@@ -70,6 +71,7 @@ from pveforensics.summary.headline_parts import (
     first_that_fits,
 )
 from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, remark_on_other_storages, state_known_problem
+from pveforensics.summary.missing_logs import CANNOT_JUDGE, DOUBTS
 from pveforensics.summary.planned_stops import (
     describe_planned_stops,
     find_planned_stops,
@@ -150,6 +152,7 @@ def _most_notable(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
         or _unexplained_restart(index, times)
         or _nothing_to_judge(index.case)
         or _nothing_checked(index)
+        or _state_without_logs(index)
         or _healthy_logs(index, times)
     )
 
@@ -254,6 +257,23 @@ def admit_accepted_failures(opening: Opening) -> Opening:
     """Return an opening that does not deny the failures that were accepted."""
     admissions = {_NO_FAILURE: _NO_OTHER_FAILURE, _NOTHING_FAILED: Phrase("Only accepted failures were found")}
     return replace(opening, headline=tuple(admissions.get(part, part) for part in opening.headline))
+
+
+def withhold_all_clear(opening: Opening) -> Opening:
+    """Return an opening that denies no outage, for a bundle without system logs."""
+    options = [HeadlinePart(_replace_denial(opening.headline, doubt)) for doubt in DOUBTS]
+    return replace(opening, headline=first_that_fits(options, MOST_WORDS).sentence)
+
+
+def _replace_denial(headline: Sentence, doubt: Phrase) -> Sentence:
+    with_period = replace(doubt, text=f"{doubt.text}.")
+    replacements = {
+        _NO_FAILURE: doubt,
+        _NOTHING_FAILED: doubt,
+        NOTHING_NEW.sentence[0]: with_period,
+        NO_OUTAGE.sentence[0]: with_period,
+    }
+    return tuple(replacements.get(part, part) for part in headline)
 
 
 def _empty_window(case: Case, times: TimePhrases) -> Opening | None:
@@ -678,12 +698,22 @@ def _nothing_checked(index: CaseIndex) -> Opening | None:
     """Return a headline that withholds the all-clear from files in which no failure could have shown."""
     if is_anything_checked(index):
         return None
-    statement = Phrase("No check of logs or state could run.", strong=True)
     if any(check.outcome in (Outcome.CLEAR, Outcome.FOUND) for check in index.case.checks):
-        limit = Phrase(" The bundle has no logs, so only its configuration was checked.")
-        return Opening((statement, limit), Status.NO_FAILURE)
-    limit = Phrase(" The bundle has no logs, and does not show whether anything has failed.")
-    return Opening((statement, limit), Status.UNKNOWN)
+        return Opening((CANNOT_JUDGE, Phrase(". Only the configuration was checked.")), Status.NO_FAILURE)
+    return Opening((CANNOT_JUDGE, Phrase(". No check of logs or state could run.")), Status.UNKNOWN)
+
+
+def _state_without_logs(index: CaseIndex) -> Opening | None:
+    """Return a headline that says what a bundle has instead of system logs, or None if it has any."""
+    case = index.case
+    if not lacks_system_logs(case):
+        return None
+    extent = ". The bundle shows only the state at the time of collection."
+    if case.history.logged_guests:
+        extent = ". The bundle has logs of guests, but no system logs of a node."
+    elif index.nodes_with_task_logs():
+        extent = ". The bundle has records of tasks, which do not show every failure."
+    return Opening((CANNOT_JUDGE, Phrase(extent), *_tasks_without_end(case)), Status.NO_FAILURE)
 
 
 def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
@@ -691,13 +721,6 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     case = index.case
     # Only logs have a format. A file that holds several logs has an entry for each.
     logs = [source for source in case.sources if source.format and source.kind != GUEST_LOG]
-    if not logs:
-        limit = Phrase(". The bundle has no logs, so it shows only the state at the time of collection.")
-        if case.history.logged_guests:
-            limit = Phrase(". The bundle has logs of guests, but no system logs of a node.")
-        elif index.nodes_with_task_logs():
-            limit = Phrase(". The bundle has records of tasks, but no system logs.")
-        return Opening((_NO_FAILURE, limit, *_tasks_without_end(case)), Status.NO_FAILURE)
     by_path = group_by_key((source.path, source.lines) for source in logs)
     lines = sum(map(max, by_path.values()))
     nodes = find_nodes_with_logs(case)

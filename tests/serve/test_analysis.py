@@ -271,3 +271,19 @@ def test_a_guest_log_is_one_of_the_uploads_and_never_a_path_on_the_server(tmp_pa
     assert "web" not in [node.name for node in document.nodes]
     refused = result_of(f"shop={tmp_path / '1'}")
     assert (refused.exit, refused.advice) == (2, "options")
+
+
+@pytest.mark.parametrize("has_logs", [False, True])
+def test_only_an_upload_with_a_system_log_gets_an_all_clear(start, has_logs):
+    files = {"one1/etc/pve/corosync.conf": corosync_conf("one", 1)}
+    if has_logs:
+        files["one1/var/log/syslog"] = b"2026-03-14T02:17:01+00:00 one1 CRON[90]: (root) CMD (true)\n"
+    client = start()
+    page = client.put("/node.tgz?wait=0", content=tarball(files)).json()["page"]
+    while (case := client.get(f"{page}?wait=50").json())["exit"] is None:
+        pass
+    assert (case["status"], case["impact_level"], case["has_system_logs"]) == ("no_failure", "none", has_logs)
+    for address in (page, "/"):
+        text = client.get(address, headers=BROWSER).text
+        assert ("No failure found" in text, "Impact: none" in text) == (has_logs, has_logs)
+        assert ("Outage not ruled out" in text) is not has_logs

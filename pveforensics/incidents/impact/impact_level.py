@@ -20,6 +20,7 @@ from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.incidents.outage_rows import OutageTable
+from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.incidents.totals import OUT_OF_SERVICE
 from pveforensics.model import LIKELY, Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
 from pveforensics.model.outages import Aspect, Capability
@@ -78,7 +79,7 @@ def rate_impact(
     if outages:
         return _rate_small_outage(outages, status)
     if status is Status.NO_FAILURE:
-        return ImpactRating(ImpactLevel.NONE, _why_no_failure(findings))
+        return ImpactRating(ImpactLevel.NONE, _why_no_failure(findings, has_logs=not lacks_system_logs(index.case)))
     if not failures and (stops := _rows_of_shutdowns(index, findings)):
         level = ImpactLevel.MAJOR if _large_outage(stops) else ImpactLevel.MINOR
         return ImpactRating(level, _describe_outages(stops))
@@ -102,13 +103,16 @@ def _rows_of_shutdowns(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[I
     return [row_of_outage(index, down) for down in index.case.guest_outages if not ids.isdisjoint(down.ended_by)]
 
 
-def _why_no_failure(findings: Sequence[Finding]) -> str:
+def _why_no_failure(findings: Sequence[Finding], *, has_logs: bool) -> str:
     if findings and all(map(is_undone_stop, findings)):
+        if not has_logs:
+            return "The bundle does not show whether the downtime was intended."
         return "No failure was found, and the logs do not show whether the downtime was intended."
     if findings and all(map(is_lasting_stop, findings)):
         return "The stop was requested, but the logs do not show whether it was meant to last."
-    is_only_risk = bool(findings) and all(map(is_risk, findings))
-    return "This is a risk, not a failure." if is_only_risk else "No failure was found that affected a guest."
+    if findings and all(map(is_risk, findings)):
+        return "This is a risk, not a failure."
+    return "No failure was found that affected a guest." if has_logs else UNKNOWN_EFFECT
 
 
 def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.advice.log_collection import is_log_collection
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, NarrativeTopic, Purpose, RepairStage, Status
 from pveforensics.model.wording import list_guests
@@ -43,7 +44,12 @@ class FollowUp(NamedTuple):
 
 
 def choose_follow_ups(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
-    """Return the next step, if there is one, and the best of the other goals."""
+    """Return the next step, if there is one, the best of the other goals, and the collection of missing logs."""
+    collection = _find_log_collection(view.report) if view.is_lead else []
+    return [*_choose_goals(view, has_question=has_question), *collection]
+
+
+def _choose_goals(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
     report, incident = view.report, view.incident
     if not report.is_failure(view.id):
         checks = _find_checks_of_status(report) if view.is_lead else []
@@ -78,7 +84,7 @@ def state_follow_up(view: Viewpoint, goal: FollowUp, repair: StoryRepair) -> sch
     return replace(
         state(part, _kind_of(goal), StoryBasis.DERIVED, text, view.proof_of(origin[:1])),
         repair=goal.repair.id if goal.repair else "",
-        command=command_of(goal.action) if goal.action and goal.action.is_check else None,
+        command=command_of(goal.action) if goal.action and goal.action.is_check and _is_goal(goal.action) else None,
         in_repair=goal.repair.id in repair.ids if goal.repair else goal.action in repair.steps,
     )
 
@@ -105,6 +111,16 @@ def _find_checks_of_status(report: ReportContent) -> list[FollowUp]:
         return []
     checks = (action for action in report.immediate if action.is_check and not action.finding_ids)
     return [FollowUp(check.text, action=check) for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
+
+
+def _find_log_collection(report: ReportContent) -> list[FollowUp]:
+    """Return the one goal of a bundle without system logs. It has its commands, because nothing else can answer it."""
+    steps = [action for action in report.immediate if is_log_collection(action.command)]
+    if not steps:
+        return []
+    ways = ", or ".join(f"`{step.command}` on {step.node}" for step in steps)
+    is_next = steps[0].purpose == Purpose.NOW
+    return [FollowUp(f"Collect the missing system logs with {ways}.", is_next=is_next, action=steps[0])]
 
 
 def _find_leftovers(report: ReportContent, incident: schema.IncidentSummary) -> list[FollowUp]:
@@ -146,7 +162,7 @@ def _find_other_spare_storages(report: ReportContent, incident: schema.IncidentS
 
 def _is_goal(action: AdvisedAction) -> bool:
     """Return False for a prohibition, and for advice about this tool, which is only for the team."""
-    return not action.is_caution and "pveforensics" not in action.command
+    return not action.is_caution and "pveforensics" not in action.command and not is_log_collection(action.command)
 
 
 def _left_to_do(

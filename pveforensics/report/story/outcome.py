@@ -9,7 +9,7 @@ from pveforensics.incidents.causes.certainty import is_unconfirmed
 from pveforensics.incidents.failures import is_undone_stop
 from pveforensics.model import Status
 from pveforensics.report.clock import ReportClock, date_recovery
-from pveforensics.report.completeness import may_lack_logs
+from pveforensics.report.completeness import is_unjudged, may_lack_logs
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
@@ -38,7 +38,13 @@ def find_outcome(view: Viewpoint, rows: Sequence[schema.StoryImpact], *, must_sa
 
 
 def _without_end(view: Viewpoint, name: str) -> schema.StoryOutcome:
-    return schema.StoryOutcome(status=view.status, name=name, checked_at=view.report.doc.at_end.at)
+    return schema.StoryOutcome(status=_status_as_told(view), name=name, checked_at=view.report.doc.at_end.at)
+
+
+def _status_as_told(view: Viewpoint) -> str:
+    """Return the status, which is never an all-clear without system logs."""
+    is_in_doubt = view.status == Status.NO_FAILURE and is_unjudged(view.report.doc)
+    return Status.UNKNOWN if is_in_doubt else view.status
 
 
 def _ended(view: Viewpoint, name: str) -> schema.StoryOutcome:
@@ -108,7 +114,7 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
         if sentences := list(filter(view.concerns_reader, split_sentences(report.status_text))):
             text = " ".join(dict.fromkeys(sentences))
             yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, lines)
-        if view.status == Status.NO_FAILURE and not has_rows and not view.guest:
+        if _status_as_told(view) == Status.NO_FAILURE and not has_rows and not view.guest:
             yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, _NOT_CHECKED)
     if may_lack_logs(report.doc):
         yield _unread("Part of the logs could not be read, so events may be missing.")
