@@ -20,6 +20,7 @@ from pveforensics.cli.compare import compare
 from pveforensics.cli.explain import explain
 from pveforensics.cli.fleet import fleet
 from pveforensics.cli.guide import COMPLETES, add_commands, answer_shell, completion, schema, show_help
+from pveforensics.cli.help_sections import CommandsInSections
 from pveforensics.cli.redaction import redacting_errors
 from pveforensics.cli.render import render
 from pveforensics.cli.rules import rules_app
@@ -36,11 +37,13 @@ _EPILOG = """\b
 Examples:
   pveforensics demo
   pveforensics analyze bundle.tgz --open
+  pveforensics analyze --ssh root@pve1 --open
 """
 
 app = typer.Typer(
-    help="Analyze the logs of a Proxmox VE node or cluster and write a post-mortem report "
-    "with the timeline, root cause, impact and recommended actions.",
+    cls=CommandsInSections,
+    help="Analyze the logs of a Proxmox VE node or cluster and write a report for the incident ticket, "
+    "with the impact, root cause, timeline and recommended actions.",
     rich_markup_mode=None,
     pretty_exceptions_enable=False,
     no_args_is_help=True,

@@ -64,8 +64,9 @@ def analyze(
         ),
     ] = False,
 ) -> None:
-    """Analyze log bundles and write an HTML report.
+    """Analyze log bundles and write the report.
 
+    The report is one HTML file for the incident ticket. The summary is printed to the terminal.
     All bundles must belong to the same cluster. To write an output to standard output, use '-' as its file name.
 
     \b
@@ -170,7 +171,7 @@ def demo(
     output: Annotated[
         str | None,
         arguments.output_option(
-            "-o", "--output", text="Write the HTML report to FILE (default: demo-cluster-postmortem.html)."
+            "-o", "--output", text="Write the report to FILE (default: demo-cluster-postmortem.html)."
         ),
     ] = None,
     show: arguments.Open = False,

@@ -230,8 +230,8 @@ Report = Annotated[
     output_option(
         "-o",
         "--output",
-        text="Write the HTML report to FILE (default: <input name>-postmortem.html). "
-        "If FILE ends in .md, it receives the ticket summary instead.",
+        text="Write the report to FILE (default: <input name>-postmortem.html). "
+        "If FILE ends in .md, it receives the summary instead.",
     ),
 ]
 Page = Annotated[
@@ -242,7 +242,7 @@ Page = Annotated[
 ]
 Json = Annotated[str | None, output_option("--json", text="Write the result as JSON to FILE ('-' is standard output).")]
 Ticket = Annotated[
-    str | None, output_option("--markdown", text="Write a Markdown ticket summary of up to 4,000 characters to FILE.")
+    str | None, output_option("--markdown", text="Write the summary to FILE in Markdown, with up to 4,000 characters.")
 ]
 FailOn = Annotated[str | None, fail_on_option("a finding")]
 Downtime = Annotated[str | None, output_option("--downtime", text="Write the downtime of each guest to FILE as CSV.")]
@@ -250,16 +250,17 @@ Postmortem = Annotated[
     str | None,
     output_option(
         "--postmortem",
-        text="Write a post-mortem of one outage in Markdown to FILE. Once you have edited it, it is never overwritten.",
+        text="Write the post-mortem draft to FILE in Markdown, for your team to complete. "
+        "Once you have edited it, it is never overwritten.",
     ),
 ]
 BriefPage = Annotated[
     str | None,
     output_option(
-        "--brief", text="Write one HTML page about the leading incident to FILE, for readers outside the team."
+        "--brief", text="Write the brief to FILE: one HTML page without accounts, for readers outside the team."
     ),
 ]
-Jira = Annotated[str | None, output_option("--jira", text="Write the ticket summary in Jira's wiki markup to FILE.")]
+Jira = Annotated[str | None, output_option("--jira", text="Write the summary to FILE in Jira's wiki markup.")]
 NoLogs = Annotated[bool, typer.Option("--no-logs", help="Include only the cited log lines.")]
 Open = Annotated[bool, typer.Option("--open", help="Open the HTML page in a web browser.")]
 Guest = Annotated[

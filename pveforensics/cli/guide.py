@@ -8,18 +8,21 @@ from typing import Annotated
 import typer
 
 from pveforensics.cli import outputs
+from pveforensics.cli.help_sections import OptionsInSections
 from pveforensics.errors import UsageError
 
 COMPLETES = "_PVEFORENSICS_COMPLETE"
 """The completion script sets this environment variable when it requests completions."""
 _SHELLS = ("bash", "zsh", "fish")
+_WITH_MANY_OPTIONS = ("analyze", "render")
 
 
 def add_commands(app: typer.Typer, commands: dict[str, Callable[..., None]]) -> None:
-    """Register commands in the order of the help. An explicit summary is wrapped, whereas typer truncates its own."""
+    """Register commands. An explicit summary is wrapped, whereas typer truncates its own."""
     for name, command in commands.items():
         summary = (command.__doc__ or "").partition("\n")[0]
-        app.command(name, short_help=summary)(command)
+        kind = OptionsInSections if name in _WITH_MANY_OPTIONS else None
+        app.command(name, short_help=summary, cls=kind)(command)
 
 
 def show_help(

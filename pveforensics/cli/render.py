@@ -41,7 +41,7 @@ def render(
     quiet: arguments.Quiet = False,
     verbose: arguments.AllSections = False,
 ) -> None:
-    """Create the HTML report from a saved JSON report.
+    """Write the report again from a saved JSON report.
 
     The original bundle is not required.
     """

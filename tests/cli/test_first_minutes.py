@@ -5,9 +5,11 @@ import json
 import re
 
 import pytest
+import typer
 from support.command_line import run, run_process
 
 import pveforensics
+from pveforensics.cli import app
 
 
 @pytest.fixture(scope="module")
@@ -48,9 +50,36 @@ def test_help_shows_a_line_to_copy_and_each_command(desk):
 @pytest.mark.parametrize("columns", ["50", "100"])
 @pytest.mark.parametrize("group", [[], ["rules"]])
 def test_help_truncates_no_description(desk, group, columns):
-    commands = run(*group, "--help", cwd=desk, COLUMNS=columns).stdout.partition("Commands:")[2]
+    commands = run(*group, "--help", cwd=desk, COLUMNS=columns).stdout.lower().partition("commands:")[2]
     assert commands.split()[0] == ("list" if group else "analyze")
     assert "..." not in commands
+
+
+@pytest.mark.parametrize("name", ["analyze", "render"])
+def test_help_lists_each_option_once_and_the_common_ones_first(desk, name):
+    text = run(name, "--help", cwd=desk).stdout
+    listed = re.findall(r"^  (?:-\w, )?(--[a-z-]+)", text, re.MULTILINE)
+    parameters = typer.main.get_command(app).commands[name].params
+    declared = [option for parameter in parameters for option in parameter.opts if option.startswith("--")]
+    assert sorted(listed) == sorted([*declared, "--help"])
+    assert listed[:2] == ["--output", "--open"]
+    # A new option lands in the last section until it is given its place.
+    unsorted = re.findall(r"--[a-z-]+(?=.*  )", text.partition("Other options:")[2])
+    assert set(unsorted) <= {"--jobs", "--now", "--quiet", "--verbose", "--help"}
+
+
+def test_help_lists_each_command_once_and_the_common_ones_first(desk):
+    listing = run("--help", cwd=desk).stdout.partition("Common commands:")[2].partition("Examples:")[0]
+    listed = re.findall(r"^  ([a-z]+) ", listing, re.MULTILINE)
+    assert sorted(listed) == sorted(typer.main.get_command(app).commands)
+    assert listed[:2] == ["analyze", "collect"]
+
+
+def test_help_calls_each_output_by_its_name(desk):
+    text = " ".join(run("analyze", "--help", cwd=desk).stdout.split())
+    names = {"output": "report", "brief": "brief", "markdown": "summary", "jira": "summary"}
+    for option, name in (names | {"postmortem": "post-mortem draft"}).items():
+        assert f"--{option} FILE Write the {name} to FILE" in text
 
 
 def test_help_explains_the_short_version_option(desk):
@@ -157,7 +186,8 @@ def test_a_case_from_python_draws_itself(desk, tmp_path):
 
 def test_the_manual_names_every_command_and_exit_code(desk, pytestconfig):
     manual = (pytestconfig.rootpath / "docs" / "pveforensics.1").read_text()
-    commands = re.findall(r"^  ([a-z]+) ", run("--help", cwd=desk).stdout.partition("Commands:")[2], re.MULTILINE)
+    listing = run("--help", cwd=desk).stdout.partition("Common commands:")[2].partition("Examples:")[0]
+    commands = re.findall(r"^  ([a-z]+) ", listing, re.MULTILINE)
     assert len(commands) > 5
     assert set(commands) - {"version"} <= set(re.findall(r"^\.B ([a-z]+)$", manual, re.MULTILINE))
     assert set(re.findall(r"^\.B (\d+)$", manual, re.MULTILINE)) == {"0", "1", "2", "3", "4", "130"}
