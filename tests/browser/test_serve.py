@@ -227,8 +227,15 @@ def test_a_case_without_javascript(site, new_page):
     while next_link.inner_text() != "Open the report":
         page.wait_for_timeout(500)  # Constant reloading would take the CPU from the analysis.
         next_link.click()
-    assert HEADLINE in page.get_by_label("Ticket summary").input_value()
+    assert HEADLINE in page.get_by_label("Summary", exact=True).input_value()
     assert page.get_by_role("button", name="Copy").count() == 0
+    downloads = page.locator("a[download]:visible, a[href$='?download']:visible")
+    assert downloads.all_inner_texts() == ["Download the report", "Download the brief"]
+    page.get_by_text("Other downloads").click()
+    assert len({link.get_attribute("href") for link in downloads.all()}) == 10
+    with page.expect_download() as download:
+        downloads.first.click()
+    assert HEADLINE in Path(download.value.path()).read_text(encoding="utf-8")
     page.get_by_role("link", name="Open the report").click()
     assert HEADLINE in page.locator("h1").inner_text()
 
