@@ -25,11 +25,22 @@ _BY_RELEVANCE = (*_MAILS, Delivery.SENT, Delivery.FAILED)
 def find_notification(index: CaseIndex, failures: Sequence[Finding], first_sign: Instant) -> Notification | None:
     """Return the most telling attempt to report the failures, or the lack of a target, or None."""
     attempts = list(dict.fromkeys(attempt for failure in failures for attempt in _attempts_after(index, failure)))
+    attempts += [retry for mail in attempts for retry in _successful_retries(index, mail)]
     telling = [attempt for attempt in attempts if not _has_other_target(attempt, attempts)]
     if telling:
         return min(telling, key=lambda attempt: (_BY_RELEVANCE.index(attempt.delivery), attempt.at.us))
     missing = index.actions.missing_target
     return missing if missing and missing.at.us <= first_sign.us else None
+
+
+def _successful_retries(index: CaseIndex, mail: Notification) -> Iterator[Notification]:
+    """Yield the later delivery of a mail that was deferred. The time in the queue shows that it is the same one."""
+    if mail.delivery is not Delivery.MAIL_UNDELIVERED:
+        return
+    for later in index.actions.notifications.between(mail.at.us, mail.at.us + DAY):
+        is_same_mail = later.node == mail.node and abs(_queued_us(later) - _queued_us(mail)) <= _TOGETHER_US
+        if is_same_mail and later.delivery is Delivery.MAIL_SENT:
+            yield later
 
 
 def _has_other_target(mail: Notification, attempts: Sequence[Notification]) -> bool:
