@@ -223,6 +223,12 @@ states:
     startup: {fields: armed regained to closed_by}
     wait_for_quorum: {fields: armed regained to closed_by}
 
+  cron:
+    before_stop: {fields: guest command is_requester}
+
+  failover:
+    unmanaged: {}
+
   guest:
     down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved on_own_disks unseen_on actor request unrequested id_reused left_out stays_down removed removed_by operation hook_of, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}

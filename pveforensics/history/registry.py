@@ -35,6 +35,7 @@ from pveforensics.history.guests import (
     own_kernels,
     own_services,
     second_copies,
+    unmanaged_guests,
     unresponsive_guests,
 )
 from pveforensics.history.guests.data_ages import find_data_ages
@@ -66,6 +67,7 @@ from pveforensics.history.nodes import (
     ups,
 )
 from pveforensics.history.nodes.promised_memory import find_memory_limits
+from pveforensics.history.operations import cron_runs
 from pveforensics.history.storage import (
     ceph,
     ceph_settings,
@@ -143,6 +145,7 @@ TRACKERS = (
     bridges.track_detached_ports,
     recorded_states.track,
     recorded_states.track_detached_ports,
+    cron_runs.track,
 )
 
 _EFFECT_TRACKERS = (
@@ -160,6 +163,7 @@ _EFFECT_TRACKERS = (
     taken_controllers.track,
     removed_storages.track,
     erased_guests.track,
+    unmanaged_guests.track,
     failed_returns.track_late_power_offs,
     failed_returns.track_backups_without_restart,
 )

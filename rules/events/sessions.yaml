@@ -195,10 +195,10 @@
 
 - id: cron-administration
   kind: cron.command
-  says: Cron started a command that can affect guests, storages, services or the network. The line does not show its result.
+  says: Cron started a script of the site, or a command that can affect guests, storages, services or the network. The line does not show its result.
   program: [cron, crond]
   # With a second signature for these lines, every cron job in a long log would have to be examined.
-  match: '^\(root\) CMD \((?:(?:.*[ /])?(?:(?:qm|pct|pvesh|pvenode|pvesm set|pvesm remove|vzdump|ha-manager|systemctl|nft add|nft insert|ifdown|ip link set) |ip6?tables -)|(?:.*; *)?(?:/\S*/)?(?:rm|mv|umount|kill|pkill|killall) )'
+  match: '^\(root\) CMD \((?:(?:(?:/\S*/)?(?:ba|da)?sh )?/(?:usr/local|opt|root|srv)/|(?:.*[ /])?(?:(?:qm|pct|pvesh|pvenode|pvesm set|pvesm remove|vzdump|ha-manager|systemctl|nft add|nft insert|ifdown|ip link set) |ip6?tables -)|(?:.*; *)?(?:/\S*/)?(?:rm|mv|umount|kill|pkill|killall) )'
   general: true
   routine: true
   versions: all
@@ -212,6 +212,8 @@
     - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (iptables -I INPUT -p udp --dport 5405 -j DROP)'
       fields: {}
     - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (/usr/bin/pkill -9 corosync)'
+      fields: {}
+    - line: 'Mar 14 06:00:01 alpha CRON[991]: (root) CMD (sh /usr/local/sbin/night-off)'
       fields: {}
   not:
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (iptables-save > /root/rules)'

@@ -65,6 +65,8 @@ def _with_versions(change: Change, log: Snapshot, row: PackageRow) -> Change:
         _, new = _outcome(row)
         old = new if is_reinstalled else row["old"]
         change = replace(change, key="version", old=old, new=new, old_source=ValueSource.LOG)
+    elif change.subject == "package:kernel" and (kernel := KERNEL.fullmatch(row["package"])):
+        change = replace(change, new=f"{kernel['version']}-pve")
     component = versions.COMPONENT_OF_PACKAGE.get(row["package"])
     if component is None or is_reinstalled or not versions.was_installed(log, row):
         return change

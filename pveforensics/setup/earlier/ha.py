@@ -64,7 +64,8 @@ def resource_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[HaRe
         return Dated(None, Basis.SHOWN, addition.evidence[:1], addition.at)
     if configuration_of_view(view).resources is None:
         return Dated(None, Basis.UNKNOWN)
-    return date_by_file(sid, _written(view, "ha_resources"), at).with_value(_resources(view).get(sid))
+    lines = tuple(file.evidence[0] for file in copies_of_view(view).uncut("ha_resources")[:1])
+    return date_by_file(sid, _written(view, "ha_resources"), at, lines).with_value(_resources(view).get(sid))
 
 
 def constraints_at(view: TimelineIndex, sid: str, at: Instant | None) -> Dated[HaConstraints]:
