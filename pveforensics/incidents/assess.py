@@ -22,6 +22,7 @@ from pveforensics.incidents.causes.root_cause import (
     find_risks,
 )
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
+from pveforensics.incidents.circumstances.particulars import find_particulars
 from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
 from pveforensics.incidents.failures import (
     failure_time,
@@ -262,6 +263,7 @@ def assess_incident(
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
         holdup=holdup,
+        particulars=find_particulars(index, view, cause, holdup),
         aggravations=find_aggravations(index, view, impact),
         recurrence=find_recurrence(index, view.findings),
         long_standing=view.incident.long_standing,

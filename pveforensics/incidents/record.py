@@ -13,6 +13,7 @@ from pveforensics.incidents.causes.fences import FenceFacts
 from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
+from pveforensics.incidents.circumstances.particulars import Particulars
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
     is_failed_start,
@@ -41,7 +42,7 @@ from pveforensics.model import (
     OutageRow,
     Status,
 )
-from pveforensics.model.actions import Action
+from pveforensics.model.actions import Action, Delivery, Notification
 from pveforensics.model.outages import Outage
 from pveforensics.timebase import SECOND, Instant
 
@@ -116,6 +117,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     common_part: CommonPart | None = None
     aggravations: Sequence[Aggravation] = ()
     holdup: Holdup | None = None
+    particulars: Particulars = Particulars()
     is_unconfirmed: bool = False
     """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()
@@ -215,6 +217,14 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         """Whether its main failure took nodes down, and all of them have returned."""
         of_nodes = [row for row in self.rows if row.kind == "node"]
         return self.view.head.is_node_end and bool(of_nodes) and all(row.end for row in of_nodes)
+
+    @property
+    def lost_alert(self) -> Notification | None:
+        """The notification about it whose delivery failed while the outage lasted."""
+        alert = self.response.notification if self.response and self.is_outage else None
+        if alert is None or alert.delivery not in (Delivery.FAILED, Delivery.MAIL_UNDELIVERED):
+            return None
+        return alert if self.totals.end is None or alert.at <= self.totals.end else None
 
     @property
     def has_diverged_replica(self) -> bool:

@@ -12,7 +12,8 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.action_wording import describe_deed
-from pveforensics.model.actions import Verb
+from pveforensics.model.actions import Action, Verb
+from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of
 from pveforensics.summary.quotes import quote_error
@@ -36,8 +37,8 @@ _COMMON_PARTS = {
         "The nodes lost their connections at the same time, which points to something that they share, such as a switch."
     ),
     CommonPart.STORAGE_SERVER: (
-        "The nodes lost the storage at the same time and stayed in the cluster, which points to its server or its "
-        "connection."
+        "The nodes lost the storage at the same time and stayed in the cluster, which points to its server{at_address}, or "
+        "to that server's connection."
     ),
 }
 
@@ -71,11 +72,15 @@ def _name_change(logs: LogContext, incident: AssessedIncident) -> str:
     if is_in_headline or incident.view.failures_under_repair:
         return ""
     if action := told_trigger(incident):
-        # Only its command shows what an edit has changed, or which job it was.
-        needs_command = action.verb is Verb.CHANGE or action.is_automatic
+        # Only its command shows what an edit has changed, which job it was, or how a snapshot was destroyed.
+        needs_command = action.verb is Verb.CHANGE or action.is_automatic or _has_destroyed_volume(action)
         deed = describe_trigger(action) if needs_command else describe_deed(action)
         return f"{opening_time(action.at)}, {deed}."
     return name_revealed_cause(logs, incident) or ("" if incident.common_part else name_cause_briefly(incident))
+
+
+def _has_destroyed_volume(action: Action) -> bool:
+    return action.is_deletion and action.resource is not None and action.resource.kind is not ResourceKind.FILE
 
 
 def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact:
@@ -116,7 +121,9 @@ def _is_earlier_fault(incident: AssessedIncident) -> bool:
 
 def _name_origin(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change that caused the first fault, or on the part to which that fault points."""
-    common_part = _COMMON_PARTS[incident.common_part] if incident.common_part else ""
+    server = incident.particulars.server
+    at_address = f" at {server.address}" if server else ""
+    common_part = _COMMON_PARTS[incident.common_part].format(at_address=at_address) if incident.common_part else ""
     return name_revealed_cause(logs, incident) or common_part
 
 

@@ -13,7 +13,7 @@ from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.totals import Totals
 from pveforensics.model import IncidentSummary, Status, join_names
 from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command, name_resource
-from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Verb
+from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Notification, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
@@ -312,10 +312,15 @@ def _describe_detection(response: IncidentResponse) -> str:
         delay = duration_words(max(milestones.first_action.us - milestones.first_sign.us, 0) / SECOND)
         sentences.append(f"The first action in the logs came {delay} after the first sign.")
     if (alert := response.notification) and alert.delivery in _DELIVERIES:
-        sentences.append(_DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words()))
+        sentences.append(describe_delivery(alert))
     else:
         sentences.append("No notification is logged.")
     return " ".join(sentences)
+
+
+def describe_delivery(alert: Notification) -> str:
+    """Return what became of a logged notification."""
+    return _DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words())
 
 
 def _describe_resolution(response: IncidentResponse, *, is_over: bool, is_failover: bool) -> str:

@@ -16,7 +16,7 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
-from pveforensics.summary.stories import background, clues, plot
+from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
@@ -118,6 +118,7 @@ class _Narration:
             events[0] = replace(events[0], role=NarrativeRole.TRIGGER, starts_paragraph=False)
         yield from without_repeated_times(events)
         yield from tell_chores(self._index, self._incident)
+        yield from particulars.tell_new_kernels(self._incident)
         labeled = self._labeled
         if self._incident.trigger and self._incident.trigger.is_certain:
             labeled = [statement for statement in labeled if statement.role is not NarrativeRole.UNKNOWN]
@@ -133,6 +134,8 @@ class _Narration:
 
     def _tell_open_cause(self) -> list[Statement]:
         """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""
+        if of_server := list(particulars.tell_suspect_server(self._incident)):
+            return of_server
         general = list(background.tell_open_cause(self._index, self._incident))
         own_tests = [clue for clue in self._clues_of_peers if clue.topic is NarrativeTopic.NEXT_TEST]
         if not (general and own_tests):
@@ -155,7 +158,9 @@ class _Narration:
             still_down += guests.tell_still_down(self._described_guests)
         if SharedPart.SURVIVORS not in self._replaced:
             effects += map(Statement.as_detail, self._general.tell_survivors())
+        restarts[:0] = particulars.tell_lost_qdevice(incident)
         restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
+        restarts += particulars.tell_unmanaged_guests(incident)
         restarts += background.tell_removals_from_ha(self._found.removals_from_ha)
         restarts += clues.tell_left_out(index, incident)
         restarts += background.tell_old_replica(index, incident, self._covered)
@@ -176,7 +181,9 @@ class _Narration:
             [*tell_repetition(index, incident)],
             [*tell_unrequested_stops(incident, self._covered)],
             [*clues.tell_full_storages(self._found.full_storages)],
+            [*particulars.tell_cron_run(incident)],
         ]
+        effects[:0] = particulars.tell_server(incident)
         effects += clues.tell_stale_mount(index, incident)
         effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)
         events += merge_by_time(
@@ -189,6 +196,8 @@ class _Narration:
             *background.tell_ended_instance(incident),
             *background.tell_overwritten_data(incident),
             *background.tell_related(index, incident),
+            *particulars.tell_silence(incident),
+            *particulars.tell_lost_alert(incident),
         )
         return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward, *disk_errors]
 

@@ -1,0 +1,103 @@
+"""Words the particulars of an incident: the object behind it, and why it lasted or cannot be dated."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.causes.common_parts import CommonPart
+from pveforensics.incidents.circumstances.particulars import NewKernel
+from pveforensics.incidents.failures import lines_of
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Evidence, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model.wording import list_guests, list_nodes, sort_names
+from pveforensics.summary.response import describe_delivery
+from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.timebase import Instant
+
+
+def _explanation(text: str, lines: Sequence[Evidence], link: str, at: Instant | None = None) -> Statement:
+    return Statement(NarrativeRole.MECHANISM, text, lines, link, at, topic=NarrativeTopic.EXPLANATION)
+
+
+def tell_cron_run(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield what cron started before the stops. Only the order is stated, because a script shows no details."""
+    if run := incident.particulars.cron_run:
+        text = f"{opening_time(run.at)}, cron ran `{run.command}` on {run.node}."
+        yield _explanation(text, run.evidence, "cron ran", run.at)
+
+
+def tell_new_kernels(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield one sentence for each change of the kernel, as an order of events."""
+    by_versions = group_by_key(((new.boot.old, new.boot.new), new) for new in incident.particulars.new_kernels)
+    for alike in by_versions.values():
+        changes = (change for new in alike for change in (new.boot, new.installation) if change)
+        lines = [line for change in changes for line in change.evidence[:1]]
+        yield _explanation(_describe_new_kernel(alike), lines, "booted", alike[0].boot.at)
+
+
+def _describe_new_kernel(alike: Sequence[NewKernel]) -> str:
+    boot, installation = alike[0]
+    if len(alike) > 1 or boot.at is None:
+        return f"{list_nodes(new.boot.node for new in alike)} booted kernel {boot.new} instead of {boot.old}."
+    if installation is None or installation.at is None:
+        return f"{opening_time(boot.at)}, {boot.node} booted kernel {boot.new} instead of {boot.old}."
+    installed = f"Kernel {boot.new} was installed {sentence_time(installation.at)}"
+    return f"{installed}, and {boot.node} booted it {sentence_time(boot.at)} instead of {boot.old}."
+
+
+def tell_server(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the server of the failed storages, unless the sentence on the cause points to it."""
+    server = incident.particulars.server
+    if server is None or incident.common_part is CommonPart.STORAGE_SERVER:
+        return
+    names = join_names(sort_names(server.storages))
+    subject = f"Storage {names} is" if len(server.storages) == 1 else f"Storages {names} are"
+    yield _explanation(f"{subject} on the server at {server.address}.", lines_of([incident.cause.finding]), "")
+
+
+def tell_suspect_server(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield the question and the test that remain if the loss on several nodes points to the server of a storage."""
+    if incident.common_part is not CommonPart.STORAGE_SERVER:
+        return
+    server = incident.particulars.server
+    at_address = f" at {server.address}" if server else ""
+    yield Statement(NarrativeRole.UNKNOWN, "What happened on the storage server or on its connection.")
+    test = (
+        f"To determine the cause, check the uptime and log of the storage server{at_address}, and then its switch port."
+    )
+    yield Statement(NarrativeRole.UNKNOWN, test, topic=NarrativeTopic.NEXT_TEST)
+
+
+def tell_lost_qdevice(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that the node which was waiting for quorum lacked the vote of the QDevice too."""
+    loss, holdup = incident.particulars.lost_qdevice, incident.holdup
+    if loss and holdup:
+        text = f"While {holdup.node} had no quorum, it could not reach the QDevice either."
+        yield _explanation(text, lines_of([loss]), "could not reach", holdup.until)
+
+
+def tell_unmanaged_guests(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield which guests had to wait for their node, although HA recovered others."""
+    waiting = incident.particulars.unmanaged
+    if not waiting:
+        return
+    guests = {down.guest for down in waiting}
+    nodes = list_nodes({down.node for down in waiting})
+    pronoun = "it" if len(guests) == 1 else "they"
+    text = f"HA did not manage {list_guests(guests)}, so {pronoun} stayed down until after the return of {nodes}."
+    lines = [line for down in waiting for line in down.evidence]
+    yield _explanation(text, lines, "did not manage")
+
+
+def tell_lost_alert(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that the notification about an outage was not delivered."""
+    if alert := incident.lost_alert:
+        yield _explanation(describe_delivery(alert), alert.evidence, "", alert.at)
+
+
+def tell_silence(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield why the time of a crash is only known as a long period."""
+    if silence := incident.particulars.silence:
+        period = f"between {silence.last_line.utc_words()} and its boot {sentence_time(silence.booted)}"
+        text = f"The log of {silence.crash.nodes[0]} has no line {period}, so it can have gone down at any time in between."
+        yield _explanation(text, lines_of([silence.crash]), "no line", silence.last_line)
