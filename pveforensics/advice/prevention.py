@@ -5,6 +5,8 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.advice.alerting import ALERTS
+from pveforensics.advice.measures import advise_on_cause, advise_on_wait
+from pveforensics.advice.recording import is_recorder_step, without_lone_recorder
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
@@ -16,6 +18,7 @@ from pveforensics.model.wording import list_nodes
 SECOND_LINK = "redundant link"
 BONDED_UPLINK = "bonded uplink"
 _NODE_FAULTS = frozenset({"unclean_boot", "kernel_crash"})
+_LOSING_DATA = ("ran-on-old-replica", "newer-data-was-overwritten")
 _REFUSING_A_FAILOVER = ("device-in-the-way", "local-file-in-the-way", "started-without-its-disk")
 
 
@@ -26,14 +29,41 @@ def choose_prevention(
 
     The other measures remain in the complete list.
     """
-    if lead is None or not lead.is_outage:
+    if lead is None:
         return tuple(steps)
+    of_cause, against_wait = advise_on_cause(lead), advise_on_wait(lead)
+    of_rules = _without_texts_of([*of_cause, *against_wait], steps)
+    steps = without_lone_recorder([*of_cause, *against_wait, *of_rules], lead)
     alerts = [step for step in steps if step.remedy.goal == ALERTS]
+    if not lead.is_outage:
+        return _show_only(steps, [*of_cause, *alerts]) if of_cause else tuple(steps)
     if _needs_bond(lead, done):
         bond, steps = _bond_uplink(steps, lead)
         return _show_only(steps, [bond, *alerts])
-    others = [step for step in steps if step not in alerts]
-    return _show_only(steps, [*_choose_measures(others, lead), *_measures_for_failed_starts(others, lead), *alerts])
+    others = [step for step in of_rules if step not in alerts and not is_recorder_step(step)]
+    return _show_only(steps, [*(_choose_for_outage(of_cause, others, lead) or against_wait), *alerts])
+
+
+def _without_texts_of(measures: Sequence[AdvisedStep], steps: Sequence[AdvisedStep]) -> list[AdvisedStep]:
+    """Return the steps without the copies of these measures that a stored report has."""
+    texts = {measure.remedy.text for measure in measures}
+    return [step for step in steps if step.remedy.text not in texts]
+
+
+def _choose_for_outage(
+    of_cause: Sequence[AdvisedStep], of_rules: Sequence[AdvisedStep], lead: AssessedIncident
+) -> list[AdvisedStep]:
+    """Return the measures against the cause and against what prolonged the outage, or else against lost data."""
+    measures = _choose_measures(of_rules, lead)
+    if of_cause:
+        measures = [*of_cause, *(step for step in measures if _is_against_holdup(step, lead))]
+    measures += _measures_for_failed_starts(of_rules, lead)
+    return measures or _measures_for_lost_data(of_rules, lead)
+
+
+def _is_against_holdup(step: AdvisedStep, lead: AssessedIncident) -> bool:
+    """Return whether a measure removes a risk that let the outage last, such as two nodes without a QDevice."""
+    return lead.holdup is not None and any(risk.id in step.findings for risk in lead.risks)
 
 
 def _choose_measures(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:
@@ -58,6 +88,12 @@ def _measures_for_failed_starts(steps: Sequence[AdvisedStep], lead: AssessedInci
     obstacles = {mismatch.id for mismatch in mismatches if not failed.isdisjoint(mismatch.guests)}
     obstacles -= {key for step in steps if step.repair for key in step.findings}
     return [step for step in steps if step.remedy.step == "later" and not obstacles.isdisjoint(step.findings)][:1]
+
+
+def _measures_for_lost_data(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:
+    """Return the first measure against the loss of data in a failover. It helps whatever took the node down."""
+    losses = {finding.id for finding in lead.view.findings if finding.rule in _LOSING_DATA}
+    return [step for step in steps if step.remedy.step == "later" and not losses.isdisjoint(step.findings)][:1]
 
 
 def _needs_bond(lead: AssessedIncident, done: Sequence[DoneMeasure]) -> bool:

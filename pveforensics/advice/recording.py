@@ -1,5 +1,7 @@
 """The measure for an outage whose cause the recorder would have shown."""
 
+from collections.abc import Sequence
+
 from pveforensics.incidents.failures import is_only_observed
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Finding, History, Remedy
@@ -21,6 +23,18 @@ def advise_on_recorder(lead: AssessedIncident | None, history: History) -> list[
         return []
     is_running = any(state.qualified_state == "recorded.running" for state in history.intervals)
     return [] if is_running else [AdvisedStep(_TURN_ON, "later", (root.id,))]
+
+
+def is_recorder_step(step: AdvisedStep) -> bool:
+    """Return whether a step turns the recorder on. That helps with the next report, and not with this outage."""
+    return step.remedy.command == _TURN_ON.command
+
+
+def without_lone_recorder(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> Sequence[AdvisedStep]:
+    """Return the steps without that for the recorder, if it would be all that the reader is told to do."""
+    findings = {finding.id for finding in lead.view.findings}
+    others = [step for step in steps if not is_recorder_step(step)]
+    return steps if any(not findings.isdisjoint(step.findings) for step in others) else others
 
 
 def _is_bare_loss(root: Finding) -> bool:
