@@ -139,8 +139,8 @@ def _find_server(index: CaseIndex, failure: Finding) -> StorageServer | None:
     """Return the server of the storages that were offline, unless a line says why they were."""
     if failure.rule != "storage-offline" or failure.headline.because or not failure.nodes:
         return None
-    if any(match.first.fields.get("lost_server") for match in failure.facts):
-        return None  # Its finding names the server, with the other storages on it.
+    if any(match.first.fields.get(name) for match in failure.facts for name in ("lost_server", "hung_backup")):
+        return None  # Its finding or its story names the server already.
     dependencies = index.case.history.dependencies
     servers = set()
     for name in failure.storages:
