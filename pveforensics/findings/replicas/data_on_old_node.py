@@ -112,11 +112,13 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     if not view.boots_of(found.after):
         return any(view.covered(node, *soon) for node in view.nodes)
     possible = possible_from(view, found)
-    if possible is None or not _has_pass_followed(view, found.after, possible):
+    if possible is None:
         return False
     # A request to run the job before its retry is due leaves no line either, but the run still logs in.
-    has_logins = find_login_series(view, configuration, found, possible) is not None
-    return has_logins or _has_pass_followed(view, found.after, due_from(view, found) or possible)
+    if find_login_series(view, configuration, found, possible) is not None:
+        return True
+    due = due_from(view, found) or possible
+    return _has_pass_followed(view, found.after, possible) and _has_pass_followed(view, found.after, due)
 
 
 def find_likely_run_back(
