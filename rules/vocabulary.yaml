@@ -247,6 +247,7 @@ states:
     already_running: {fields: node, seen_by: any}
     exited: {fields: guest type managed signal sender closed_by}
     erased: {fields: guest type outcome}
+    unconfigured: {fields: guest volumes}
     powered_off_late: {fields: guest operation outcome took closed_by}
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}

@@ -7,7 +7,7 @@ from operator import attrgetter
 
 from msgspec.structs import replace
 
-from pveforensics.advice.states.guests_down import GUEST_IN_DOUBT, GUEST_PROCEDURES, GUEST_STOPPED
+from pveforensics.advice.states.guests_down import GUEST_DOWN, GUEST_IN_DOUBT, GUEST_PROCEDURES, GUEST_STOPPED
 from pveforensics.advice.states.undo import UNDOS
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, RepairStep, StepRole
@@ -103,7 +103,8 @@ def merge_with_repairs(
     cut = max((number for number, step in enumerate(steps, 1) if step.immediate and step.repair in first), default=0)
     if not any(step.immediate for step in steps[cut:]):
         return tuple(sorted((*steps, *actions), key=lambda step: not step.immediate))
-    unrepaired = set(faults) - find_answered(repairs)
+    behind_downtimes = (key for repair in repairs if repair.procedure == GUEST_DOWN for key in repair.findings)
+    unrepaired = {*faults, *behind_downtimes} - find_answered(repairs)
 
     def comes_first(step: AdvisedStep) -> bool:
         if not step.immediate or step.purpose != Purpose.NOW or step.is_caution:

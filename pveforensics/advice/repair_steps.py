@@ -1,6 +1,7 @@
 """Writes the steps of one repair from its procedure and the facts of its subjects."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import count
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -15,7 +16,8 @@ from pveforensics.advice.placeholders import (
     select_facts,
     with_given_facts,
 )
-from pveforensics.advice.plan.effects import RESTART_GUARD, PlannedStep, guards_of, with_command_effects
+from pveforensics.advice.plan.effects import RESTART_GUARD, PlannedStep, Skip, guards_of, with_command_effects
+from pveforensics.advice.plan.outcomes import UNRESOLVED_STEP
 from pveforensics.advice.plan.risks import risks_of_step
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.common.grouping import group_by_key
@@ -23,11 +25,11 @@ from pveforensics.findings.matched_facts import MOST_NAMED
 from pveforensics.model import RepairStep, StepRole
 from pveforensics.model.plan_conditions import PlanCondition
 from pveforensics.model.wording import name_guests, sort_names
-from pveforensics.rulepack.procedures import ConditionalText, Procedure, StepTemplate
+from pveforensics.rulepack.procedures import NEXT_STEP, ConditionalText, Procedure, StepTemplate
 
 _START = "start-guest"
 _START_COMMAND = "{tool} start {vmid}"
-_ONCE_PER_REPAIR = ("before-power-on", "check-still-outside", "guard-cluster-link")
+_ONCE_PER_REPAIR = ("before-power-on", "check-still-outside", "guard-cluster-link", "check-cluster-network")
 _FEWEST_IN_BULK = 4
 _UNNAMED_NODE = "the affected node"
 _LACKS_A_NAME = (
@@ -52,6 +54,9 @@ class StepWriter:
         self._since_last_change: set[tuple[str, str, str]] = set()
         self._has_several_subjects = False
         self._guarded: set[tuple[str, Need]] = set()
+        self._skip_numbers = count()
+        self._open_skips: dict[Skip, tuple[str, str]] = {}
+        """The skips that include the next step, each with the procedure and the name of its last step."""
         self.steps: list[PlannedStep] = []
         self.cautions: dict[str, None] = {}
         self.afterward: dict[str, None] = {}
@@ -81,7 +86,10 @@ class StepWriter:
                 informed = [_Use(use.need, with_given_facts(template.given, use.facts)) for use in selected]
                 self._write_procedure(self._procedures[template.include], informed)
             elif selected:
-                self._write_step(template, selected)
+                skip = self._write_step(template, selected)
+                self._open_skips |= {skip: (procedure.id, template.skip_past)} if skip else {}
+            written = (procedure.id, template.name)
+            self._open_skips = {skip: last for skip, last in self._open_skips.items() if last != written}
         self.afterward |= dict.fromkeys(_write_texts(procedure.afterward, self._continuing(uses)))
 
     def _with_batches(self, uses: Sequence[_Use]) -> Sequence[_Use]:
@@ -104,7 +112,8 @@ class StepWriter:
     def _continuing(self, uses: Iterable[_Use]) -> list[_Use]:
         return [use for use in uses if use.need not in self.unfinished]
 
-    def _write_step(self, template: StepTemplate, uses: Sequence[_Use]) -> None:
+    def _write_step(self, template: StepTemplate, uses: Sequence[_Use]) -> Skip | None:
+        """Append a step for all of its uses, and return the skip that it offers."""
         obstacles = {use.need: obstacle for use in uses if (obstacle := self._find_obstacle(template, use))}
         self.unfinished.update(obstacles)
         possible = _with_lists(template.text, self._continuing(uses))
@@ -114,13 +123,15 @@ class StepWriter:
         self._write_guards(filled, template.acts)
         if len(filled) > MOST_NAMED and len(template.commands) == 1:
             filled = _join_commands(filled)
-        self._append(_with_conditions(step, template, of_step) for step, of_step in filled.items())
+        skip = Skip(next(self._skip_numbers), _scope_of_skip(filled)) if template.skip_past else None
+        self._append(_with_conditions(step, template, of_step)._replace(skip=skip) for step, of_step in filled.items())
         for need, obstacle in obstacles.items():
             subject = f" for {name_guests(need.subject)}" if self._has_several_subjects else ""
             self._append([PlannedStep(RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}"))])
         if template.last:
             self.ends_with_decision |= template.role is StepRole.CHECK
             self.unfinished.update(use.need for use in uses)
+        return skip
 
     def _write_guards(self, filled: Mapping[RepairStep, Sequence[_Use]], acts: Sequence[str]) -> None:
         """Write the checks that the commands of these steps call for, if they concern a guest or the node under repair."""
@@ -133,7 +144,7 @@ class StepWriter:
         )
         uses_by_guard = group_by_key(guarded)
         self.restarts_guests |= RESTART_GUARD in uses_by_guard
-        # The check before a change can tell the reader to skip the next step, so nothing may come between the two.
+        # The check before a change shows the state that the change relies on, so nothing may come between the two.
         own_check = self._take_last_check() if uses_by_guard else []
         for guard, uses in uses_by_guard.items():
             self._write_procedure(self._procedures[guard], uses)
@@ -171,19 +182,21 @@ class StepWriter:
             if step.role in (StepRole.PROTECT, StepRole.CHANGE):
                 self._since_last_change.clear()
             self._since_last_change.add(action)
-            if not self._extend_check(step):
-                self.steps.append(planned._replace(step=replace(step, continues=step.text == previous_text)))
+            if not self._extend_check(step, planned.skip):
+                numbered = replace(step, continues=step.text == previous_text)
+                self.steps.append(planned._replace(step=numbered, skipped_by=frozenset(self._open_skips)))
             previous_text = step.text
 
-    def _extend_check(self, step: RepairStep) -> bool:
-        """Add a check to an earlier one that shows the same output, and return whether there is one."""
+    def _extend_check(self, step: RepairStep, skip: Skip | None) -> bool:
+        """Add a check to an earlier one with the same output and the same consequence, and return whether there is one."""
         if step.command is None or step.role in (StepRole.PROTECT, StepRole.CHANGE):
             return False
         for position in reversed(range(len(self.steps))):
             earlier = self.steps[position].step
-            if earlier.role in (StepRole.PROTECT, StepRole.CHANGE):
+            if earlier.role in (StepRole.PROTECT, StepRole.CHANGE) or self.steps[position].skip != skip:
                 break
-            if (earlier.node, earlier.command) == (step.node, step.command):
+            has_other_consequence = earlier.otherwise and step.otherwise not in ("", earlier.otherwise)
+            if (earlier.node, earlier.command) == (step.node, step.command) and not has_other_consequence:
                 extended = replace(
                     earlier,
                     text=_add_sentence(earlier.text, step.text),
@@ -193,6 +206,15 @@ class StepWriter:
                 self.steps[position] = self.steps[position]._replace(step=extended)
                 return True
         return False
+
+
+def _scope_of_skip(filled: Mapping[RepairStep, Sequence[_Use]]) -> str:
+    """Return the words that limit a skip to the subject for which its check has failed, if there are several."""
+    subjects = {(use.need, str(use.facts.get("guest", ""))) for uses in filled.values() for use in uses}
+    if len(subjects) < 2:
+        return ""
+    guests = {guest for _, guest in subjects if guest}
+    return "for that guest only" if len(guests) == len(subjects) else "for that one only"
 
 
 def _add_sentence(text: str, sentence: str) -> str:
@@ -219,6 +241,8 @@ def _write_texts(templates: Iterable[ConditionalText], uses: Sequence[_Use]) -> 
 
 def _fill_step(template: StepTemplate, facts: RepairFacts) -> list[RepairStep]:
     """Return a step for each command of a template, or one for manual work, or nothing if a name is unusable."""
+    if template.skip_past:
+        facts = {**facts, NEXT_STEP: UNRESOLVED_STEP}
     text, expect, otherwise = (fill_text(part, facts) for part in (template.text, template.expect, template.otherwise))
     commands = [fill_shell(command, facts) for command in template.commands]
     if text is None or expect is None or otherwise is None or None in commands:

@@ -2,6 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
+from itertools import filterfalse
 
 from msgspec.structs import replace
 
@@ -33,12 +34,15 @@ from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import guard_facts
 from pveforensics.advice.states.remaining_causes import find_remaining_causes
 from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
+from pveforensics.advice.states.surviving_replicas import offer_replicas
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
+from pveforensics.advice.states.unstable_quorum import stability_facts
 from pveforensics.advice.taken_addresses import adapt_starts_to_addresses, forbid_starts_with_taken_address
 from pveforensics.advice.unreachable_nodes import require_access
 from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case, GuestStory, Repair, RepairStage
@@ -76,7 +80,7 @@ class RepairPlanner:
         needs = prefer_undos(attempt(notes, (), find_undos, context, loss=_LOSS), needs)
         for finder in FINDERS:
             needs += attempt(notes, (), finder, context, loss=_LOSS)
-        needs = list(context.gate.admit_needs(needs, self._procedures))
+        needs = list(context.gate.admit_needs(offer_replicas(needs, context), self._procedures))
         # A missing repair may be the one that has to precede the start of a guest.
         starts = find_guests_down(context) if len(notes) == len(case.notes) else ()
         # What is switched off may be all that protects data.
@@ -136,11 +140,13 @@ def _complete(needs: Iterable[Need], context: StateContext) -> list[Need]:
     needs = list(needs)
     unsaved = filter(None, (need.unsaved for need in needs))
     held_jobs = group_by_key((data.node, job) for data in unsaved for job in data.jobs)
+    stability = stability_facts(context)
     for equal in group_by_key(((need.procedure, need.subject), need) for need in needs).values():
         first = equal[0]
         node = next(iter(names_in(first.facts, "node")), "")
         rejoin = guard_facts(context, node, held_jobs[node])
-        facts = {**rejoin, "pve": context.major_version(node), "any_node": context.any_node, **first.facts}
+        cluster = {**stability, "pve": context.major_version(node), "any_node": context.any_node}
+        facts = {**rejoin, **cluster, **first.facts}
         completed.append(replace(first, facts=facts, findings=[finding for need in equal for finding in need.findings]))
     return completed
 
@@ -240,15 +246,19 @@ class _Plan:
         guest, facts = start.subject, start.facts
         commands = (f"{facts['tool']} start {facts['vmid']}", f"ha-manager set {guest} --state started")
         obstacles = [failure for failure in find_start_obstacles(self._context, guest) if failure.id not in answered]
+        faults = [] if before else list(filterfalse(is_failed_start, obstacles))
         conditions: RepairFacts = {
             "prohibition": self._prohibitions.reason_against(commands),
-            "obstacle": obstacles[-1].title.rstrip(".") if obstacles and not before else "",
+            "obstacle": (faults or obstacles)[-1].title.rstrip(".") if obstacles and not before else "",
+            "is_blocked_by_fault": bool(faults),
             "starts_by_itself": bool(facts.get("awaits_cluster")) and _only_restores_cluster(start, before),
             "follows_repair": bool(before),
             "waits_for_repair": any(need in draft.writer.unfinished for need, draft in before.items()),
             "is_ha": facts["is_ha"] and not any(map(suspends_ha, before)),
         }
-        return replace(start, facts={**facts, **conditions})
+        # The fixes of these findings then precede the start.
+        unrepaired = [obstacle for obstacle in obstacles if faults and obstacle not in start.findings]
+        return replace(start, facts={**facts, **conditions}, findings=(*start.findings, *unrepaired))
 
     def finish(self) -> list[Repair]:
         """Return the repairs in order, as far as they pass the checker."""

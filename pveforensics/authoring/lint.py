@@ -7,6 +7,7 @@ from pathlib import Path
 
 from msgspec import Struct
 
+from pveforensics.authoring.check_outcomes import find_undecided_checks
 from pveforensics.authoring.remedy_lint import aim_problems, remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.repair_trials import trial_problems
 from pveforensics.authoring.risky_steps import find_unchecked_steps
@@ -124,6 +125,7 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
     for repair in procedures:
         found += [LintProblem(repair.path, repair.line, problem) for problem in trial_problems(repair, procedures)]
         found += [LintProblem(repair.path, *problem) for problem in find_unchecked_steps(repair, procedures)]
+        found += [LintProblem(repair.path, *problem) for problem in find_undecided_checks(repair, procedures)]
     unused = find_unused_files([folder for folder in own if folder.resolve() != every[0].resolve()])
     message = "not used, because an additional pack cannot add repairs or stories"
     found += [LintProblem(str(path), 1, message, advice=True) for path in unused]

@@ -178,6 +178,9 @@ FOR_EVERY_ROW = (
 )
 """The caution of every repair that has a table."""
 
+IF_INTERRUPTED = "If you stop early, replication stays disabled. Repeat these steps later, or collect again and follow the new report."
+"""The caution of every repair that enables a replication job only after other changes."""
+
 
 class Repair(Struct, frozen=True, kw_only=True):
     """The procedure that ends one state, with the names of this cluster. The first screen has `immediate` ones whole."""

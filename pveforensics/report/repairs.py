@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import RepairStage, StepRole, join_names
-from pveforensics.model.advice import FOR_EVERY_ROW
+from pveforensics.model.advice import FOR_EVERY_ROW, IF_INTERRUPTED
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import show_command
@@ -16,7 +16,7 @@ from pveforensics.report.what_to_do import AdvisedAction
 _MOST_GOALS = 6
 _AFTERWARD = "Afterward"
 _UNTESTED = "These steps have not been tested in a lab."
-_CAUTIONS_ABOUT_STEPS = frozenset({_UNTESTED, FOR_EVERY_ROW})
+_CAUTIONS_ABOUT_STEPS = frozenset({_UNTESTED, FOR_EVERY_ROW, IF_INTERRUPTED})
 """These mean nothing to a reader who sees only the goal."""
 
 

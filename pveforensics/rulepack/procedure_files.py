@@ -45,7 +45,9 @@ def _check_includes(procedure: Procedure, by_id: Mapping[str, Procedure], includ
 
 def _parse_procedure(data: Any, origin: YamlPlace) -> Procedure:
     values = fields.parse_mapping(_PROCEDURE, data, origin)
-    has_change = any(step.role is StepRole.CHANGE for step in values["steps"])
+    if "steps" not in values and ("goal" in values or "cautions" not in values):
+        raise origin.error("a procedure needs `steps`, unless it is a fragment that only adds `cautions`")
+    has_change = any(step.role is StepRole.CHANGE for step in values.get("steps", ()))
     if has_change and "goal" in values and "stage" not in values:
         raise origin.error("a repair that changes something needs a `stage`, which says what it restores or protects")
     return Procedure(path=origin.path, line=origin.line, **values)
@@ -82,12 +84,17 @@ _TEXTS = fields.parse_one_or_more(fields.parse_text)
 _CONDITIONS = fields.parse_one_or_more(fields.accept_name("a fact, or fact=value|value", f"{FACT_NAME}(=.*)?"))
 CONDITIONS: Table = {"when": _CONDITIONS, "unless": _CONDITIONS}
 _SELECTION: Table = {**CONDITIONS, "each": fields.parse_text, "pve": fields.parse_scalar}
-_INCLUDE: Table = {**_SELECTION, "include": fields.parse_identifier, "given": fields.parse_named_texts}
+_INCLUDE: Table = {
+    **_SELECTION,
+    **dict.fromkeys(("include", "name"), fields.parse_identifier),
+    "given": fields.parse_named_texts,
+}
 _TEXT: Table = {**_SELECTION, "text": Required(fields.parse_text)}
 _STEP: Table = {
     **_TEXT,
     "role": Required(fields.parse_member(StepRole)),
     **dict.fromkeys(("on", "expect", "otherwise"), fields.parse_text),
+    **dict.fromkeys(("name", "skip_past"), fields.parse_identifier),
     **dict.fromkeys(("command", "acts"), _TEXTS),
     "risks": fields.parse_one_or_more(fields.parse_member(RepairRisk)),
     "allow": fields.parse_named_texts,
@@ -122,7 +129,7 @@ _PROCEDURE: Table = {
     **dict.fromkeys(
         ("goal_when", "cautions", "afterward", "forbids"), fields.parse_one_or_more(_parse_conditional_text)
     ),
-    "steps": Required(fields.parse_one_or_more(_parse_step)),
+    "steps": fields.parse_one_or_more(_parse_step),
     "tested": fields.parse_into(RepairTrial, _TRIAL),
     "references": _TEXTS,
     "examples": fields.parse_list(_parse_example),

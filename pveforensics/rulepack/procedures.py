@@ -20,6 +20,9 @@ FACT = LazyPattern(
 )
 """A placeholder for a fact, its time or a word that agrees with it in number. A doubled brace is a literal one."""
 
+NEXT_STEP = "next_step"
+"""The placeholder for the step at which a reader continues after a skip."""
+
 
 class GuestStarts(enum.StrEnum):
     """How a procedure that names its `rules` relates to the start of the guests that are down."""
@@ -81,6 +84,9 @@ class StepTemplate(ConditionalText, frozen=True, kw_only=True):
     commands: tuple[str, ...] = ()
     expect: str = ""
     otherwise: str = ""
+    name: str = ""
+    skip_past: str = ""
+    """The `name` of a later step. This one can skip it and all steps in between."""
     acts: tuple[str, ...] = ()
     needs: tuple[PlanCondition, ...] = ()
     changes: tuple[PlanCondition, ...] = ()
@@ -106,7 +112,7 @@ class Procedure(Conditional, frozen=True, kw_only=True):
     """How to end one state. A procedure without a `goal` is a fragment that others include."""
 
     id: str
-    steps: tuple[StepTemplate, ...]
+    steps: tuple[StepTemplate, ...] = ()
     rules: tuple[str, ...] = ()
     """The rules whose findings it repairs. Without any, a function in `advice/states` finds the state."""
     answers: tuple[str, ...] = ()

@@ -1,12 +1,6 @@
 id: arm-ha
 steps:
-  - role: check
-    when: is_disarmed
-    text: Check the cluster network, because armed HA resets a node that loses quorum.
-    on: "{any_node}"
-    command: corosync-cfgtool -n
-    expect: every other node is listed, and each link shows `connected`.
-    otherwise: Leave HA disarmed until the network is stable.
+  - {include: check-cluster-network, when: is_disarmed, given: {node: "{any_node}"}}
   - role: change
     when: is_disarmed
     text: Arm HA again, unless the work for which it was disarmed is still in progress.

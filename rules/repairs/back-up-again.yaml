@@ -6,7 +6,7 @@ steps:
     on: "{node}"
     command: pvenode task list --source all --typefilter vzdump --limit 5
     expect: No backup is running, and no later one has saved these guests.
-    otherwise: Wait for a running backup, and leave out the guests that have a new one.
+    otherwise: Wait for a running backup, and leave out the guests that have a new one. Then continue.
   # Every mode except stop freezes the container, and then hangs on its FUSE mounts (pve-docs:pct.adoc).
   - role: change
     each: guest_records

@@ -24,7 +24,7 @@ steps:
     on: "{node}"
     command: tail /var/log/vzdump/lxc-{vmid}.log
     expect: the last line is much older than that step usually takes.
-    otherwise: Wait, because the backup thaws {guest} by itself.
+    otherwise: Stop, because the backup thaws {guest} when it has finished.
   - role: change
     text: Stop the backup job, which thaws and unlocks {guest}. Existing backups are kept. If the job continues with its next guest, the command reports a failure that you can ignore.
     on: "{node}"

@@ -9,7 +9,7 @@ steps:
     on: "{any_node}"
     command: pvesr list
     expect: "no guest that is recovered or moved from there has an enabled job, unless you have renamed its disks there."
-    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved those disks. Then wait until `pvesr status` on their nodes shows none as `SYNCING`.
+    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing. Undo that once you have saved those disks. Wait until `pvesr status` on their nodes shows none as `SYNCING`, and then continue.
     changes: ["safe_to_rejoin {returning_node}"]
   - role: check
     when: [may_be_overwritten, is_quorum_missing]
@@ -17,6 +17,4 @@ steps:
     on: "{any_node}"
     command: pvesr list
     expect: "no guest that was recovered or moved from a separated node has an enabled job."
-    otherwise: >-
-      Run `pvesr disable` for each, and turn off HA failback and rebalancing, until you have saved the disks on that
-      node. Without quorum, stop pvescheduler on the other nodes, and start it again once the jobs are disabled.
+    otherwise: Run `pvesr disable` for each, and turn off HA failback and rebalancing. Undo that once you have saved the disks on that node. Without quorum, stop pvescheduler on the other nodes, and start it again once the jobs are disabled. Then continue.

@@ -52,8 +52,10 @@ steps:
     on: "{node}"
     command: sed -n {part.fields.number}p {part.fields.file}
     expect: the line has `{part.fields.other}`.
-    otherwise: Skip the next step, which would overwrite another line.
+    otherwise: Skip to {next_step}, because the edit would overwrite another line.
+    skip_past: edit-line
   - role: change
+    name: edit-line
     when: part.fields.new_line
     text: Remove {part.fields.other} from line {part.fields.number} of {part.fields.file}, which then reads `{part.fields.new_line}`.
     on: "{node}"
@@ -65,7 +67,7 @@ steps:
     on: "{node}"
     command: systemd-analyze verify --man=no multi-user.target
     expect: no cycle is reported.
-    otherwise: Remove the `After=` or `Before=` entry of your own unit in that cycle, and run `systemctl daemon-reload`.
+    otherwise: Remove the `After=` or `Before=` entry of your own unit in that cycle, and run `systemctl daemon-reload`. Then repeat this check.
   - role: change
     when: part.fields.problem=required
     unless: part.fields.new_line
@@ -94,8 +96,10 @@ steps:
     on: "{node}"
     command: "openssl x509 -noout -pubkey -in /etc/pve/local/pveproxy-ssl.pem && openssl pkey -pubout -in /etc/pve/local/pveproxy-ssl.key"
     expect: an error, a prompt for a passphrase, or two different public keys.
-    otherwise: Skip the next step if the pair has been replaced since the collection.
+    otherwise: Skip to {next_step}, because the pair has been replaced since the collection.
+    skip_past: move-certificate
   - role: change
+    name: move-certificate
     when: part.fields.name=pveproxy-ssl.pem
     text: Move the custom certificate aside. The node uses its self-signed one until you upload a valid pair.
     on: "{node}"
@@ -143,7 +147,7 @@ steps:
     on: "{node}"
     command: journalctl -u pveproxy -n 30 --no-pager
     expect: no error that names a file or a setting.
-    otherwise: Correct that first. The TLS settings are in /etc/default/pveproxy.
+    otherwise: The TLS settings are in /etc/default/pveproxy. Correct the error, and then continue.
   - role: change
     when: part.fields.problem=certificate|key|listen|no_directory|not_writable|not_searchable|response|workers
     unless: part.fields.startable

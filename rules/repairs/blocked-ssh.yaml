@@ -20,8 +20,10 @@ steps:
     on: "{node}"
     command: sshd -t
     expect: an error that names that line.
-    otherwise: Skip the next step, which would disable a valid line.
+    otherwise: Skip to {next_step}, because the edit would disable a valid line.
+    skip_past: edit-line
   - role: change
+    name: edit-line
     when: part.fields.problem=sshd_config
     text: Correct line {part.fields.number} of {part.fields.file} from the console, or comment it out as shown here unless it restricts access.
     on: "{node}"
@@ -42,8 +44,10 @@ steps:
     on: "{node}"
     command: grep ^root /etc/passwd; ls -lL {part.fields.file}
     expect: the line ends with {part.fields.file}, which is missing or is no shell.
-    otherwise: Skip the next step.
+    otherwise: Skip to {next_step}.
+    skip_past: set-shell
   - role: change
+    name: set-shell
     when: part.fields.problem=shell
     text: Give root the default shell.
     on: "{node}"

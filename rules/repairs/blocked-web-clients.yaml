@@ -19,7 +19,8 @@ steps:
     on: "{node}"
     command: pvesh get /nodes/{node}/firewall/rules
     expect: the first rule does not accept {block.fields.expected}.
-    otherwise: Skip the step that adds it.
+    otherwise: Skip to {next_step}.
+    skip_past: add-rule
   - role: check
     when: block.fields.problem=filter|replies|loopback
     unless: [block.fields.program=nft, block.fields.owner=ufw]
@@ -27,7 +28,7 @@ steps:
     on: "{node}"
     command: "{block.fields.program} -S {block.fields.base_chain}"
     expect: the chain does not begin with the `ACCEPT` rules of the next steps.
-    otherwise: Skip each step whose rule is already there.
+    otherwise: Leave out each command whose rule is already there, and continue.
   - role: check
     when: [block.fields.problem=filter|replies|loopback, block.fields.program=nft]
     unless: block.fields.owner=ufw
@@ -35,9 +36,10 @@ steps:
     on: "{node}"
     command: nft list chain {block.words.table} {block.fields.base_chain}
     expect: the chain does not begin with the `accept` rules of the next steps.
-    otherwise: Skip each step whose rule is already there.
+    otherwise: Leave out each command whose rule is already there, and continue.
     allow: {program: the collected rules show that it is installed}
   - role: change
+    name: add-rule
     when: [block.fields.problem=policy|rule, block.fields.expected]
     text: Admit the web interface[[ and {block.fields.also}]] from {block.fields.expected}. If that is not your own network, use the address of your workstation instead.
     on: "{node}"

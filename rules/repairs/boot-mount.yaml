@@ -23,8 +23,10 @@ steps:
     on: "{node}"
     command: "[[ls -ld {part.fields.source_path}; ]]lsblk -f"
     expect: "{part.fields.actual} is missing, and neither the system nor a storage or guest uses {part.fields.expected}."
-    otherwise: Restore or repair {part.fields.actual}, or correct line {part.fields.number} of /etc/fstab, and skip the next step.
+    otherwise: Restore or repair {part.fields.actual}, or correct line {part.fields.number} of /etc/fstab. Then skip to {next_step}.
+    skip_past: disable-mount
   - role: change
+    name: disable-mount
     text: Comment out line {part.fields.number} of /etc/fstab.
     on: "{node}"
     command: ["test -w /etc/fstab || mount -o remount,rw /", "sed -i.bak {part.fields.number}s/^/#/ /etc/fstab"]

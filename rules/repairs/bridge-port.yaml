@@ -21,7 +21,7 @@ steps:
     on: "{node}"
     command: ip -br link show {loss.fields.successor}
     expect: "`LOWER_UP` within a few seconds."
-    otherwise: Repeat this for the other unused NICs in `ip -br link`, and use that name in the next steps.
+    otherwise: Repeat this for the other unused NICs in `ip -br link`. Use the name of the one that has a link from here on, and continue.
   - include: replace-nic
     when: loss.fields.successor
     given: {old: "{loss.fields.port}", new: "{loss.fields.successor}", file: "{loss.fields.file}"}

@@ -22,8 +22,10 @@ steps:
     on: "{node}"
     command: dpkg --audit; ps -o pid,args -C apt,apt-get,dpkg
     expect: packages are listed, but no process.
-    otherwise: Wait for any process to finish. If no package is listed then, skip the next step.
+    otherwise: Wait for any process to finish, and repeat this check. If no package is listed, skip to {next_step}.
+    skip_past: complete-installation
   - role: change
+    name: complete-installation
     when: part.fields.problem=package_unfinished
     text: Complete the installation of {part.fields.package}[[, which needs {part.fields.lacks}]]. Move any running HA guests off the node first, because this can restart the cluster services.
     on: "{node}"
@@ -47,13 +49,15 @@ steps:
     on: "{node}"
     command: dpkg --verify {part.fields.package}
     expect: "{part.fields.name} is listed. Save any other listed file whose edits you need."
-    otherwise: Do not reinstall the package, and continue with the verification.
+    otherwise: Do not reinstall the package. Skip to {next_step}.
+    skip_past: reinstall
   - role: change
     when: part.fields.hook
     text: Move the apt hook aside, because it would edit {part.fields.name} again.
     on: "{node}"
     command: mv --backup=numbered {part.fields.hook} /root/
   - role: change
+    name: reinstall
     when: part.fields.problem=file_modified|file_missing
     text: Restore {part.fields.file} from its package. This discards all edits to the files of that package.
     on: "{node}"

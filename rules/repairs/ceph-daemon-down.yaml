@@ -34,7 +34,7 @@ steps:
     on: "{host}"
     command: "journalctl -u {unit} -n 200 --no-pager | grep -iE 'input/output error|corrupt|enospc'"
     expect: No output.
-    otherwise: Leave this daemon stopped until its disk is repaired, and start only the others.
+    otherwise: Leave this daemon stopped until its disk is repaired. Leave out its commands, and continue.
     each: daemons
     when: has_failed
   - role: check
@@ -42,7 +42,7 @@ steps:
     on: "{host}"
     command: "ls /var/lib/ceph/osd/ceph-{number}/keyring"
     expect: The file is listed.
-    otherwise: Run `ceph-volume lvm activate --all`, which also starts every other OSD of that node.
+    otherwise: Run `ceph-volume lvm activate --all`, which also starts every other OSD of that node. Then continue.
     each: daemons
     when: [has_failed, is_osd]
   - role: change

@@ -13,8 +13,10 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 ceph osd df tree; timeout -k 5 20 ceph osd dump | grep full_ratio"
     expect: "`full_ratio` is below the default of 0.95, and `%USE` of every OSD is below 90."
-    otherwise: Skip the next step. If `%USE` is 90 or more, add OSDs.
+    otherwise: If `%USE` is 90 or more, add OSDs. In either case, skip to {next_step}.
+    skip_past: restore-ratio
   - role: change
+    name: restore-ratio
     text: Unless the limit was lowered on purpose, restore it with `ceph osd set-full-ratio 0.95`. If the other two are low as well, run `ceph osd set-backfillfull-ratio 0.9` and `ceph osd set-nearfull-ratio 0.85`.
   - role: verify
     text: Verify that Ceph accepts writes.

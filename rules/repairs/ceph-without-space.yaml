@@ -13,7 +13,7 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 ceph df detail"
     expect: "`%RAW USED` is below 80."
-    otherwise: Add OSDs first.
+    otherwise: Add OSDs, and repeat this check.
     when: pool
   - role: change
     text: Raise the quota that was reached with `ceph osd pool set-quota {pool}`, followed by `max_bytes` or `max_objects` and the new limit. Keep `%RAW USED` below 80, counting every replica.
@@ -23,10 +23,12 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 ceph osd df tree; timeout -k 5 20 ceph osd dump | grep full_ratio"
     expect: "`full_ratio` is at least the default of 0.95, and `%USE` of an OSD has reached it."
-    otherwise: Skip the next step. If the limit was lowered by mistake, restore it with `ceph osd set-full-ratio 0.95`.
+    otherwise: If the limit was lowered by mistake, restore it with `ceph osd set-full-ratio 0.95`. In either case, skip to {next_step}.
+    skip_past: free-space
     unless: pool
   - role: change
-    text: Add OSDs, or delete disks and snapshots that you know to be unneeded. If deleting hangs, run `ceph osd set-full-ratio 0.96`, and return to 0.95 afterward. Do not go higher, because a completely full OSD may not start again.
+    name: free-space
+    text: Add OSDs, or delete disks and snapshots that you know to be unneeded. A volume that no guest lists can be the only copy of its data, as after a failed restore or a failover. If deleting hangs, run `ceph osd set-full-ratio 0.96`, and return to 0.95 afterward. Do not go higher, because a completely full OSD may not start again.
     unless: pool
   - role: verify
     text: Verify that Ceph accepts writes.

@@ -7,9 +7,9 @@ steps:
     on: "{node}"
     command: ping -c 3 {server}
     expect: The server replies.
-    otherwise: Power on the server, or restore the network path to it. Leave the storage disabled until then.
+    otherwise: Leave the storage disabled. Power on the server or restore the network path to it, and repeat this check.
   - role: check
     unless: server
     text: Check the disk or server of storage {storage}.
     expect: It is online, and it has the data of the storage.
-    otherwise: Bring it back first. Leave the storage disabled until then.
+    otherwise: Leave the storage disabled. Bring its disk or server back, and repeat this check.

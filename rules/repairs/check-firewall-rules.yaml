@@ -5,4 +5,4 @@ steps:
     on: "{any_node}"
     command: grep -s . /etc/pve/firewall/cluster.fw /etc/pve/nodes/*/host.fw
     expect: they allow corosync between the nodes, and the ports 22 and 8006 from your network. By default, only the local network of the nodes has that access.
-    otherwise: Correct them first, because they could lock you out or cut off a node.
+    otherwise: Correct them, because they could lock you out or cut off a node. Then repeat this check.

@@ -6,4 +6,4 @@ steps:
     on: "{node}"
     command: sed '/^\[/q' /etc/pve/{config_dir}/{vmid}.conf | grep ^{option}
     expect: "`{option}` is unchanged[[, and has `{value}`]].[[ The start failed with “{error}”.]]"
-    otherwise: Do not change that option, because the next steps would overwrite the correction.
+    otherwise: Stop, because the next steps would overwrite the correction. Only start the guest if it is still down.

@@ -34,7 +34,7 @@ steps:
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`FailCount` is 0."
-    otherwise: Wait until `NextSync` has passed. If the job fails again, add the output of `pvesr status` to the bundle, and the new report has the repair.
+    otherwise: Stop until `NextSync` has passed. If the job fails again, add the output of `pvesr status` to the bundle, and the new report has the repair.
     when: aspect=job
   - role: check
     text: Check that {every_guest} is no longer locked.

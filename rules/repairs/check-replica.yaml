@@ -13,4 +13,4 @@ steps:
     on: "{target}"
     command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
     expect: "each disk on {target} has 0 in the second column (`WRITTEN`), and its newest snapshot is from replication. Volumes whose names begin with `old-` do not count."
-    otherwise: Keep the job disabled with `pvesr disable` until you have saved the data of the replica.
+    otherwise: Stop, and disable the job with `pvesr disable`. Enable it again once you have saved the data of the replica.

@@ -18,8 +18,10 @@ steps:
     on: "{node}"
     command: pct config {vmid} | grep ^{full.fields.option}; timeout -k 5 20 pvesm status
     expect: That storage has well over 2 GiB available.
-    otherwise: Do not enlarge the disk. Delete unneeded files inside the container instead.
+    otherwise: Delete unneeded files inside the container instead, and skip to {next_step}.
+    skip_past: enlarge
   - role: change
+    name: enlarge
     text: Enlarge the disk, or delete unneeded files inside the container instead. Proxmox VE cannot shrink a disk later.
     on: "{node}"
     command: pct resize {vmid} {full.fields.option} +2G

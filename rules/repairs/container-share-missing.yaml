@@ -12,7 +12,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pct exec {vmid} -- ls -A {lack.fields.inside}
     expect: The usual files are missing.
-    otherwise: Skip the restart, because the container has them again. Take the other steps, which save any hidden files.
+    otherwise: The container has them again, but the other steps still save any hidden files. Leave out only its restart, and continue.
   # A private bind mount of the parent directory shows what is below a mount point, before and after it is mounted.
   - role: protect
     text: Keep access to any files that {label} wrote to the empty mount point, because they are hidden once {lack.fields.mount} is mounted.
@@ -39,7 +39,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 find "/run/below-mount/$(basename {lack.fields.mount})" -xdev -type f | head
     expect: No file is listed.
-    otherwise: Copy the files in that directory to {lack.fields.mount}, and keep both versions of any that exist there. They are the only copy of what {label} wrote.
+    otherwise: Copy the files in that directory to {lack.fields.mount}, and keep both versions of any that exist there. They are the only copy of what {label} wrote. Then continue.
   - role: change
     text: Remove the temporary mount.
     on: "{node}"

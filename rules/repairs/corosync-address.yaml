@@ -48,7 +48,7 @@ steps:
     on: "{node}"
     command: ifquery --list; ip -br link
     expect: both lists have {link.fields.iface}.
-    otherwise: Add `auto {link.fields.iface}` to {link.fields.file}, or enter the current name of the NIC there.
+    otherwise: Add `auto {link.fields.iface}` to {link.fields.file}, or enter the current name of the NIC there. Then repeat this check.
   - role: change
     unless: link.fields.problem=wrong_entry
     text: Apply the network configuration.
@@ -64,7 +64,7 @@ steps:
     on: the console of each unreachable node
     command: ip -br address; hostname --ip-address
     expect: the node still has its address from corosync.conf, and its name resolves to an address of the node.
-    otherwise: Restore that address in /etc/network/interfaces and /etc/hosts there, and run `ifreload -a`. If the node is down, collect from it once it is running.
+    otherwise: Restore that address in /etc/network/interfaces and /etc/hosts there, and run `ifreload -a`. If the node is down, collect from it once it is running. Then continue.
   - role: change
     when: link.fields.peer
     text: Correct the address in a copy of corosync.conf, and increment its version.
@@ -117,9 +117,7 @@ steps:
     on: every other node
     command: corosync-cmapctl nodelist | grep -wF {link.fields.address}
     expect: no output.
-    otherwise: >-
-      Stop pve-ha-lrm on every node that has quorum, and then pve-ha-crm. Restart corosync on each node that lists the address,
-      one at a time. Start both HA services again once all have quorum.
+    otherwise: Stop pve-ha-lrm on every node that has quorum, and then pve-ha-crm. Restart corosync on each node that lists the address, one at a time. Start both HA services again once all have quorum. Then repeat this check.
   - role: verify
     text: Verify the links and the quorum.
     on: "{node}"

@@ -13,7 +13,7 @@ steps:
     on: "{node}"
     command: corosync -t
     expect: no error.
-    otherwise: Compare /etc/corosync/corosync.conf with that of a working node, and correct the setting that the error names.
+    otherwise: Compare /etc/corosync/corosync.conf with that of a working node, and correct the setting that the error names. Then repeat this check.
   - role: change
     text: Start corosync, unless it was stopped for work that is still in progress.
     on: "{node}"

@@ -28,7 +28,8 @@ steps:
     when: route.fields.problem=silent|suspect
     text: Check which gateway a working device on the same switch and VLAN uses.
     expect: not {route.fields.gateway}, because the router was replaced, the network was renumbered or the entry is mistyped.
-    otherwise: Leave the configuration as it is. Restore the router, or the cable, switch port and VLAN of {route.fields.iface}, and skip to the last step.
+    otherwise: Leave the configuration as it is. Restore the router, or the cable, switch port and VLAN of {route.fields.iface}. Then skip to {next_step}.
+    skip_past: change-guests
   - role: change
     when: route.fields.problem=silent|suspect|outside
     text: >-
@@ -45,7 +46,7 @@ steps:
     on: "{node}"
     command: ifquery --list; systemctl is-enabled networking
     expect: no error, a list that has {route.fields.iface}, and `enabled`.
-    otherwise: Correct the reported line, add `auto {route.fields.iface}` above its `iface` line in {route.fields.file}, or enable the service. If the commands are missing, install ifupdown2.
+    otherwise: Correct the reported line, add `auto {route.fields.iface}` above its `iface` line in {route.fields.file}, or enable the service. If the commands are missing, install ifupdown2. Then repeat this check.
   - role: change
     when: route.fields.problem=no_auto
     text: Add the missing line. It must come before the `iface` line.
@@ -151,14 +152,17 @@ steps:
     on: "{node}"
     command: bridge link
     expect: no port with the ID of such a guest is on {route.fields.iface} or on one of its VLAN bridges.
-    otherwise: Do not reboot a guest that is attached again.
+    otherwise: Do not reboot a guest that is attached again. If all of them are, skip to {next_step}.
+    skip_past: restart-guests
   - role: change
+    name: restart-guests
     when: [route.fields.detached, guests]
     each: guest_records
     text: Restart {label}, which attaches it to the new bridge with its VLAN and firewall settings.
     on: "{node}"
     command: "{tool} reboot {vmid}"
   - role: change
+    name: change-guests
     when: [route.fields.problem=silent, guests]
     each: guest_records
     text: Change the gateway of {every_guest} likewise under Network or Cloud-Init, and the address if the subnet is new. Then reboot each of these guests.

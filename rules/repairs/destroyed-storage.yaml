@@ -4,6 +4,9 @@ answers: [storage-offline, pool-missing, guest-start-failed, requirement-unmet]
 subject: "{loss.fields.storage} {node}"
 stage: storage
 goal: Recover the data of storage {loss.fields.storage} on {node}, or retire that storage.
+goal_when:
+  - text: Start {replicated} from {replicated:its replica|their replicas}, unless the pool of storage {loss.fields.storage} on {node} can still be imported.
+    when: replicated
 cautions:
   - Do not reuse the disks of storage {loss.fields.storage} while you still need its data, because that rules out a recovery.
 tested: {extent: none, limits: "No storage has been destroyed in the lab."}
@@ -17,19 +20,21 @@ steps:
     on: "{node}"
     command: timeout -k 5 60 zpool import -D
     expect: Pool {loss.fields.name} is not listed.
-    otherwise: If you need its data, import it with the option `-D`, and skip the remaining steps.
+    otherwise: If you need its data, import it with the option `-D`, and stop, because its guests can then start as before. Only if you do not, leave it, and continue.
   - role: check
     text: Check whether the file system of the directory still exists.
     when: loss.fields.type=dirremove
     on: "{node}"
     command: lsblk -f
     expect: Its disk has no file system.
-    otherwise: If you need its data, mount it at /mnt/pve/{loss.fields.name}, add it to /etc/fstab, and skip the remaining steps.
+    otherwise: If you need its data, mount it at /mnt/pve/{loss.fields.name}, add it to /etc/fstab, and stop. Only if you do not, leave it, and continue.
+  - {include: start-on-replica, each: replicas}
+  - {include: mind-replica, each: to_restore}
   - role: change
-    text: Restore those guests to another storage. Use new IDs, so that any disks on other storages are kept.
-    when: loss.fields.guests
+    each: to_restore
+    text: Restore {every_guest} to another storage. Use new IDs, so that any disks on other storages are kept.
   - role: change
-    text: If storage {loss.fields.storage} is still listed under Datacenter > Storage, take {node} out of its nodes, or disable it if no other node has it.
+    text: Retire storage {loss.fields.storage} on {node}, unless you create it again. If it is still listed under Datacenter > Storage, take {node} out of its nodes, or disable it if no other node has it.
     last: true
 examples:
   - name: a start misses the thin pool

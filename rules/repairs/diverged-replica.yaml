@@ -12,13 +12,6 @@ tested:
   stopped_when: the guest was running on its replica
 steps:
   - {include: check-job-still-fails, when: [is_unconfirmed, source, vmid]}
-  - role: check
-    each: disks
-    text: Check that the replica has not been set aside already.
-    on: "{target}"
-    command: zfs list {aside}
-    expect: "`dataset does not exist`."
-    otherwise: Stop, and collect again.
   - role: protect
     each: enabled_jobs
     text: Disable replication, so that no run starts while you rename the disks.
@@ -26,7 +19,7 @@ steps:
     command: pvesr disable {item}
   - {include: rename-replica}
   - role: change
-    text: Start the full sync.
+    text: Start the sync.
     on: "{source}"
     command: pvesr schedule-now {job}
   - {include: verify-replication}
@@ -45,7 +38,6 @@ examples:
         rpool/data/vm-100-disk-0  1G  100G  1G  -
     expect:
       commands:
-        - zfs list rpool/data/old-2-vm-100-disk-0
         - pvesr disable 100-0
         - zfs rename rpool/data/vm-100-disk-0 rpool/data/old-2-vm-100-disk-0
         - pvesr enable 100-0

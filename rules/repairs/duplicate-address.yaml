@@ -18,7 +18,7 @@ steps:
     when: use.fields.owner=guest
     text: Check that {use.fields.address} belongs to {use.fields.actual}.
     expect: "{use.fields.newest} is the copy, or was given the address by mistake."
-    otherwise: Apply the following steps to {use.fields.actual} instead.
+    otherwise: Stop, and give {use.fields.actual} another address instead.
   - role: check
     when: use.fields.set_inside
     text: Check the addresses inside {use.fields.users}, because at least one of them is not set in Proxmox VE.

@@ -17,7 +17,7 @@ steps:
     on: "{node}"
     command: pvs -o pv_name,vg_name,vg_uuid; lvs -o vg_uuid,lv_name,lv_time; lsblk -o NAME,SIZE,SERIAL,MOUNTPOINT
     expect: two groups have the same name. The names and creation times of their volumes show which one is old, and its disk has no mount point.
-    otherwise: Rename nothing. If one is inside the disk of a guest, exclude that device with `global_filter` in /etc/lvm/lvm.conf.
+    otherwise: Stop, and rename nothing. If one is inside the disk of a guest, exclude that device with `global_filter` in /etc/lvm/lvm.conf.
   - role: change
     text: Rename the volume group on the old disk with `vgrename`, followed by its UUID and a new name, or disconnect that disk.
     on: "{node}"

@@ -12,7 +12,7 @@ steps:
   - role: check
     text: Confirm that the work on {node} is complete, and that its former containers may be restarted now.
     expect: "{node} is ready to run guests."
-    otherwise: Leave it in maintenance mode.
+    otherwise: Stop, and leave it in maintenance mode.
   - role: check
     when: may_be_overwritten
     text: Check that no replica on {node} holds data of its own, because a returning guest overwrites it.

@@ -19,14 +19,14 @@ steps:
     on: "{target}"
     command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
     expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
-    otherwise: Disable the job until you have saved the data of the replica.
+    otherwise: Stop, and disable the job. Enable it again once you have saved the data of the replica.
   - role: check
     unless: target
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: the replication target
     command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
     expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
-    otherwise: Disable the job until you have saved the data of the replica.
+    otherwise: Stop, and disable the job. Enable it again once you have saved the data of the replica.
   - {include: replication-cause}
   - {include: run-replication, when: [corrections, enabled_jobs]}
   - {include: verify-replication, when: [source, vmid]}

@@ -13,4 +13,4 @@ steps:
     on: "{node}"
     command: corosync-cfgtool -s
     expect: the change affects neither the address nor the interfaces of a link that is `connected`.
-    otherwise: Stop if it would remove that address. For any other change, stop pve-ha-lrm and then pve-ha-crm first, and start both once the node has quorum again.
+    otherwise: If the change would remove that address, stop. For any other change, stop pve-ha-lrm and then pve-ha-crm, and start both once the cluster network is stable again. Then continue.

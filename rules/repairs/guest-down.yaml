@@ -2,6 +2,8 @@ id: guest-down
 stage: guests
 goal: Start {label}[[ on {node}]].
 goal_many: Start {subjects}.
+goal_when:
+  - {text: "Remove what keeps {every_guest} from starting, and start {every_guest:it|them} only afterward. {obstacle}.", when: is_blocked_by_fault}
 cautions:
   - text: Leave {every_guest} stopped if someone powered it off on purpose from inside.
     when: ended_as=ended

@@ -7,13 +7,16 @@ steps:
     text: Ask {actor} whether {guest} is meant to stay stopped.
     when: actor
     expect: The guest should be running.
-    otherwise: Leave it stopped, and skip its remaining steps.
+    otherwise: Leave it stopped, and skip to {next_step}.
+    skip_past: start
   - role: check
     text: Confirm that the planned work that stopped {every_guest} is complete.
     unless: actor
     expect: The guest should be running.
-    otherwise: Leave it stopped, and skip its remaining steps.
+    otherwise: Leave it stopped, and skip to {next_step}.
+    skip_past: start
   - include: start-guest-if-safe
+    name: start
 examples:
   - name: a user stops a VM that starts at boot
     lines:

@@ -15,20 +15,22 @@ steps:
     text: Confirm that nobody isolated {every_guest} intentionally, as for a restored copy or after an intrusion.
     when: cut.fields.how=link_down|alone|firewall_in|firewall_out
     expect: The guest belongs in the network.
-    otherwise: Leave it as it is.
+    otherwise: Stop, and leave that guest as it is.
   - role: check
     text: Confirm that {every_guest} should use {cut.fields.candidate}, like {node}.
     when: [cut.fields.how=gateway, cut.fields.candidate]
     expect: "{cut.fields.gateway} is outdated or mistyped."
-    otherwise: Bring the router {cut.fields.gateway} back instead.
+    otherwise: Stop, and bring the router {cut.fields.gateway} back instead.
   - role: check
     text: Check that nobody has edited the network device since the collection, because the next step replaces all of its properties.
     when: cut.fields.new_value
     on: "{node}"
     command: "{tool} config {vmid} | grep ^{cut.fields.option}:"
     expect: It still has the fault, and otherwise equals the value in the next step.
-    otherwise: Skip the next step for that guest.
+    otherwise: Skip to {next_step}.
+    skip_past: correct-device
   - role: change
+    name: correct-device
     text: Correct the network device.
     when: cut.fields.new_value
     on: "{node}"
@@ -67,7 +69,8 @@ steps:
     text: Check that {every_guest} still has no connection through `{cut.fields.option}`.
     when: cut.fields.how=invalid
     expect: It does not respond there.
-    otherwise: Do not reboot it.
+    otherwise: Do not reboot it. Skip to {next_step}.
+    skip_past: restart
   - role: change
     text: Correct the line `{cut.fields.option}` in /etc/pve/{config_dir}/{vmid}.conf. `{tool} config {vmid}` names the invalid part.
     when: cut.fields.how=invalid
@@ -77,13 +80,15 @@ steps:
     on: "{node}"
     command: pct exec {vmid} -- ip address
     expect: The interface has no `inet` line.
-    otherwise: Skip the next step for that container.
+    otherwise: Do not reboot it. Skip to {next_step}.
+    skip_past: restart
   - role: check
     text: Confirm that {every_guest} may be rebooted now.
     when: cut.fields.how=no_lease|no_address|invalid
     expect: No job is running inside that a reboot would interrupt.
-    otherwise: Take the remaining steps later.
+    otherwise: Stop until it may be rebooted.
   - role: change
+    name: restart
     text: Restart {every_guest}, which sets up the network again.
     when: cut.fields.how=no_lease|no_address|invalid
     on: "{node}"

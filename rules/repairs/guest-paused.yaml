@@ -20,7 +20,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pvesm status
     expect: The status is `active`, and `Available` is above 0.
-    otherwise: Repair the storage first, or the VM pauses again.
+    otherwise: Repair the storage, or the VM pauses again. Then repeat this check.
   - role: change
     text: Resume {every_guest}.
     when: pause.fields.status=io-error|paused|suspended|prelaunch
@@ -48,8 +48,10 @@ steps:
     on: "{node}"
     command: qm status {vmid}
     expect: "`status: {pause.fields.status}`."
-    otherwise: Skip the next step for that VM.
+    otherwise: Skip to {next_step}.
+    skip_past: restart
   - role: change
+    name: restart
     text: Stop {every_guest} with `qm stop`, and start it again once its status is `stopped`. It cannot be resumed from this state, so its unwritten data is lost.
     acts: [restart guest]
     when: pause.fields.status=internal-error|guest-panicked|watchdog

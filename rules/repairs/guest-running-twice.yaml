@@ -25,7 +25,7 @@ steps:
     each: hosts
     command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
     expect: "both nodes list a process."
-    otherwise: "Do not stop the guest, because it is the only instance."
+    otherwise: Stop, and leave the guest running, because it is the only instance.
   - role: protect
     text: "Disable the replication of {guest}, which would overwrite the data of one instance."
     on: "{writer}"

@@ -10,7 +10,7 @@ steps:
     on: "{any_node}"
     command: pvesh get /cluster/resources --type vm
     expect: The status is `running`.
-    otherwise: Before you start a stopped guest, make sure that its storage works and that no other node runs it.
+    otherwise: Before you start a stopped guest, make sure that its storage works and that no other node runs it. Then repeat this check.
 examples:
   - name: HA recovers a VM to a node without logs
     lines:

@@ -14,6 +14,7 @@ tested:
   limits: The VM was not replicated.
   stopped_when: the former node no longer had the disk
 steps:
+  - {include: mind-replica}
   - role: check
     text: "Find the disks of {guest}. Do not start it before you know which node has the current ones."
     on: "every node"

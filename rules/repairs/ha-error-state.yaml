@@ -28,7 +28,8 @@ steps:
     on: "{any_node}"
     command: "ha-manager status | grep -w {guest}"
     expect: "`error`."
-    otherwise: "Skip the remaining steps for this guest, because its error state has been cleared."
+    otherwise: Its error state has been cleared, so skip to {next_step}.
+    skip_past: add-again
     unless: state=stopped
   - role: check
     text: "Check whether {guest} is running. A guest whose stop failed keeps running in the error state."
@@ -74,6 +75,7 @@ steps:
     when: state=running
   - {include: leave-ha, when: state=running}
   - role: change
+    name: add-again
     text: "Add {guest} to HA again. It keeps running."
     on: "{node}"
     command: "ha-manager add {guest} --state started[[ --group {group}]][[ --max_restart {max_restart}]][[ --max_relocate {max_relocate}]][[ --failback {failback}]]"

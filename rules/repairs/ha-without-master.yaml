@@ -15,6 +15,7 @@ steps:
     command: ha-manager status
     expect: "`quorum OK`, and the master is missing, `idle` or has an `old timestamp`."
     otherwise: Stop, and read the journal of pve-ha-crm on the master.
+  - {include: check-cluster-network, given: {node: "{any_node}"}}
   - role: change
     text: Start pve-ha-crm, unless work on the cluster network is still in progress. HA then applies all pending requests.
     on: every node

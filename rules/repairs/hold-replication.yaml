@@ -1,6 +1,6 @@
 id: hold-replication
 cautions:
-  - Do not start {every_guest} on {every_target} or migrate there until the disks are renamed. A migration runs even a disabled job.
+  - Do not start {every_guest} on {every_target} or migrate there until replication is enabled again. A migration runs even a disabled job.
   - {text: "Turn off HA failback and rebalancing if they can migrate a guest to {target}.", unless: is_ha_known}
   - when: was_due
     text: >-
@@ -38,22 +38,14 @@ steps:
     on: "{any_node}"
     command: ha-manager status
     expect: each of them is `started` on another node.
-    otherwise: Wait three minutes. If a guest is running on {target} again, rename nothing, and enable its job again.
+    otherwise: If a guest is running on {target} again, stop, rename nothing, and enable its job again. If not, wait three minutes, and repeat this check.
   # In the error state, HA moves nothing and refuses these changes. The repair of that state makes them.
   - {include: hold-migration, unless: is_in_error}
   - role: check
-    when: was_recovered
-    unless: source_is_down
-    text: Check that no run has reached {target} since the recovery.
-    on: "{source}"
-    command: pvesr status --guest {vmid}
-    expect: "`LastSync` is `-` or earlier than the recovery."
-    otherwise: A later `LastSync` is no reason to stop, but disks that you had not renamed are lost.
-  - role: check
     when: [was_recovered, target_is_down]
-    unless: source_is_down
+    unless: [source_is_down, lacks_quorum]
     text: Check that no run is still trying to connect.
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: The state is not `SYNCING`.
-    otherwise: Disabling a job does not stop its current run, so do not reconnect {target} until that run has failed.
+    otherwise: Disabling a job does not stop its current run, so do not reconnect {target} yet. Wait until that run has failed, and repeat this check.

@@ -25,4 +25,4 @@ steps:
     on: "{node}"
     command: ha-manager status | grep -w {guest}
     expect: "`disabled`, within about 20 seconds."
-    otherwise: Do not continue before it has.
+    otherwise: Wait, and repeat this check.

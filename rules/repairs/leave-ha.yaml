@@ -11,4 +11,4 @@ steps:
     on: "{node}"
     command: "ha-manager status | grep -w {guest}"
     expect: "no output."
-    otherwise: "Repeat the check after 20 seconds."
+    otherwise: Wait 20 seconds, and repeat this check.

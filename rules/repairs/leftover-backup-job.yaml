@@ -11,7 +11,7 @@ steps:
     on: "{any_node}"
     command: pvesh get /cluster/backup/{job}
     expect: "`enabled` is 0, and `prune-backups` keeps the backups that you still need. Without that option, the retention of the storage applies."
-    otherwise: Stop if the job is enabled again. If a backup could be pruned, first mark it as protected.
+    otherwise: If the job is enabled again, stop. If a backup could be pruned, mark it as protected, and then continue.
   - role: change
     risks: data_loss
     text: Enable the job, unless it is meant to stay disabled.

@@ -8,7 +8,7 @@ steps:
     on: "{any_node}"
     command: timeout -k 5 20 ceph osd stat
     expect: all OSDs are `up` and `in`.
-    otherwise: Ceph would rebuild their data. Continue only if the remaining OSDs have enough free space.
+    otherwise: Stop, unless the remaining OSDs have enough free space for Ceph to rebuild the missing data.
   - role: change
     text: Unset {every_flag}.
     on: "{any_node}"

@@ -4,12 +4,13 @@ goal: Check whether {label} needs the data of the missing volume {volume}, which
 cautions:
   - Do not restore a backup over {guest}, because that would also replace its other disks.
 steps:
+  - {include: mind-replica}
   - role: check
     text: Look for the volume.
     on: "{node}"
     command: timeout -k 5 60 pvesm list {storage} --vmid {owner}
     expect: The volume is not listed.
-    otherwise: It may belong to a new guest with the same ID. Attach it to {guest} again only if it is the original disk and no other guest uses it, and then skip the next step.
+    otherwise: Stop, and restore nothing. The volume may belong to a new guest with the same ID. Attach it to {guest} again only if it is the original disk and no other guest uses it.
   - role: change
     text: If the data is needed, restore a backup that has this disk under a new ID. Do not start that copy, but move the disk from it to {guest}.
 examples:

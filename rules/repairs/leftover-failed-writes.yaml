@@ -9,7 +9,7 @@ steps:
     on: "{node}"
     command: "qm status {vmid} --verbose | grep qmpstatus"
     expect: The status is `running`.
-    otherwise: Resume the VM if the status is `io-error`.
+    otherwise: Resume the VM if the status is `io-error`, and then continue.
   - role: check
     text: Log in to {guest}, and check that its file systems and databases accept writes.
     expect: No file system is read-only, and the log of the guest has no I/O errors.

@@ -12,21 +12,21 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 pvesm path {item} | xargs dumpe2fs -h | grep state:"
     expect: The state includes `with errors`.
-    otherwise: Skip this volume if its state is only `clean`.
+    otherwise: A volume whose state is only `clean` needs no repair. If that holds for all volumes, stop. If not, leave out the clean ones, and continue.
   - role: check
     text: Read the state of the file system on {item}, which is mapped while the container is running.
     each: ceph_images
     on: "{node}"
     command: "find /dev -path '/dev/rbd*' -path \\*/{item} | xargs -r -n1 dumpe2fs -h | grep state:"
     expect: A state includes `with errors`.
-    otherwise: Skip this volume only if states are listed, and each is only `clean`.
+    otherwise: A volume needs no repair only if states are listed, and each is only `clean`. If that holds for all volumes, stop. If not, leave out the clean ones, and continue.
   - role: check
     text: Find the device of {name}, and read its state with `dumpe2fs -h`.
     unless: volumes
     on: "{node}"
     command: "lsblk -o NAME,KNAME,FSTYPE,MOUNTPOINT"
     expect: "`Filesystem state` includes `with errors`."
-    otherwise: Stop if the state is only `clean`, because the file system has been repaired since.
+    otherwise: Stop, because a file system whose state is only `clean` has been repaired since.
   - role: protect
     text: Back up {name}, and keep the backups from before the outage.
   - role: change

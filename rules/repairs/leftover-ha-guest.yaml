@@ -9,6 +9,7 @@ tested:
   limits: Only running VMs that had been removed from HA or set to `ignored` were tested.
   stopped_when: the guest had stopped
 steps:
+  - {include: check-cluster-network, when: may_lose_quorum, given: {node: "{any_node}"}}
   - role: check
     when: is_running
     text: Check that {guest} is still running on {node}, because HA starts a stopped guest.
@@ -29,7 +30,7 @@ steps:
     on: "{node}"
     command: grep -s . /etc/pve/ha/rules.cfg /etc/pve/ha/groups.cfg
     expect: any rule or group for {guest} names only nodes from the list {disk_nodes}.
-    otherwise: Remove the other nodes from it first.
+    otherwise: Remove the other nodes from it, and repeat this check.
   - role: change
     when: [state=removed, is_running]
     unless: is_replicated

@@ -5,7 +5,7 @@ goal_many: Enable “Start at boot” for {subjects} if they should start with t
 table: {Guest: guest, Node: node}
 steps:
   - role: change
-    text: Enable the option for {every_guest}. Skip any guest that is meant to be started manually.
+    text: Enable the option for {every_guest}. Leave out any guest that is meant to be started manually.
     on: "{node}"
     command: "{tool} set {vmid} --onboot 1"
   - role: verify

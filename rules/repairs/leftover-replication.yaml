@@ -2,6 +2,9 @@ id: leftover-replication
 stage: leftovers
 goal: Enable replication job {job} of {guest} again. It is disabled, and replication.cfg was last changed at {at}.
 goal_many: Enable the replication jobs {subjects} again.
+goal_when:
+  - text: Enable replication {every_job:job|jobs} {every_job} again, because the old disks on {every_target} have been set aside.
+    when: is_set_aside
 table: {Job: job, Source: source, Target: target}
 tested:
   extent: repair

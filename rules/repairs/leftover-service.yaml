@@ -10,13 +10,7 @@ tested:
 steps:
   - include: check-firewall-rules
     when: unit=pve-firewall|proxmox-firewall
-  - role: check
-    when: unit=pve-ha-lrm|pve-ha-crm
-    text: Check the cluster network, because HA resets a node that loses quorum.
-    on: "{node}"
-    command: corosync-cfgtool -n
-    expect: every other node is listed, and each link shows `connected`.
-    otherwise: Leave HA stopped until the network is stable.
+  - {include: check-cluster-network, when: unit=pve-ha-lrm|pve-ha-crm}
   - role: change
     when: startup=masked
     text: Unmask {every_unit}.

@@ -11,7 +11,7 @@ steps:
     on: "{node}"
     command: "findmnt -t xfs"
     expect: The file system is listed with its device.
-    otherwise: Find the device with `lsblk -f`.
+    otherwise: Find the device with `lsblk -f`, and continue.
   - role: protect
     text: Back up {name}, and keep the backups from before the outage.
   - role: change

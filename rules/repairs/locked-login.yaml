@@ -23,7 +23,7 @@ steps:
     when: lock.fields.problem=pam_edit
     text: Check that a second root shell is open on {node}, because a mistake in a PAM file can block every login.
     expect: the shell stays open until a new login has succeeded.
-    otherwise: Be ready to boot into rescue mode on the console.
+    otherwise: Open one, and repeat this check.
   - role: change
     when: lock.fields.problem=pam_edit
     text: Undo the last edit of {lock.fields.file}. For a `common-` file, `pam-auth-update --force` restores the default.
@@ -64,7 +64,7 @@ steps:
     on: "{node}"
     command: ha-manager status
     expect: no service is listed on {node}.
-    otherwise: Migrate those guests to another node first.
+    otherwise: Migrate those guests to another node, and repeat this check.
   - role: change
     when: lock.fields.problem=clock
     text: Correct the clock with `chronyc makestep`.

@@ -8,7 +8,7 @@ steps:
   - role: check
     text: Check the guest on the cluster to which it was migrated.
     expect: it is running there.
-    otherwise: Start it there.
+    otherwise: Start it there, and repeat this check.
 examples:
   - name: the start of the old copy was refused
     base: guest-on-nas

@@ -27,6 +27,7 @@ afterward:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
+  limits: The skip after a run that has reached the target was not tested.
   stopped_when: the job was still syncing
 steps:
   - {include: hold-replication}
@@ -47,11 +48,11 @@ steps:
   - role: change
     when: failback_group
     unless: is_in_error
-    text: Turn failback on again once the disks of all guests in the group are renamed. This starts the migration to {target}.
+    text: Turn failback on again once the jobs of all guests in the group are enabled again. This starts the migration to {target}.
     on: "{source}"
     command: ha-manager groupset {failback_group} --nofailback 0
   - role: change
-    text: Copy the data that you need from the `old-` volumes on {target} before you destroy them.
+    text: If you have renamed disks, copy the data that you need from the `old-` volumes on {target} before you destroy them.
 examples:
   - name: the old node is still down, and the guest has several disks
     base: recovered-onto-replica
@@ -69,7 +70,7 @@ examples:
         - zfs rename rpool/data/vm-100-disk-1 rpool/data/old-vm-100-disk-1
         - pvesr enable 100-0
       never: [vm-100-disk-2, schedule-now]
-      says: [Bring alpha back online, is still trying to, is the new replica, the pool's]
+      says: [Bring alpha back online, is still trying to, now a current replica, the pool's]
   - name: automatic rebalancing
     base: recovered-onto-replica
     files:

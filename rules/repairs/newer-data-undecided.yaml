@@ -29,6 +29,14 @@ tested:
 steps:
   - {include: hold-replication}
   - role: check
+    when: [was_recovered, source]
+    unless: [source_is_down, target_is_down]
+    text: Check that no run has reached {target} since {data_since}.
+    on: "{source}"
+    command: pvesr status --guest {vmid}
+    expect: "`LastSync` of the job to {target} is `-` or earlier than that."
+    otherwise: The disks on {target} are now a current replica, so rename nothing. Run `pvesr enable` for that job, undo any changes to HA, and stop.
+  - role: check
     unless: target_is_down
     text: Check which disks on {target} hold data that was never replicated.
     on: "{target}"
@@ -36,7 +44,7 @@ steps:
     expect: >-
       `WRITTEN` is above 0 for such a disk. Only if the guest is running on another node and not on {target},
       rename all of its disks on {target} with the prefix `old-`.
-    otherwise: Keep the job disabled, and collect a complete bundle from all nodes.
+    otherwise: Stop, and collect a complete bundle from all nodes. Keep the job disabled until the new report enables it.
   - role: protect
     text: >-
       Once {target} is online and the guest is running on another node, collect again from both for the steps that

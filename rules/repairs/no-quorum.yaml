@@ -31,7 +31,7 @@ steps:
     on: "{node}"
     command: corosync-cfgtool -s
     expect: "`disconnected` for each node that cannot be reached."
-    otherwise: Compare /etc/corosync/corosync.conf and the MTU on all nodes, and check the links for packet loss.
+    otherwise: Compare /etc/corosync/corosync.conf and the MTU on all nodes, and check the links for packet loss. Then continue.
   - {include: before-power-on}
   - role: change
     when: stopped_peers

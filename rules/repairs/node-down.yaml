@@ -32,13 +32,15 @@ steps:
     on: "{peer}"
     command: corosync-quorumtool -l
     expect: "{node} is missing from the list."
-    otherwise: Skip the step that brings it back.
+    otherwise: Skip to {next_step}.
+    skip_past: bring-back
   - role: check
     when: may_be_back
     unless: peer
     text: Check whether {node} is online again, because the logs do not show it.
     expect: the node does not respond.
-    otherwise: Skip the step that brings it back.
+    otherwise: Skip to {next_step}.
+    skip_past: bring-back
   - {include: before-power-on, unless: is_brought_back}
   - role: change
     when: power=shut_down
@@ -59,6 +61,7 @@ steps:
     acts: [reconnect nodes, restore the network]
     changes: ["online {node}", quorum]
   - role: change
+    name: bring-back
     when: power=unknown
     unless: is_brought_back
     text: >-
@@ -88,8 +91,8 @@ steps:
     command: systemctl is-active pve-cluster pvedaemon pvestatd
     expect: "`active` for each service. Guests with the onboot option now start automatically."
     otherwise: Stop, and collect again.
-  - {include: arm-ha}
   - {include: after-power-on}
+  - {include: arm-ha}
 examples:
   - name: HA recovered a guest whose storage is unknown
     lines:

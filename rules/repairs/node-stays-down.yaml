@@ -41,7 +41,7 @@ steps:
     when: may_have_disks
     text: Check whether another node has the current disks of {every_guest}, which the bundle does not show.
     expect: no other node has them.
-    otherwise: Move the guest's configuration to that node's directory in /etc/pve/nodes and start it, instead of restoring it.
+    otherwise: Move the guest's configuration to that node's directory in /etc/pve/nodes, and start it. Leave that guest out of the remaining steps, and continue.
   - role: check
     each: restored
     when: [is_in_ha, age]
@@ -122,7 +122,7 @@ steps:
     when: newer_backup
     text: Compare the replica of {guest} with its backup of {newer_backup}, which may be newer than the last sync.
     expect: you can do without the writes that only the backup has.
-    otherwise: Restore that backup under a new VMID without starting it, and reassign its newer disks to {guest} before the start.
+    otherwise: Restore that backup under a new VMID without starting it, and reassign its newer disks to {guest} before the start. Then continue.
   - role: change
     each: moved
     when: is_incomplete
@@ -154,7 +154,7 @@ steps:
     when: [is_incomplete, may_have_disks]
     text: Check whether {node} has the other volumes of {guest} too, which the bundle does not show.
     expect: they are missing or outdated.
-    otherwise: Start the guest as it is, and skip its other steps.
+    otherwise: Start the guest as it is. Leave it out of the remaining steps, and continue.
   # Without its EFI disk, a VM starts with default variables (qemu-server:src/PVE/QemuServer/OVMF.pm).
   - role: change
     each: moved

@@ -13,14 +13,14 @@ steps:
     on: "{target}"
     command: zfs list -o name,written | grep -e -{vmid}-disk-
     expect: the last column is 0 for each disk without the prefix `old-`.
-    otherwise: Keep the job disabled with `pvesr disable` until you have saved the data of the replica.
+    otherwise: Disable the job with `pvesr disable`, and enable it again once you have saved the data of the replica. Leave that job out of the remaining steps, and continue.
   - role: check
     when: has_unknown_jobs
     text: Check that no replica holds data of its own, because replication will resume and overwrite it.
     on: "{node}"
     command: zfs list -o name,written
     expect: the last column is 0 for each disk of a guest on another node.
-    otherwise: Keep the job disabled with `pvesr disable` until you have saved the data of the replica.
+    otherwise: Disable the job with `pvesr disable`, and enable it again once you have saved the data of the replica. Leave that job out of the remaining steps, and continue.
   - role: change
     when: problem=host_key
     text: If {node} was reinstalled or its SSH keys were changed intentionally, publish its keys to the cluster.
@@ -39,19 +39,21 @@ steps:
     on: "{node}"
     command: sshd -T | grep -E '^(permitrootlogin|pubkeyauthentication|(allow|deny)(users|groups)) '
     expect: no value is `no`, and no list excludes root.
-    otherwise: Correct that option in /etc/ssh/sshd_config or sshd_config.d, as in `PermitRootLogin prohibit-password`, and run `systemctl reload ssh`.
+    otherwise: Correct that option in /etc/ssh/sshd_config or sshd_config.d, as in `PermitRootLogin prohibit-password`, and run `systemctl reload ssh`. Then repeat this check.
   - role: check
     when: problem=login_policy
     text: Find the setting that refuses root from {client}.
     on: "{node}"
     command: grep -rniE -e '^\s*Match ' -e {option} /etc/ssh/sshd_config /etc/ssh/sshd_config.d
     expect: "{option} excludes root, and no `Match` block makes an exception for that address."
-    otherwise: If it has been corrected, skip the next step.
+    otherwise: The setting has been corrected, so skip to {next_step}.
+    skip_past: admit-root
   - role: change
     when: [problem=login_policy, option=PermitRootLogin]
     text: Set `PermitRootLogin prohibit-password` for {client} and all other node addresses, as in a `Match Address` block. Other nodes may need this too.
     on: "{node}"
   - role: change
+    name: admit-root
     when: problem=login_policy
     unless: option=PermitRootLogin
     text: Change {option} to admit root from {client} and all other node addresses. Other nodes may need this too.
@@ -80,7 +82,7 @@ steps:
     on: "{node}"
     command: grep -riE '^ *(Port|ListenAddress) ' /etc/ssh/sshd_config /etc/ssh/sshd_config.d
     expect: no output, or lines that include that address and port.
-    otherwise: Add `Port 22` or `ListenAddress {peer_address}` next to the listed line. Both options can be repeated.
+    otherwise: Add `Port 22` or `ListenAddress {peer_address}` next to the listed line. Both options can be repeated. Then repeat this check.
   - role: change
     when: problem=refused
     text: Enable and restart sshd. Open sessions are kept.
@@ -115,7 +117,8 @@ steps:
     on: "{node}"
     command: grep -w {node} /etc/pve/.members
     expect: "`{announced}`."
-    otherwise: Do not restart pve-cluster, because the address has been corrected.
+    otherwise: The address has been corrected, so skip to {next_step}.
+    skip_past: restart-pmxcfs
   - role: check
     when: problem=address
     text: Check the address of the node's name. If pve-cluster fails to restart, active HA fences the node.
@@ -124,6 +127,7 @@ steps:
     expect: "{peer_address}."
     otherwise: Stop, and correct /etc/hosts first.
   - role: change
+    name: restart-pmxcfs
     when: problem=address
     text: Restart pve-cluster, which announces the address only when it starts. The guests keep running.
     on: "{node}"

@@ -3,7 +3,7 @@ stage: data
 goal: Keep {node} from replicating as soon as it has quorum.
 steps:
   - role: protect
-    text: Stop the scheduler, because a job cannot be disabled without quorum. A later step starts it again.
+    text: Stop the scheduler, because a job cannot be disabled without quorum. A later step starts it again. If you stop before that, no backup runs on {node}, so collect again and follow the new report.
     on: "{node}"
     command: systemctl stop pvescheduler
 examples:

@@ -39,7 +39,7 @@ steps:
     on: "{node}"
     command: hostname --ip-address; df -h /var/lib/pve-cluster
     expect: an address that does not begin with 127, and a file system with free space.
-    otherwise: Add the node's address and name to /etc/hosts, or free up space.
+    otherwise: Add the node's address and name to /etc/hosts, or free up space. Then repeat this check.
   - {include: space-for-pmxcfs, when: obstacle=space}
 
   - role: check
@@ -49,13 +49,15 @@ steps:
     on: "{node}"
     command: hostname --ip-address
     expect: an error, or only a loopback address such as 127.0.1.1.
-    otherwise: Skip the next step.
+    otherwise: Skip to {next_step}.
+    skip_past: add-host
   - role: change
     when: [obstacle=hosts, address]
     text: Add the line `{address} {node}` to /etc/hosts. This is the address of {interface}.
     on: "{node}"
     command: printf '\n%s %s\n' {address} {node} >> /etc/hosts
   - role: change
+    name: add-host
     when: obstacle=hosts
     unless: address
     text: >-

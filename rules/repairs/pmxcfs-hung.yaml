@@ -24,7 +24,8 @@ steps:
     on: "{node}"
     command: timeout -k 5 10 touch -c /etc/pve/pve-root-ca.pem && echo writable
     expect: an error or no output.
-    otherwise: Do not restart pve-cluster, because it works again.
+    otherwise: Do not restart pve-cluster, because it works again. Skip to {next_step}.
+    skip_past: restart-pmxcfs
   - {include: space-for-pmxcfs, unless: is_suspended}
   - role: check
     when: is_clustered
@@ -35,6 +36,7 @@ steps:
     expect: "`Quorate: Yes`."
     otherwise: Stop, and restore the cluster network first.
   - role: change
+    name: restart-pmxcfs
     unless: is_suspended
     text: Restart pve-cluster, unless somebody is working on it.
     on: "{node}"

@@ -48,7 +48,7 @@ steps:
     on: "{node}"
     command: bridge link show
     expect: no port with the ID of such a guest is on {cut.fields.bridge} or on one of its VLAN bridges.
-    otherwise: Leave out each guest that is attached again.
+    otherwise: Leave out each guest that is attached again, and continue.
   - role: change
     when: cut.fields.guest_ports
     text: Attach the ports of the guests to the bridge. The guests keep running.

@@ -41,7 +41,7 @@ steps:
     on: "{renamed.fields.actual}"
     command: ha-manager status
     expect: each service is on {renamed.fields.actual}, in its usual state, within about five minutes of the boot.
-    otherwise: Remove the services that remain on {renamed.fields.former} with `ha-manager remove`, and add them again after the last step.
+    otherwise: Remove the services that remain on {renamed.fields.former} with `ha-manager remove`, and add them again after the last step. Then continue.
   - role: change
     unless: renamed.fields.clustered
     each: renamed.words.types

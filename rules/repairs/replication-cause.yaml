@@ -8,7 +8,7 @@ steps:
     on: "{source}"
     command: cp --backup=numbered /var/log/pve/replicate/{job} /root/ && tail -n 30 /var/log/pve/replicate/{job}
     expect: the log ends with an error, and the lines above it show the cause that you must remove first.
-    otherwise: If the last run succeeded and is recent, no repair is needed. If it is old, check that pvescheduler is running.
+    otherwise: If the last run succeeded and is recent, stop, because no repair is needed. If it is old, start pvescheduler if that is not running, and continue.
   - role: change
     text: "{fix}.[[ The related command is `{look}`.]][[ {warning}]]"
     each: fixes

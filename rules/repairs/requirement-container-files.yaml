@@ -14,13 +14,14 @@ tested:
   limits: It covered a damaged raw image of an HA container, and the commands for a thin volume.
   stopped_when: the container was mounted
 steps:
+  - {include: mind-replica, when: need.fields.problem=no_system|missing|not_executable|cannot_run}
   - role: check
     text: Check that the storage works and has free space.
     when: need.fields.problem=damaged|damaged_volume|no_space
     on: "{node}"
     command: timeout -k 5 20 pvesm status --storage {need.fields.storage}
     expect: The status is `active`, and `Available` is well above the size of the disk.
-    otherwise: Repair the storage or free up space first.
+    otherwise: Repair the storage or free up space, and repeat this check.
   - {include: keep-guest-stopped, when: need.fields.defect=damaged}
   - role: protect
     text: Copy the image, because a repair can discard data.
@@ -39,7 +40,7 @@ steps:
     on: "{node}"
     command: lsblk -d -o SIZE {need.fields.expected}; df -h /var/lib/vz
     expect: "`Avail` is well above `SIZE`."
-    otherwise: Use a directory with enough space in the next two steps. If the device is missing, activate a logical volume with `lvchange -ay {need.fields.expected}`.
+    otherwise: If the device is missing, activate a logical volume with `lvchange -ay {need.fields.expected}`. Use a directory with enough space for the copy from here on, and continue.
   - role: protect
     text: Copy the volume, because a repair can discard data.
     when: need.fields.problem=damaged_volume

@@ -17,13 +17,14 @@ tested:
   limits: It covered a renamed volume, with and without HA.
   stopped_when: the configuration had been corrected
 steps:
+  - {include: mind-replica}
   - {include: check-guest-option, given: {option: "{need.fields.option}", value: "{need.fields.resource}"}}
   - role: check
     text: Look for the volume under another name or on another node.[[ {node} has {need.fields.similar}.]]
     on: every node
     command: timeout -k 5 60 pvesm list {need.fields.storage} --vmid {vmid}
     expect: The disk is listed, but under another name or on another node.
-    otherwise: If {node} lists {need.fields.resource} again, only start {guest}. If no node has the disk, check the other storages, and that the right disk is mounted. If the volume was deleted, restore the last backup under a new ID.
+    otherwise: Stop. If {node} lists {need.fields.resource} again, only start {guest}. If no node has the disk, check the other storages, and that the right disk is mounted. If the volume was deleted, restore the last backup under a new ID.
   - role: change
     risks: data_loss
     text: If {node} has the volume under another name, enter that name in the line `{need.fields.option}` of /etc/pve/{config_dir}/{vmid}.conf. If another node has it, first make sure that it is not an outdated replica. Do not start {guest} before that.

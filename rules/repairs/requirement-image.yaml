@@ -19,8 +19,10 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pvesm path {need.fields.resource} | xargs fuser -v
     expect: It lists a program such as `qemu-nbd`, `qemu-img` or `kvm`.
-    otherwise: If the storage is shared, run the command on the other nodes.
+    otherwise: If the storage is shared, run the command on the other nodes. If no node lists a program, skip to {next_step}.
+    skip_past: end-process
   - role: change
+    name: end-process
     text: Let that process finish, or end it cleanly. For `qemu-nbd`, unmount its file systems first. For `kvm`, shut down its VM, and detach the disk from all VMs but one.
     when: need.fields.problem=in_use
   - role: check
@@ -29,7 +31,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pvesm status --storage {need.fields.storage}
     expect: "`Available` is well above the size of the disk."
-    otherwise: Free up space first.
+    otherwise: Free up space, and repeat this check.
   - {include: keep-guest-stopped, when: need.fields.defect=damaged}
   - role: protect
     text: Copy the image, because a repair can discard data.
@@ -50,7 +52,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pvesm path {need.fields.resource} | xargs qemu-img info
     expect: The output has `file format`, and `backing file` for a linked clone.
-    otherwise: Restore the last backup under a new ID.
+    otherwise: Stop, and keep the image. Restore the last backup under a new ID.
   - role: change
     text: If the format is `raw` and `fdisk -l` finds no partitions in the file, the header is likely destroyed. In that case, restore the last backup under a new ID and start that VM instead. Without a backup, attempt a recovery only on a copy of the file.
     when: need.fields.problem=wrong_format

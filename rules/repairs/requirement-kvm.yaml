@@ -17,8 +17,10 @@ steps:
     on: "{node}"
     command: ls -l /dev/kvm
     expect: "`No such file or directory`."
-    otherwise: Skip the next step, because {node} needs no reboot.
+    otherwise: Skip to {next_step}, because {node} needs no reboot.
+    skip_past: enable-in-firmware
   - role: change
+    name: enable-in-firmware
     risks: guest_stop
     text: Enable VT-x or AMD-V in the firmware of {node}, which requires a reboot. If the node is itself a VM, enable nested virtualization for it.
   - role: verify

@@ -24,14 +24,14 @@ steps:
     on: "{node}"
     command: findmnt -t noautofs {need.fields.mount}
     expect: No output.
-    otherwise: Stop if its files are readable. If they are not, shut down the guests that use it, and unmount it first. Check beforehand that they can start again.
+    otherwise: If its files are readable, stop. If they are not, check that the guests that use it can start again, shut them down, and unmount it. Then repeat this check.
   - role: check
     text: Find the disk, because {need.fields.resource} does not exist.
     when: need.fields.thing=device
     on: "{node}"
     command: timeout -k 5 20 lsblk -f
     expect: The file system is listed. If its UUID or name has changed, correct it in /etc/fstab.
-    otherwise: Check the cable and the power of the disk.
+    otherwise: Check the cable and the power of the disk, and repeat this check.
   - role: change
     text: Reconnect the disk. If `lsblk -f` lists it under another name or UUID, enter that in /etc/fstab or in the mount unit of {need.fields.mount}.
     when: need.fields.problem=device_absent
@@ -47,14 +47,16 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 lsblk -o NAME,SIZE,FSTYPE,UUID,MOUNTPOINT {need.fields.actual}
     expect: The size fits, `FSTYPE` is `ext4` or empty, and `MOUNTPOINT` is empty.
-    otherwise: Do not run `e2fsck`. Unmount the disk if it is mounted elsewhere. Mount the right disk by its UUID, or use the repair tool of its file system.
+    otherwise: Do not run `e2fsck`. Unmount the disk if it is mounted elsewhere. Enter the UUID of the right disk in /etc/fstab, or use the repair tool of its file system. Then skip to {next_step}.
+    skip_past: repair
   - role: check
     text: Check the file system without changing it.
     when: [need.fields.problem=bad_superblock|inconsistent, need.fields.actual]
     on: "{node}"
     command: e2fsck -f -n {need.fields.actual} | cut -c 1-100 | head -n 20
     expect: It finds errors in an ext4 file system, or uses a backup superblock.
-    otherwise: Skip the next two steps, and correct the device, type and options in /etc/fstab or in the mount unit. The kernel log names a bad option.
+    otherwise: Correct the device, type and options in /etc/fstab or in the mount unit. The kernel log names a bad option. Then skip to {next_step}.
+    skip_past: repair
   - role: protect
     text: Unless the data has a current backup, copy the disk with `ddrescue`, because a repair can discard data. Replace the disk first if the kernel logs I/O errors.
     when: need.fields.problem=bad_superblock|inconsistent
@@ -64,6 +66,7 @@ steps:
     on: "{node}"
     command: e2fsck -f -y {need.fields.actual}
   - role: change
+    name: repair
     text: Repair the file system with `e2fsck` or `xfs_repair`.
     when: need.fields.problem=inconsistent
     unless: need.fields.actual
@@ -72,7 +75,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 find {need.fields.mount} -xdev -type f | head
     expect: No file is listed.
-    otherwise: Shut down the guests that use these files, and move the files elsewhere, because the mount would hide them. Check first that these guests can start again.
+    otherwise: Shut down the guests that use these files, and move the files elsewhere, because the mount would hide them. Check first that these guests can start again. Then repeat this check.
   - role: change
     text: Mount the file system. If systemd finds no such unit, first add the file system to /etc/fstab.
     on: "{node}"

@@ -32,13 +32,16 @@ steps:
     text: Confirm that {need.fields.candidate} is the network that {need.fields.resource} stood for.
     when: need.fields.candidate
     expect: The guest belongs in that network.
-    otherwise: Create the bridge {need.fields.resource} under System > Network of {node}, apply the change, and skip the next step.
+    otherwise: Create the bridge {need.fields.resource} under System > Network of {node}, and apply the change. Then skip to {next_step}.
+    skip_past: set-option
   - role: check
     text: Confirm that {every_guest} should use {need.fields.resource} without a VLAN tag.
     when: need.fields.problem=vlan_refused
     expect: The tag is not needed.
-    otherwise: Enable “VLAN aware” for {need.fields.resource}, apply the change, and skip the next step.
+    otherwise: Enable “VLAN aware” for {need.fields.resource}, and apply the change. Then skip to {next_step}.
+    skip_past: set-option
   - include: set-guest-option
+    name: set-option
   - role: change
     text: Create the bridge {need.fields.resource} under System > Network of {node} and apply the change, or select an existing bridge for {every_guest}.
     when: [need.fields.thing=bridge, need.fields.problem=missing]
@@ -52,8 +55,10 @@ steps:
     on: "{node}"
     command: ip -br link show {need.fields.resource}
     expect: The device does not exist, or its flags lack `UP`.
-    otherwise: Skip the next step.
+    otherwise: Skip to {next_step}.
+    skip_past: bring-up
   - role: change
+    name: bring-up
     text: Bring up {need.fields.resource}. It comes up at boot only if /etc/network/interfaces has the line `auto {need.fields.resource}`.
     when: [need.fields.thing=bridge, need.fields.problem=inactive]
     on: "{node}"
@@ -67,7 +72,7 @@ steps:
     on: every node
     command: diff -u /etc/network/interfaces /etc/network/interfaces.new
     expect: interfaces.new does not exist.
-    otherwise: Revert the change under System > Network unless it is correct, because it can cut off the node.
+    otherwise: Revert the change under System > Network unless it is correct, because it can cut off the node. Then continue.
   - role: change
     text: Review the pending changes under Datacenter > SDN, and apply them. This reloads the network of every node.
     when: need.fields.thing=vnet|zone

@@ -24,7 +24,7 @@ steps:
     on: "{node}"
     command: lspci -nn
     expect: The device is listed. Addresses can shift when hardware is added or removed.
-    otherwise: Reseat the device, and check that the firmware has not disabled it.
+    otherwise: Reseat the device, and check that the firmware has not disabled it. Then repeat this check.
   - role: change
     risks: lockout
     text: Replace {need.fields.resource} with that address in `{need.fields.option}` of {guest}.

@@ -19,15 +19,17 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 ls -ld {need.fields.resource}
     expect: "`No such file or directory`."
-    otherwise: Run `pct start {vmid} --debug`, and read the lines with “produced output”.
+    otherwise: Stop, because the path exists. Run `pct start {vmid} --debug`, and read the lines with “produced output”.
   - role: check
     text: Check that {need.fields.candidate} is {need.fields.resource} under a new name.
     when: need.fields.candidate
     on: "{node}"
     command: timeout -k 5 20 ls -l {need.fields.candidate}
     expect: It is what the guest used before.
-    otherwise: Restore {need.fields.resource}, and skip the next step.
+    otherwise: Restore {need.fields.resource}, and skip to {next_step}.
+    skip_past: set-option
   - include: set-guest-option
+    name: set-option
   - role: change
     text: Reconnect {need.fields.resource} or load its driver. If the device has another name now, enter that in `{need.fields.option}` of {guest}.
     when: need.fields.thing=device
@@ -43,8 +45,10 @@ steps:
     when: need.fields.emptied_at_boot
     unless: need.fields.candidate
     expect: No disk or share is mounted there by hand, and no service creates it.
-    otherwise: Mount it or start that service, and skip the next step. An application can take an empty directory for the deletion of its files.
+    otherwise: An application can take an empty directory for the deletion of its files. Mount it or start that service, and skip to {next_step}.
+    skip_past: create-directory
   - role: change
+    name: create-directory
     text: Create the directory again. If {guest} writes to it, also restore its owner.
     when: need.fields.emptied_at_boot
     unless: need.fields.candidate

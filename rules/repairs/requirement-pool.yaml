@@ -20,8 +20,10 @@ steps:
     on: "{node}"
     command: timeout -k 5 60 zpool import
     expect: "{need.fields.resource} is listed as `ONLINE`, and no other system has accessed it."
-    otherwise: Skip the next step if `zpool list` already shows the pool. If it does not, stop, reconnect its disks, and make sure that no other host uses the pool.
+    otherwise: If `zpool list` already shows the pool, skip to {next_step}. If it does not, stop, reconnect its disks, and make sure that no other host uses the pool.
+    skip_past: import
   - role: change
+    name: import
     text: Import the pool.
     when: need.fields.thing=pool
     on: "{node}"

@@ -11,12 +11,32 @@ cautions:
 forbids: ["{tool} start {vmid}"]
 steps:
   - role: protect
+    each: active_jobs
+    text: Disable the replication of {guest}, because its next run can delete the replica of a disk that the guest no longer has.
+    on: "{any_node}"
+    command: pvesr disable {item}
+  - role: protect
     text: Mark the backups of {every_guest} as protected (Storage > Backups > Change Protection), so that no job prunes them.
+  - role: check
+    each: replica_nodes
+    text: Check whether the replica of {guest} on {item} is newer than its backups.
+    on: "{item}"
+    command: zfs list -t snapshot -o name,creation | grep -e -{vmid}-disk-
+    expect: No disk is listed, or you want the state of a backup.
+    otherwise: >-
+      Use the replica instead. Remove what is left of {vmid}.conf, save only the configuration from a backup as that file in the
+      directory of {item} in /etc/pve/nodes, and make it name the listed disks. Then skip to {next_step}.
+    skip_past: restore
   - role: change
+    name: restore
     text: Restore {every_guest} under a new ID. If the log of the failed task shows a damaged backup, choose an older one.
   - role: verify
     text: Start the restored guest, and check its data.
-    expect: It runs, and has the data of that backup.
+    expect: It runs, and has the data of that backup or replica.
+  - role: protect
+    when: active_jobs
+    text: Once the data is checked, enable the replication of {every_guest} again, or replace the job with one for the new ID.
+    hands_over: true
 examples:
   - name: the archive is truncated
     lines:

@@ -28,7 +28,7 @@ steps:
     on: "{node}"
     command: "systemctl status --no-pager {gap.fields.scheduler}"
     expect: "`active (running)` and no errors."
-    otherwise: Fix the logged error, and start the service.
+    otherwise: Fix the logged error, and start the service. Then repeat this check.
   - include: back-up-again
     given:
       vmids: "{gap.fields.pending}"

@@ -36,7 +36,7 @@ steps:
     on: "{home}"
     command: pvesr status --guest {vmid}
     expect: "`Target` is `local/{node}`."
-    otherwise: Stop, and collect again.
+    otherwise: Stop, and collect again. Keep a disabled job disabled until the new report enables it.
   - {include: start-guest, each: at_home}
   - role: change
     each: all_jobs

@@ -15,27 +15,29 @@ steps:
     on: "{node}"
     command: "df -h / /var/log /var/tmp /tmp /run; df -i /"
     expect: "`Use%` or `IUse%` of `/` is 95% or more."
-    otherwise: If another file system is full, free up space there instead. If none is, skip this repair.
+    otherwise: If another file system is full, free up space there instead. In either case, skip to {next_step}.
+    skip_past: remove-mount
     unless: is_measured
   - role: check
     text: Check that the root file system is still full.
     on: "{node}"
     command: "df -h /; df -i /"
     expect: "`Use%` or `IUse%` is 95% or more."
-    otherwise: Skip this repair.
+    otherwise: Skip to {next_step}.
+    skip_past: remove-mount
     when: is_measured
   - role: check
     text: Find the largest files and directories, including those hidden below mount points.
     on: "{node}"
     command: "mkdir -p /run/root && mount --bind / /run/root && du -axh --max-depth=4 /run/root | sort -h | tail -n 20"
     expect: The last lines show what uses the space.
-    otherwise: Look for deleted files that are still open, with `lsof +L1`.
+    otherwise: Look for deleted files that are still open with `lsof +L1`, and continue.
   - role: check
     text: Check the other datasets, which share the free space of the pool.
     on: "{node}"
     command: "zfs list -o space -S used"
     expect: The root dataset uses most of the space.
-    otherwise: Move a guest disk to another storage, or expand the pool.
+    otherwise: Move a guest disk to another storage, or expand the pool. Then continue.
     when: is_zfs
   - role: change
     text: Empty the cache of downloaded packages.
@@ -47,6 +49,7 @@ steps:
       Move the large files, such as backups and ISO images, to another disk. Delete only what you know to be unneeded.
       Use the paths below /run/root, because a path without this prefix can lead to other files on a mounted disk.
   - role: change
+    name: remove-mount
     text: Remove the temporary mount.
     on: "{node}"
     command: umount /run/root

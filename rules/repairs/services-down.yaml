@@ -4,6 +4,8 @@ goal: Start the Proxmox VE services that are not running[[ on {node}]].
 goal_when:
   - text: "Find out why the HA agent (pve-ha-lrm)[[ on {node}]] does not update its status."
     when: lrm
+  - text: "Fix the cluster network, because {unstable_nodes} {unstable_nodes:keeps|keep} losing quorum. Only then start the HA services[[ on {node}]]."
+    when: [unstable_nodes, needs_only_ha]
   - text: "Enable the HA services[[ on {node}]], unless they were disabled for work that is still in progress."
     when: ha_startup
   - text: "Start {units}[[ on {node}]], unless {units:it was|they were} stopped for work that is still in progress."

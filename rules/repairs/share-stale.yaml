@@ -39,7 +39,7 @@ steps:
   - role: check
     text: Check on the file server that it still exports the share {storage}[[ to {node}]].
     expect: The share is exported.
-    otherwise: Restore the export and repeat the previous check, because the mount may then resume.
+    otherwise: Stop, and restore the export. Then repeat this repair, because the mount may resume without an unmount.
     when: may_be_hung
   - {include: guard-directories, when: has_no_disks}
   - {include: release-mount, unless: has_no_disks}

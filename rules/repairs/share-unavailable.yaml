@@ -15,7 +15,7 @@ steps:
     on: "{node}"
     command: "ping -c 3 {server}"
     expect: The server replies.
-    otherwise: Power on the server, or restore the network path to it.
+    otherwise: Power on the server, or restore the network path to it. Then repeat this check.
     when: server
   - role: change
     text: Start the {protocol} service on the file server[[ {server}]] if it is stopped, and make sure that it still exports the share. The mount then resumes automatically.
@@ -28,9 +28,11 @@ steps:
     on: "{node}"
     command: "ps -eo pid,stat,args | awk '$2 ~ /^T/'"
     expect: The process that serves the mount is listed with its PID.
-    otherwise: Restore its server or the network path to it instead of the next step.
+    otherwise: Restore its server or the network path to it, and skip to {next_step}.
+    skip_past: resume-process
     when: kind=fuse
   - role: change
+    name: resume-process
     text: Resume that process with `kill -CONT` and its PID. The waiting processes then continue.
     when: kind=fuse
   - role: change

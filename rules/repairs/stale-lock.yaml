@@ -23,7 +23,8 @@ steps:
     on: "{node}"
     command: "{tool} config {vmid} | grep ^lock"
     expect: "a `lock:` line[[ with `{lock}`]]."
-    otherwise: "Skip this guest. That lock has been released, and any other lock needs its own steps."
+    otherwise: That lock has been released, and any other lock needs its own steps. Skip to {next_step}.
+    skip_past: resume
   - role: check
     text: "Confirm that {guest} was not migrated to another cluster, which leaves the old copy locked on purpose."
     expect: "no other cluster has this guest."
@@ -36,7 +37,7 @@ steps:
     each: task_nodes
     command: "ps -eo args | grep -owE '([k]vm -id|[l]xc-start.* -n) {vmid}'"
     expect: "no node other than {node} lists a process."
-    otherwise: "Keep the lock, and collect again."
+    otherwise: Stop, and keep the lock. Collect again.
     when: lock=migrate
   # A backup job for several guests has no ID, and a clone has that of its source, so the list is not filtered.
   - role: check
@@ -45,7 +46,7 @@ steps:
     each: task_nodes
     command: "pvenode task list --source active"
     expect: "no task is running, other than consoles (`vncproxy`, `vncshell`)."
-    otherwise: "Wait for the task to finish, because two tasks could modify the same disks."
+    otherwise: Wait for the task to finish, because two tasks could modify the same disks. Then repeat this check.
     when: is_stale
   - role: check
     text: "Check that no process uses the mounted file systems of {guest}."
@@ -77,7 +78,7 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 pvesm list {image_storage} --vmid {vmid}"
     expect: "the command succeeds and does not list {image}."
-    otherwise: "Keep the lock. The guest can resume once its image is available."
+    otherwise: Stop, and keep the lock. The guest can resume once its image is available.
     when: [lock=suspended, image]
   - role: protect
     text: "Keep HA from starting {guest} after the unlock."
@@ -99,8 +100,10 @@ steps:
     each: incomplete_snapshots
     command: "{tool} config {vmid} --snapshot {item} | grep ^snapstate"
     expect: "a `snapstate` line."
-    otherwise: "Keep the snapshot."
+    otherwise: Keep that snapshot, and skip to {next_step}.
+    skip_past: delete-snapshot
   - role: change
+    name: delete-snapshot
     text: "Delete snapshot {item} of {guest}, which the interrupted task left incomplete."
     on: "{node}"
     each: incomplete_snapshots
@@ -126,6 +129,7 @@ steps:
     when: lock=create|clone
     hands_over: true
   - role: change
+    name: resume
     text: "Resume {guest} if it is paused."
     on: "{node}"
     command: "qm resume {vmid}"

@@ -31,7 +31,7 @@ steps:
     text: Check which addresses {guest} and {address_owner} use. Both are configured with {shared_address}, but a VM can override its cloud-init settings.
     when: shared_address
     expect: Their addresses differ.
-    otherwise: Give one of them another address before you start {guest}.
+    otherwise: Give one of them another address, and repeat this check.
   - {include: check-guest-storage, unless: starts_by_itself}
   - {include: start-guest, unless: starts_by_itself}
   - role: verify

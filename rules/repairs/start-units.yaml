@@ -20,14 +20,14 @@ steps:
     on: "{node}"
     command: ps -o pid,stat,wchan:32,args -C pve-ha-lrm
     expect: no process is listed.
-    otherwise: Leave it running, and restore the storage or the /etc/pve access that it is waiting for.
+    otherwise: Stop, and leave it running. Restore the storage or the /etc/pve access that it is waiting for.
   - role: check
     when: was_ha_turned_off
-    text: Check the states that HA will enforce once its services run again.
+    text: Check which states HA will enforce once its services run again.
     on: "{node}"
     command: ha-manager config
     expect: every guest has the state that it should be in. The default is `started`.
-    otherwise: Correct the state with `ha-manager set` first.
+    otherwise: Correct the state with `ha-manager set`, and repeat this check.
   - role: change
     when: [was_ha_turned_off, ha_startup=masked]
     text: Unmask the HA services.
@@ -67,8 +67,10 @@ steps:
     on: "{node}"
     command: ps -o pid,stat,wchan:32,args -C pve-ha-lrm
     expect: state `T`, which means that it was stopped by a signal.
-    otherwise: Skip the next step, and restore the storage or the /etc/pve access that it is waiting for.
+    otherwise: Restore the storage or the /etc/pve access that it is waiting for, and skip to {next_step}.
+    skip_past: resume-agent
   - role: change
+    name: resume-agent
     when: lrm=hung
     text: Resume the HA agent.
     on: "{node}"

@@ -16,34 +16,37 @@ steps:
     on: "{node}"
     command: "timeout -k 5 20 pvesm status --storage {storage}"
     expect: The usage is 90% or more, or the next backup or disk would not fit.
-    otherwise: Do not delete anything, and continue with the verification of the free space.
+    otherwise: Do not delete anything. Skip to {next_step}.
+    skip_past: collect-garbage
     when: is_id
   - role: check
     text: Check that {storage} still lacks space.
     on: "{node}"
     command: "timeout -k 5 20 df -h[[ {path}]]"
     expect: "`Use%` is 90% or more."
-    otherwise: Do not delete anything, and continue with the verification of the free space.
+    otherwise: Do not delete anything. Skip to {next_step}.
+    skip_past: collect-garbage
     unless: is_id
   - role: check
     text: Find what uses the space.
     on: "{node}"
     command: "timeout -k 5 60 du -axh --max-depth=2 {path} | sort -h | tail -n 20"
     expect: The last lines show the largest files and directories.
-    otherwise: If they do not explain the usage, check the quota, snapshots and other data on the same volume.
+    otherwise: Check the quota, snapshots and other data on the same volume, and continue.
     when: path
   - role: check
     text: List the content of the storage.
     on: "{node}"
     command: "timeout -k 5 60 pvesm list {storage}"
     expect: The sizes show what uses the space.
-    otherwise: Check the quota, snapshots and other data on the same volume.
+    otherwise: Check the quota, snapshots and other data on the same volume. Then continue.
     when: is_id
     unless: path
   - role: change
     risks: data_loss
-    text: Enlarge {storage} or move data off it. Delete only what you know to be unneeded, and prune old backups through the retention settings.
+    text: Enlarge {storage} or move data off it. Delete only what you know to be unneeded, and prune old backups through the retention settings. A volume that no guest lists can be the only copy of its data, as after a failed restore or a failover.
   - role: change
+    name: collect-garbage
     text: Run garbage collection on the backup server. By default, it frees pruned data only after 24 hours and 5 minutes.
     when: kind=pbs
   - role: verify

@@ -22,17 +22,20 @@ steps:
     on: "{node}"
     command: "lvs -o +vg_free {pool}"
     expect: "`Data%` is near 100, and `VFree` is above 0."
-    otherwise: Do not extend a pool that has space again. If `VFree` is 0, first add an empty disk with `vgextend`.
+    otherwise: If `VFree` is 0, add an empty disk with `vgextend`, and repeat this check. If the pool has space again, skip to {next_step}.
+    skip_past: extend
     unless: is_group_full
   - role: check
     text: Check that the pool and its volume group are still full.
     on: "{node}"
     command: "lvs -o +vg_free {pool}"
     expect: "`Data%` is near 100, and `VFree` is near 0."
-    otherwise: Do not extend a pool that has space again. If only the volume group has space, skip the next step.
+    otherwise: If only the volume group has space, add no disk, and continue. If the pool has space again, skip to {next_step}.
+    skip_past: extend
     when: is_group_full
   - role: change
-    text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage with “Delete source”, and skip the next step.
+    text: Add an empty disk to the volume group {group} with `vgextend`, because the group is full too. Without one, move a guest disk to another storage with “Delete source”, and skip to {next_step}.
+    skip_past: extend
     when: is_group_full
   - role: change
     text: Extend the pool from the free space of the volume group {group}. A thin pool cannot be shrunk later.
@@ -40,6 +43,7 @@ steps:
     command: "lvextend -L +{growth} {pool}"
     when: growth
   - role: change
+    name: extend
     text: Extend the pool by half of the free space. A thin pool cannot be shrunk later.
     on: "{node}"
     command: "lvextend -l +50%FREE {pool}"

@@ -16,10 +16,12 @@ steps:
     on: "{pool_host}"
     command: "zfs list -o space,quota,refquota -S used[[ -r {pool}]]"
     expect: "`AVAIL` of the pool is near 0, and the first rows show what uses the space."
-    otherwise: Skip the next step. If the pool has space and a dataset has none, raise the quota of that dataset.
+    otherwise: If the pool has space and a dataset has none, raise the quota of that dataset. In either case, skip to {next_step}.
+    skip_past: free-space
   - role: change
+    name: free-space
     risks: data_loss
-    text: Move a guest disk (with “Delete source”) or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE.
+    text: Move a guest disk (with “Delete source”) or other data to another storage, or expand the pool. Delete only what you know to be unneeded, and remove guest snapshots through Proxmox VE. A volume that no guest lists can be the only copy of its data, as after a failed restore or a failover.
   - role: verify
     text: Verify the free space.
     on: "{pool_host}"

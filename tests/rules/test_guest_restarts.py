@@ -17,7 +17,7 @@ STOPS_A_GUEST = re.compile(
 EXCEPTIONS = {
     "The stop protects data, whether or not the guest can start again.": """
         both-halves-write guest-running-twice quorate-apart-by-status requirement-image
-        runs-from-left-over-disk card-taken disk-controller-taken
+        runs-from-left-over-disk card-taken disk-controller-taken thin-pool-damaged
     """,
     "The node itself is failing, and its crash would stop the guests uncleanly.": """
         bmc-names-hardware cpu-lockup data-damaged-on-all-copies kernel-oops machine-check memory-uncorrected

@@ -5,13 +5,14 @@ from collections.abc import Callable, Sequence
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import fill_text, list_every, names_in
 from pveforensics.advice.plan.effects import PlannedStep
+from pveforensics.advice.plan.outcomes import resolve_outcomes
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import MOST_NAMED, conditions_hold
-from pveforensics.model import Repair, RepairStage, content_id
-from pveforensics.model.advice import FOR_EVERY_ROW
-from pveforensics.model.plan_conditions import PlanCondition
+from pveforensics.model import Repair, RepairStage, StepRole, content_id
+from pveforensics.model.advice import FOR_EVERY_ROW, IF_INTERRUPTED
+from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.model.wording import list_nodes, name_guests, sort_names
 from pveforensics.rulepack.procedures import Procedure
 
@@ -100,8 +101,8 @@ class RepairDraft:
             procedure=self.procedure.id,
             stage=self.stage,
             goal=self.goal,
-            cautions=tuple(self.shown.cautions),
-            steps=tuple(planned.step for planned in self.shown.steps),
+            cautions=(*self.shown.cautions, IF_INTERRUPTED) if self._holds_a_job() else tuple(self.shown.cautions),
+            steps=tuple(resolve_outcomes(self.shown.steps)),
             afterward=tuple(self.shown.afterward),
             table=(tuple(self.procedure.table), *map(self._table_row, self.needs)) if self.has_table else (),
             findings=tuple(dict.fromkeys(self._findings)),
@@ -110,6 +111,12 @@ class RepairDraft:
             manual=self._manual() if self.shown.ends_with_decision else "",
             untested=not self.procedure.is_tested and any(planned.is_risky for planned in self.shown.steps),
         )
+
+    def _holds_a_job(self) -> bool:
+        """Return whether a job stays disabled during some of its changes, and a later step enables it."""
+        changes = [planned for planned in self.shown.steps if planned.step.role in (StepRole.PROTECT, StepRole.CHANGE)]
+        later = (change for planned in changes[1:] for change in planned.changes)
+        return any(change.kind is ConditionKind.JOB_ENABLED and change.holds for change in later)
 
     def _manual(self) -> str:
         return next((finding.manual for need in self.needs for finding in need.findings if finding.manual), "")

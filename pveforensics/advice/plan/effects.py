@@ -14,6 +14,15 @@ from pveforensics.resources import read_table
 RESTART_GUARD = "guard-restart"
 
 
+class Skip(NamedTuple):
+    """The steps that one result of a check makes unnecessary or harmful."""
+
+    number: int
+    """It distinguishes the skips of one repair."""
+    scope: str = ""
+    """If the check runs for several subjects, the words that limit the skip to one of them."""
+
+
 class PlannedStep(NamedTuple):
     """A step with its conditions. One that `hands_over` says when to enable what its repair leaves disabled."""
 
@@ -23,6 +32,9 @@ class PlannedStep(NamedTuple):
     hands_over: bool = False
     side_effects: tuple[PlanCondition, ...] = ()
     is_risky: bool = False
+    skip: Skip | None = None
+    """The skip that this step offers."""
+    skipped_by: frozenset[Skip] = frozenset()
 
 
 class _CommandEffect(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

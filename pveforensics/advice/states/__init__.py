@@ -8,7 +8,7 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.advice.states.double_runs import find_double_runs
 from pveforensics.advice.states.failed_starts import find_failed_starts
 from pveforensics.advice.states.file_systems import find_read_only_file_systems
-from pveforensics.advice.states.full_storages import find_full_storages
+from pveforensics.advice.states.full_storages import find_damaged_thin_pools, find_full_storages
 from pveforensics.advice.states.ha_guests import find_failed_ha_guests
 from pveforensics.advice.states.locks import find_stale_locks
 from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_nodes, find_stopped_corosync
@@ -19,6 +19,7 @@ from pveforensics.advice.states.transfers import find_closed_nodes, find_failed_
 
 FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     # Within one stage and incident, repairs are carried out in this order.
+    find_damaged_thin_pools,
     find_full_storages,
     find_ceph_faults,
     find_unavailable_shares,

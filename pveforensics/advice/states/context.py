@@ -122,6 +122,17 @@ class StateContext:
             "is_vm": is_vm,
             "allows_fuse": configured is not None and allows_fuse(configured),
             "restart_obstacles": self.restart_obstacles.describe(guest, self.node_of(guest)),
+            **self._replication_facts(guest),
+        }
+
+    def _replication_facts(self, guest: str) -> dict[str, Fact]:
+        """Return the jobs of a guest, and the other nodes that they connect. A failover reverses a job."""
+        jobs = self.configuration.jobs_of(guest.partition(":")[2])
+        ends = {node for job in jobs for node in (job.source, job.target) if node}
+        sources = {self.node_of(guest)} if self.node_of(guest) else {job.source for job in jobs}
+        return {
+            "replica_nodes": sort_names(ends - sources),
+            "active_jobs": [job.id for job in jobs if not job.disabled],
         }
 
     def facts_of_guests(self, guests: Iterable[str]) -> dict[str, Fact]:

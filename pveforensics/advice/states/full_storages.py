@@ -54,6 +54,31 @@ def find_full_storages(context: StateContext) -> Iterator[Need]:
         yield _full_storage(context, location, faults.get(location), found, backups.get(location, ()))
 
 
+def find_damaged_thin_pools(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each thin pool with damaged or full metadata. One without a name keeps the fix of its rule."""
+    for fault, findings in open_faults(context, "thin-pool-damaged", "thin-pool-metadata-full"):
+        pool = name_thin_pool(context.view, fault.node, fault.fields)
+        if not pool:
+            continue
+        group, _, name = pool.partition("/")
+        facts: RepairFacts = {
+            "node": fault.node,
+            "pool": pool,
+            "group": group,
+            "name": name,
+            "is_metadata_full": any(finding.rule == "thin-pool-metadata-full" for finding in findings),
+        }
+        failed_starts = _failed_starts_after(context, findings)
+        yield Need("thin-pool-damaged", name_on_node(pool, fault.node), facts, (*findings, *failed_starts))
+
+
+def _failed_starts_after(context: StateContext, causes: Sequence[Finding]) -> Iterator[Finding]:
+    for cause in causes:
+        incident = context.incident_of(cause)
+        effects = context.index.look_up(incident.view.effects_of.get(cause.id, ())) if incident else []
+        yield from (effect for effect in effects if effect.rule == "guest-start-failed")
+
+
 def _locate(context: StateContext, name: str, node: str) -> _Location:
     storage = context.configuration.storage(name)
     return name, "" if storage and storage.shared else node

@@ -3,9 +3,11 @@
 A job gets the procedure of only the first of these states, because running it would destroy what the first one saves.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
+
+from msgspec.structs import replace
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact, RepairFacts
@@ -21,7 +23,7 @@ from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.replicas.diverged_replicas import DATA_ONLY_ON_TARGET
 from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.rulepack.reasons import ssh_target
-from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets
+from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets, set_aside_datasets
 
 OWN_DATA_RULES = (
     "came-back-with-old-data",
@@ -67,12 +69,15 @@ def find_replica_needs(context: StateContext) -> Iterator[Need]:
     replicas = _ReplicaStates(context)
     findings = context.open_findings(*_DIVERGED_RULES, *_FAILING_RULES)
     by_job = group_by_key((job, finding) for finding in findings for job in finding.jobs or ("",))
-    for route in replicas.with_own_data():
+    at_risk = replicas.with_own_data()
+    for route in at_risk:
         of_jobs = [finding for job in route.jobs for finding in by_job.pop(job, ())]
         save = replicas.need_to_save(route, of_jobs)
         if save.facts["lacks_quorum"] and save.facts["enabled_jobs"]:
             yield from _needs_of_scheduler(save)
         yield save
+    for need in replicas.needs_to_resume({job for route in at_risk for job in route.jobs}):
+        yield replace(need, findings=(*need.findings, *by_job.pop(need.subject, ())))
     for job, of_job in by_job.items():
         yield from replicas.needs_to_sync(job, of_job)
 
@@ -158,6 +163,8 @@ class _ReplicaStates:
         facts["was_due"] = recovery.get("was_due", "")
         facts["ran_back_by"] = recovery.get("ran_back_by", "")
         facts["is_possibly_overwritten"] = recovery.get("overwritten") == "possibly"
+        if recovery or route.awaits_recovery:
+            facts["data_since"] = "the recovery"
         facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
@@ -216,6 +223,24 @@ class _ReplicaStates:
         losses = (finding for finding in self._context.case.findings if finding.is_node_end)
         unresolved = (finding for finding in losses if not self._context.gate.is_shown_working(finding))
         return group_by_key((node, finding) for finding in unresolved for node in finding.nodes[:1])
+
+    def needs_to_resume(self, jobs_at_risk: Container[str]) -> Iterator[Need]:
+        """Yield the jobs that are still disabled although their replica has been set aside, as by an interrupted repair."""
+        for risk in self._context.open_findings("replication-switched-off"):
+            routes = (self._route_of(job, risk) for job in risk.jobs if job not in jobs_at_risk)
+            for route in filter(self._is_set_aside, routes):
+                facts = {**self._facts(route), "is_set_aside": True}
+                yield Need("leftover-replication", route.job, facts, (risk,))
+
+    def _is_set_aside(self, route: ReplicaRoute) -> bool:
+        """Return whether the target has the disks of a running guest only under other names."""
+        guest = self._configuration.guests.get(route.guest)
+        if guest is None or self._guest_states.get(guest.sid) is GuestState.DOWN or route.source == route.target:
+            return False
+        if any(self._configuration.holds(route.target, disk) for disk in guest.disks):
+            return False
+        was_saved = self._last_recoveries.get((route.guest, route.target), {}).get("saved", "no") != "no"
+        return was_saved or bool(set_aside_datasets(self._configuration.listing(route.target), guest, route.job))
 
     def needs_to_sync(self, job: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the need of a diverged or failing job. A job that only waits for a node resumes by itself."""
@@ -295,6 +320,7 @@ class _ReplicaStates:
             # Without quorum, the job can be disabled only after the repair of the cluster has brought the target back.
             "brings_target_back": self._is_down(route.target) and not lacks_quorum,
             "awaits_recovery": route.awaits_recovery,
+            "data_since": "the bundle was collected",
             "datasets": datasets,
             "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
         }

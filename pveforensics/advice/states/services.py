@@ -137,6 +137,7 @@ def _unit_facts(context: StateContext, node: str, failures: _FindingsByUnit) -> 
         "node": node,
         "were_stopped": bool(stopped),
         "was_ha_turned_off": bool(startup or stopped & _HA_UNITS),
+        "needs_only_ha": bool(units) and units <= _HA_UNITS,
         "has_failed_start": bool(corrections) or "daemon-start-limit" in rules,
         "units": in_start_order(units - {PMXCFS, AUTOSTART}),
         "corrections": corrections,

@@ -1,10 +1,11 @@
-"""Finds the guests whose disks a failed restore has deleted.
+"""Finds the guests whose disks or configuration a failed restore has deleted.
 
 A restore over a guest deletes its disks before it reads the backup, and the new ones after an error or an abort
 (pve-container:src/PVE/API2/LXC.pm, qemu-server:src/PVE/QemuServer.pm).
+For a container, it first allocates the new volumes. If that fails, it deletes the configuration and leaves the old ones.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
@@ -13,27 +14,32 @@ from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Interval
+from pveforensics.model import Interval, join_names
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.sources.task_types import REMOVING_TASKS, STARTING_TASKS
 from pveforensics.timebase import FOREVER_US
 
 _LIVE_RESTORE_FAILED = "live-restore failed"
 _ERROR_OF_COPY = LazyPattern(rf"tar xpf |root\.pxar|/usr/bin/pbs-restore |{_LIVE_RESTORE_FAILED}")
+_ERROR_OF_ALLOCATION = LazyPattern(
+    r"lvcreate |zfs error: cannot create |unable to create image|rbd create |mkfs\.ext4 "
+)
 _SETTLING_TASKS = STARTING_TASKS | REMOVING_TASKS | {"qmcreate", "vzcreate", "qmrestore", "vzrestore"}
 """After one of these has succeeded, the guest has disks again or is meant to be gone."""
 
 
 def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
-    """Yield `guest:<sid>@<n>` erased, unless the guest has been restored since. A restore is meant to replace its data."""
+    """Yield `guest:<sid>@<n>` erased or unconfigured, unless the guest has been restored since."""
     still_down = {down.guest for down in intervals if down.state == "down" and down.end is None}
     for guest in dict.fromkeys(task.guest for task in guest_requests(view) if _is_failed_restore(task)):
-        restore = find_erasing_restore(view, guest)
+        erasing = find_erasing_restore(view, guest)
+        restore = erasing or _find_failed_restore(view, guest, FOREVER_US, _was_allocating)
         if restore is None or is_after_window(view, restore.at):
             continue
         # A task list also has the guests that were given up long before the logs begin.
         if restore.program or guest in still_down:
-            yield from _as_erased(view, restore)
+            yield from _as_erased(view, restore) if erasing else _as_unconfigured(view, restore)
 
 
 def _is_failed_restore(task: GuestRequest) -> bool:
@@ -42,15 +48,26 @@ def _is_failed_restore(task: GuestRequest) -> bool:
 
 def find_erasing_restore(view: TimelineIndex, guest: str, until_us: int = FOREVER_US) -> GuestRequest | None:
     """Return the restore that had left a guest without disks at a time. Under an unused ID, there is nothing to lose."""
-    erasing = None
+    return _find_failed_restore(view, guest, until_us, _was_copying)
+
+
+def _find_failed_restore(
+    view: TimelineIndex, guest: str, until_us: int, has_done_harm: Callable[[TimelineIndex, GuestRequest], bool]
+) -> GuestRequest | None:
+    """Return the first harmful restore over an existing guest that no later task has made up for."""
+    harmful = None
     has_existed = False
     for task in requests_between(view, guest, 0, until_us):
         if task.has_succeeded:
             has_existed = task.type not in REMOVING_TASKS
-            erasing = None if task.type in _SETTLING_TASKS else erasing
-        elif has_existed and erasing is None and _is_failed_restore(task) and _was_copying(view, task):
-            erasing = task
-    return erasing
+            harmful = None if task.type in _SETTLING_TASKS else harmful
+        elif has_existed and harmful is None and _is_failed_restore(task) and has_done_harm(view, task):
+            harmful = task
+    return harmful
+
+
+def _was_allocating(_view: TimelineIndex, restore: GuestRequest) -> bool:
+    return restore.type == "vzrestore" and bool(_ERROR_OF_ALLOCATION.search(restore.status))
 
 
 def _was_copying(view: TimelineIndex, restore: GuestRequest) -> bool:
@@ -68,7 +85,23 @@ def _as_erased(view: TimelineIndex, restore: GuestRequest) -> Iterator[Interval]
     is_live = _LIVE_RESTORE_FAILED in restore.status
     if not is_live and setup_of(view).disks(restore.guest, newest_time(view)).value:
         return
+    fields = {"guest": restore.guest, "type": "live" if is_live else restore.type, "outcome": restore.outcome.value}
+    yield _state_after(view, restore, "erased", fields)
+
+
+def _as_unconfigured(view: TimelineIndex, restore: GuestRequest) -> Iterator[Interval]:
+    """Yield the state with the volumes that are listed for the container, unless it has a configuration again."""
+    if setup_of(view).disks(restore.guest, newest_time(view)).value:
+        return
+    listings = (listing_of(view, restore.node, "lvs", "vg", "lv"), listing_of(view, restore.node, "zfs_list", "name"))
+    vmid = restore.guest.partition(":")[2]
+    own = (f"vm-{vmid}-disk-", f"subvol-{vmid}-disk-")
+    names = (name for listing in listings for name in listing.rows if "@" not in name)
+    volumes = sorted(name for name in names if name.rpartition("/")[2].startswith(own))
+    yield _state_after(view, restore, "unconfigured", {"guest": restore.guest, "volumes": join_names(volumes, None)})
+
+
+def _state_after(view: TimelineIndex, restore: GuestRequest, state: str, fields: dict[str, str]) -> Interval:
     ends = (task for task in tasks_of_node(view, restore.node) if task.upid == restore.upid)
     lines = distinct_lines(*(line for task in ends for line in task.evidence[:2]), *restore.evidence)
-    fields = {"guest": restore.guest, "type": "live" if is_live else restore.type, "outcome": restore.outcome.value}
-    yield Interval(f"guest:{restore.guest}@{restore.node}", "erased", restore.end or restore.at, None, fields, lines)
+    return Interval(f"guest:{restore.guest}@{restore.node}", state, restore.end or restore.at, None, fields, lines)

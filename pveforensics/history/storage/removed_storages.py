@@ -46,7 +46,8 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
             errors = [error for error in _first_errors(intervals, removal, storage) if is_used or error.end is None]
             starts = _failed_starts(view, intervals, removal, storage)
             if errors or starts:
-                yield _as_destroyed(view, removal, storage, errors, starts)
+                erased = _erased_guests(view, intervals, removal, storage)
+                yield _as_destroyed(view, removal, storage, errors, starts, erased)
 
 
 def _storages_of(view: TimelineIndex, removal: NodeTask) -> list[Storage]:
@@ -111,6 +112,39 @@ def _affected_guests(view: TimelineIndex, removal: NodeTask, storage: Storage) -
     return [guest for guest in users if not _was_spared(view, guest, removal.start)]
 
 
+def _erased_guests(
+    view: TimelineIndex, intervals: Sequence[Interval], removal: NodeTask, storage: Storage
+) -> list[str]:
+    """Return the guests that have lost data."""
+    if removal.type == "dirremove":
+        return []  # A directory keeps its files unless its disk is wiped too, which the task does not record.
+    affected = _affected_guests(view, removal, storage)
+    return [guest for guest in affected if not _has_complete_replica(view, intervals, guest, removal, storage)]
+
+
+def _has_complete_replica(
+    view: TimelineIndex, intervals: Sequence[Interval], guest: str, removal: NodeTask, storage: Storage
+) -> bool:
+    """Return whether the disks of a guest on a storage were replicated after it had stopped for the last time."""
+    removed = removal.start
+    setup = setup_of(view)
+    if removed is None or removal.type != "zfsremove" or _has_excluded_disk(view, guest, storage, removed):
+        return False
+    runs = [run for job in setup.replication(guest, removed).value or () for run in setup.successful_runs(job.id)]
+    downtimes = (down for down in intervals if down.state == "down" and down.guest == guest)
+    return any(_spans(down, run, removed) for down in downtimes for run in runs)
+
+
+def _has_excluded_disk(view: TimelineIndex, guest: str, storage: Storage, at: Instant) -> bool:
+    disks = setup_of(view).disks(guest, at).value or ()
+    return any(disk.storage == storage.id and not disk.replicated for disk in disks)
+
+
+def _spans(down: Interval, run: Instant, removed: Instant) -> bool:
+    """Return whether a guest was down from before a replication run until after the later removal."""
+    return down.start is not None and down.start < run < removed and (down.end is None or down.end > removed)
+
+
 def _was_running(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:
     """Return whether a complete log has the start of a guest, and no other change of it until a time in that boot."""
     changes = (change for change in changes_by_guest(view).get(guest, ()) if change.what is not GuestChangeKind.ORDER)
@@ -140,7 +174,12 @@ def _next_start(view: TimelineIndex, guest: str, since_us: int) -> Instant | Non
 
 
 def _as_destroyed(
-    view: TimelineIndex, removal: NodeTask, storage: Storage, errors: Sequence[Interval], starts: Sequence[Interval]
+    view: TimelineIndex,
+    removal: NodeTask,
+    storage: Storage,
+    errors: Sequence[Interval],
+    starts: Sequence[Interval],
+    erased: Sequence[str],
 ) -> Interval:
     ends = [error.end for error in errors]
     ends += (_next_start(view, start.fields["guest"], start.start.us) for start in starts if start.start)
@@ -152,8 +191,7 @@ def _as_destroyed(
         "name": (storage.thin_pool or storage.id) if removal.type == "lvmthinremove" else removal.tid,
         "actor": removal.user,
         "guests": users,
-        # A directory keeps its files unless its disk is wiped too, which the task does not record.
-        "erased_guests": "" if removal.type == "dirremove" else users,
+        "erased_guests": " ".join(erased),
         "closed_by": ClosedBy.BACK if end else "",
     }
     lines = distinct_lines(

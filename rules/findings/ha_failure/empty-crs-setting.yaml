@@ -38,6 +38,7 @@ fix:
     caution: "HA then carries out all pending requests, including the recovery of guests from offline nodes."
     while: lasting
   - text: "After you have removed the line, start the cluster resource manager, which has exited"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-crm"

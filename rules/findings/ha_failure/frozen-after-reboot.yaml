@@ -34,6 +34,7 @@ diagnose:
     expect: "the service is `active (running)`, and neither the master nor the LRM of {node} has an old timestamp."
 fix:
   - text: "Start pve-ha-lrm on {node} once the node has quorum, so that HA can unfreeze and start {guests}"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-lrm"

@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Start pve-ha-lrm on {node} once any work on the cluster network is finished and the node has quorum"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-lrm"

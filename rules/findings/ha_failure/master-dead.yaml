@@ -40,6 +40,7 @@ avoid:
   - text: "Do not kill a hung pve-ha-crm, because an armed watchdog then resets its node"
 fix:
   - text: "Start pve-ha-crm on each node where it is stopped"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     follows_check: true
 why: |

@@ -37,11 +37,13 @@ avoid:
     where: {missing: "yes"}
 fix:
   - text: "Bring {node} back into the cluster, or confirm that it is powered off. Then arm HA again with `ha-manager crm-command arm-ha`"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     follows_check: true
     while: lasting
     where: {missing: "yes"}
   - text: "Check that the maintenance is complete. Then arm HA again with `ha-manager crm-command arm-ha`"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     while: lasting
     where: {missing: "no"}

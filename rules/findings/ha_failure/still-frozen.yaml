@@ -34,6 +34,7 @@ avoid:
   - text: "Do not start {guests} manually on another node until you have confirmed that {node} is powered off"
 fix:
   - text: "Start pve-ha-lrm on {node} if it is stopped and the node has quorum, so that HA can unfreeze {guests}"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "{node}"
     command: "systemctl start pve-ha-lrm"

@@ -37,6 +37,7 @@ fix:
     where: {lacks_quorum: "yes"}
     urgency: off
   - text: "Start pve-ha-crm on each quorate node where it is not running, so that an HA master can recover {guests}"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     where: {lacks_quorum: "no"}
     follows_check: true

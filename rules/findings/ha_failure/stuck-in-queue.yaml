@@ -32,6 +32,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node, so that a master is elected within about two minutes"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "every node"
     command: "systemctl reset-failed pve-ha-crm && systemctl start pve-ha-crm"

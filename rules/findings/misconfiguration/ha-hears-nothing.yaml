@@ -29,6 +29,7 @@ avoid: []
 fix: []
 prevent:
   - text: "If the HA services of {node} are disabled and it should run HA guests, enable and start `pve-ha-lrm` and `pve-ha-crm`"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     follows_check: true
 why: |
   The local resource manager (LRM) of each node writes its status every few seconds, even without HA guests. HA

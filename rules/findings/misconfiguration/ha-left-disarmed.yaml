@@ -23,6 +23,7 @@ diagnose: []
 avoid: []
 fix:
   - text: "Check that the maintenance is complete and all nodes are online. Then arm HA again with `ha-manager crm-command arm-ha`"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: prevent
 why: |
   `disarm-ha` releases the watchdogs of all nodes for maintenance. HA stays disarmed across reboots until it is armed again.

@@ -30,7 +30,7 @@ avoid:
 fix:
   - text: "Free up space by removing old backups, snapshots and unused disks. On thin-provisioned storage, also run `fstrim -av` inside the guests"
     aim: prevent
-    caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data."
+    caution: "A volume of a guest on another node is not unused. It can be a replica or the only copy of newer data. A volume that no guest lists can be the only copy of its data, as after a failed restore."
 why: |
   When a storage fills up, backups and replication to it fail. On thin-provisioned storage, all its guests can also get
   write errors or hang at the same time.

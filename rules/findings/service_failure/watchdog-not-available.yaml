@@ -35,6 +35,7 @@ diagnose:
 avoid: []
 fix:
   - text: "Stop and disable any other service that holds the watchdog device, then start watchdog-mux and the HA services"
+    caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "{node}"
     command: "systemctl start watchdog-mux && systemctl start pve-ha-crm pve-ha-lrm"

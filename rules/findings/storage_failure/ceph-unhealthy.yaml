@@ -99,6 +99,7 @@ fix:
     where: {how: crashed, crashes.fields.newest: ""}
     while: lasting
   - text: "Add OSDs, or delete unused disks and snapshots on Ceph"
+    caution: "A volume that no guest lists can be the only copy of its data, as after a failed restore or a failover."
     aim: restore
     where: {how: filling}
     while: lasting

@@ -37,7 +37,7 @@ avoid:
 fix:
   - text: "Restore the listed files and disks from a backup that predates the damage"
     aim: restore
-    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
+    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
 prevent:
   - text: "Test the memory of {node}, replace any disk that has errors, then scrub the pool twice to clear the error list"
 why: |

@@ -1,7 +1,7 @@
 id: destroyed-storage
 class: storage_failure
 title: "A task destroyed storage {loss.fields.storage}[[ on {node}]]"
-summary: "{loss.fields.actor} destroyed {loss.fields.type} {loss.fields.name}[[ on {node}]] at {loss.start}, and the next use of storage {loss.fields.storage} failed.[[ Guests with disks on this storage: {guests}.]]"
+summary: "{loss.fields.actor} destroyed {loss.fields.type} {loss.fields.name}[[ on {node}]] at {loss.start}, and the next use of storage {loss.fields.storage} failed.[[ Guests with disks on this storage: {loss.fields.guests}.]]"
 phrases:
   loss.fields.type:
     dirremove: the mount of directory

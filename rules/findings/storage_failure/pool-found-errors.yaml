@@ -44,7 +44,7 @@ avoid:
 fix:
   - text: "Restore any damaged files from a backup"
     aim: restore
-    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
+    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
     follows_check: true
   - text: "Replace a disk if it has read or write errors or bad SMART data. If there are only checksum errors, test the memory and check the cables and the controller first"
     aim: restore

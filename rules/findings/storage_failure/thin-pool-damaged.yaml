@@ -36,7 +36,7 @@ diagnose:
 avoid:
   - text: "Do not start guests on the pool or write to it, and do not repair it until you have imaged any failing disk below it"
 fix:
-  - text: "Stop the guests on the pool, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
+  - text: "Stop the guests on the pool, save a copy of its metadata, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
     acts: [restart guest]
     aim: restore
     requires:

@@ -27,6 +27,7 @@ avoid:
   - text: "Do not create snapshots or restore guests on this pool"
 fix:
   - text: "Remove old snapshots and unused disks, run `fstrim` inside the guests, or extend the pool with `lvextend`"
+    caution: "A volume that no guest lists can be the only copy of its data, as after a failed restore or a failover."
     aim: prevent
 why: |
   When a thin pool fills up, writes that need new blocks hang or fail for all guests on it.

@@ -30,7 +30,8 @@ diagnose:
     command: "vgs; lvs -o lv_name,vg_name,lv_size --sort -lv_size"
 avoid: []
 fix:
-  - text: "Remove unused guest disks, or add a disk to the volume group with `vgextend`"
+  - text: "Add a disk to the volume group with `vgextend`, or move a guest disk to another storage"
+    caution: "A volume that no guest lists can be the only copy of its data, as after a failed restore or a failover."
     aim: restore
 why: |
   A full volume group does not affect existing volumes. Creating disks, restoring guests and migrating disks to it fail.

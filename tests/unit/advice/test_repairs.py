@@ -147,3 +147,28 @@ def test_a_check_must_be_read_only_and_have_two_outcomes():
     procedure = replace(FIX, steps=(replace(CHECK, commands=("{tool} unlock {vmid}",)),))
     messages = " ".join(message for _, message in procedure_problems(procedure))
     assert all(phrase in messages for phrase in ("examples", "`expect`", "`otherwise`", "not read-only"))
+
+
+SKIPPING = replace(CHECK, otherwise="Skip to {next_step}.", skip_past="change")
+VERIFY = StepTemplate(role=StepRole.VERIFY, text="Verify the file, which is new.", commands=("stat {name}",))
+
+
+@pytest.mark.parametrize(
+    ("later", "names", "target"),
+    [
+        ((VERIFY,), "a", "the step “Verify the file”"),
+        ((replace(CHANGE, text="Other.", when=("unset",)), VERIFY), "a", "the step “Verify the file”"),
+        ((), "a", "the end of this repair"),
+        ((VERIFY,), "ab", "the step “Verify the file” for that one only"),
+    ],
+)
+def test_a_skip_names_the_next_step_that_is_printed(plan, later, names, target):
+    procedure = replace(FIX, steps=(SKIPPING, replace(CHANGE, name="change"), *later))
+    (repair,) = (each for each in plan([procedure], *map(need, names)) if each.procedure == "fix")
+    assert repair.steps[0].otherwise == f"Skip to {target}."
+
+
+def test_a_failed_verification_stops_only_the_changes_that_follow_it(plan):
+    procedure = replace(FIX, steps=(VERIFY, CHANGE, VERIFY))
+    (repair,) = (each for each in plan([procedure], need("a")) if each.procedure == "fix")
+    assert [step.otherwise.startswith("Stop") for step in repair.steps] == [True, False, False]
