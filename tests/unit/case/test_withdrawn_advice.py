@@ -130,3 +130,37 @@ def test_an_unchecked_restart_of_a_container_is_withdrawn(
 def test_nesting_without_its_evidence_is_withdrawn() -> None:
     text = "Enable the nesting feature of CT 200 under Options, Features, and restart the container"
     assert NOTE in parse_document(stored("inside-service-failed", {"text": text}, "0.9.0")).steps[0].remedy.text
+
+
+@pytest.mark.parametrize(
+    ("rule", "advice", "is_withdrawn"),
+    [
+        ("volume-group-full", "Remove unused guest disks, or add a disk", True),
+        ("volume-group-full", "Add a disk to the volume group", False),
+        ("thin-pool-damaged", "Stop the guests on the pool, repair it with `lvconvert --repair`", True),
+        ("thin-pool-damaged", "Stop the guests on the pool, save a copy of its metadata, repair it with", False),
+    ],
+)
+def test_only_the_harmful_remedies_of_0_10_are_withdrawn(rule: str, advice: str, is_withdrawn: bool) -> None:
+    (step,) = parse_document(stored(rule, {"text": advice}, "0.10.0")).steps
+    assert (NOTE in step.remedy.text) is is_withdrawn
+
+
+@pytest.mark.parametrize(
+    ("procedure", "text"),
+    [
+        ("services-down", "Check the states that HA will enforce once its services run again."),
+        ("destroyed-storage", "Restore those guests to another storage."),
+        ("newer-data-on-replica", "Copy the data that you need from the `old-` volumes on beta."),
+    ],
+)
+def test_a_harmful_repair_of_0_10_keeps_only_the_step_that_disables_a_job(procedure: str, text: str) -> None:
+    steps = [
+        {"role": "protect", "text": "Disable.", "command": "pvesr disable 100-0"},
+        {"role": "change", "text": text},
+    ]
+    repair = {"id": "r-1", "procedure": procedure, "goal": "Fix it.", "steps": steps, "requires": []}
+    report = stored("job-failed", {"text": "Do it"}, "0.10.0") | {"repairs": [repair]}
+    (withdrawn,) = parse_document(report).repairs or ()
+    assert [step.command for step in withdrawn.steps] == ["pvesr disable 100-0", None]
+    assert NOTE in withdrawn.steps[-1].text
