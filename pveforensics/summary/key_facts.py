@@ -8,7 +8,7 @@ from pveforensics.incidents.failures import confidence_word, is_risk
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.notable import view_planned_round
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, Outcome, join_names
+from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, join_names
 from pveforensics.model.scope import CheckedArea, CheckedScope, NetworkModel
 from pveforensics.model.wording import count_words
 from pveforensics.summary.clauses import as_sentence, describe, title_of
@@ -113,11 +113,6 @@ def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root:
     gaps = describe_gaps(index)
     if view is not None and root is not None:
         gaps += describe_deciding_evidence(view.head, root)
-    not_run = {check.rule for check in index.case.checks if check.outcome is Outcome.COULD_NOT_CHECK}
-    # Skipped checks limit an all-clear. Next to an incident or a reboot, their number tells the reader nothing.
-    has_planned_work = any(finding.class_ == "planned_shutdown" for finding in index.case.findings)
-    if not_run and view is None and not has_planned_work and len(gaps) < 2:
-        gaps.append(f"{count_words(len(not_run), 'check')} lacked the data for some or all nodes.")
     return KeyFact("missing_evidence", gaps[0], " ".join(gaps[1:])) if gaps else None
 
 

@@ -708,11 +708,11 @@ def _state_without_logs(index: CaseIndex) -> Opening | None:
     case = index.case
     if not lacks_system_logs(case):
         return None
-    extent = ". The bundle shows only the state at the time of collection."
+    extent = ". The state at the time of collection shows no failure."
     if case.history.logged_guests:
         extent = ". The bundle has logs of guests, but no system logs of a node."
     elif index.nodes_with_task_logs():
-        extent = ". The bundle has records of tasks, which do not show every failure."
+        extent = ". The records of tasks show no failure, but they cover only tasks."
     return Opening((CANNOT_JUDGE, Phrase(extent), *_tasks_without_end(case)), Status.NO_FAILURE)
 
 

@@ -6,15 +6,16 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import NarrativeRole
+from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
 
 _ALWAYS = frozenset(
-    {"collect", "findings", "internal_error", "latest_evidence", "later_shutdown"}
+    {"findings", "internal_error", "latest_evidence", "later_shutdown"}
     | {"nearest_outages", "requested_time", "ticket"}
 )
-_WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "missing_evidence", "new_messages", "not_checked", "working"}
+_WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "new_messages", "not_checked", "working"}
 """An all-clear has to state its scope."""
 
 
@@ -34,6 +35,8 @@ def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
     if view.is_failure:
         # The report of an early release has no narrative, and its key facts take that place.
         return fact.topic in _ALWAYS or not view.incident.narrative
+    if fact.topic == "missing_evidence":
+        return not has_no_system_logs(view.report.doc)  # The headline says that, and the repair what to collect.
     if fact.topic == "changes":
         return not (view.has_happened and view.incident.narrative) or view.is_old_news
     if fact.topic == "confidence":
