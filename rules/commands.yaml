@@ -8,7 +8,7 @@ programs: >-
   lvconvert lvextend lvresize lvchange lvs lxc-stop mkdir mount multipath multipathd mv newaliases nvme openssl pct ping pkill
   postqueue printf proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qemu-img qm qmrestore readlink rm scp sed showmount smartctl sort
-  sqlite3 ss ssh sshd stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test timedatectl timeout touch tr
+  sqlite3 ss ssh sshd stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test thin_check timedatectl timeout touch tr
   chown curl install iptables iptables-save ssh-keygen usermod
   chage faillock ifquery passwd pveum true umount uname uniq update-initramfs uptime vgcfgbackup vgs vzdump wc xargs zfs zpool
 

@@ -22,7 +22,7 @@ steps:
     text: Check that there is space for two copies of the metadata.
     on: "{node}"
     command: lvs -a -o lv_name,lv_size,vg_free {pool}_tmeta; df -h /root
-    expect: "`VFree` and `Avail` both exceed `LSize`."
+    expect: "`VFree` and `Avail` both exceed `LSize`. If the metadata is full, `VFree` needs 2 GiB more."
     otherwise: Add an empty disk with `vgextend`, or free up space in /root. Remove no volume of the pool. Then repeat this check.
   - role: protect
     text: Stop any guest that is still running on the pool, and keep HA from starting it. It stays down until the pool works.
@@ -33,6 +33,12 @@ steps:
     command:
       - systemctl stop pvestatd
       - lvchange -an --select pool_lv={name} {group} && lvchange -an {pool}
+  - role: check
+    text: Check that the pool is no longer in use, because a copy of changing metadata is worthless.
+    on: "{node}"
+    command: lvs -o lv_name,lv_active --select 'lv_name='{name}'||pool_lv='{name} {group}
+    expect: Neither the pool nor any of its volumes is `active`.
+    otherwise: End what uses the active volumes, and deactivate the pool again. If that hangs, turn off the automatic start of its guests, reboot {node}, and stop pvestatd again. Then repeat this check.
   - role: protect
     text: Save the metadata of the pool, because a repair can discard mappings.
     on: "{node}"
@@ -42,13 +48,27 @@ steps:
   - role: check
     text: Check that the copy is complete.
     on: "{node}"
-    command: lvs --noheadings -o lv_dm_path {pool}_tmeta | xargs -I% cmp % /root/{group}-{name}.tmeta && echo complete
+    command: cmp "$(lvs --noheadings -o lv_dm_path {pool}_tmeta | xargs)" /root/{group}-{name}.tmeta && echo complete
     expect: "`complete`."
     otherwise: Stop, and start pvestatd again. Do not repair the pool without this copy.
   - role: change
+    text: Deactivate the metadata volume, which would block the pool.
+    on: "{node}"
+    command: lvchange -an {pool}_tmeta
+  # A pool also stays inactive if its check at boot has timed out or could not run. Full metadata always needs the repair.
+  - role: check
+    unless: is_metadata_full
+    text: Check that the metadata is really damaged.
+    on: "{node}"
+    command: thin_check /root/{group}-{name}.tmeta && echo intact
+    expect: Errors in the metadata, and no `intact`.
+    otherwise: If `thin_check` is missing, install thin-provisioning-tools, and repeat this check. Intact metadata needs no repair, so skip to {next_step}.
+    skip_past: repair
+  - role: change
+    name: repair
     text: Repair the metadata. LVM keeps the old metadata in a volume such as {name}_meta0.
     on: "{node}"
-    command: lvchange -an {pool}_tmeta && lvconvert --repair {pool}
+    command: lvconvert --repair {pool}
   - role: change
     when: is_metadata_full
     text: Extend the metadata, which was full.
@@ -56,26 +76,27 @@ steps:
     command: lvextend --poolmetadatasize +1G {pool}
   - role: change
     name: activate
-    text: Activate the pool.
+    text: Activate the pool and its volumes.
     on: "{node}"
-    command: lvchange -ay {pool}
+    command: lvchange -ay {pool} && lvchange -ay --select pool_lv={name} {group}
   - role: change
     text: Start pvestatd, unless it is running.
     on: "{node}"
     command: systemctl start pvestatd
+  # `lvs` also lists a volume whose mappings the repair has lost. The first write can then reuse its blocks.
   - role: verify
-    text: Verify the pool.
+    text: Verify that the volumes still have their data.
     on: "{node}"
     command: lvs -o +lv_health_status {group}
-    expect: The pool has its usual `Data%` and no `Health` status, and all of its volumes are listed.
+    expect: The pool has no `Health` status, and its `Meta%` is below 90. Each guest disk has its usual `Data%`, which is neither empty nor 0.
     otherwise: Stop, and do not start a guest. Keep both copies of the metadata for a manual recovery with `thin_repair`.
 afterward:
-  - Start any guest that you stopped, and check the file systems of all guests on the pool. Keep the copies of the metadata and the older backups until then.
+  - Start any guest that you stopped, undo any changes to HA, and check the file systems of all guests on the pool. Keep the copies of the metadata and the older backups until then.
 examples:
   - name: the check at boot fails
     lines:
       alpha: |
         Mar 14 02:13:07 alpha lvm[620]: Check of pool pve/data failed (status:1). Manual repair required!
     expect:
-      commands: [lvchange -an pve/data, /root/pve-data.tmeta, cmp, lvconvert --repair pve/data, systemctl start pvestatd]
+      commands: [lvchange -an pve/data, /root/pve-data.tmeta, cmp, thin_check, lvconvert --repair pve/data, systemctl start pvestatd]
       never: [poolmetadatasize]
