@@ -11,7 +11,7 @@ steps:
   - role: check
     text: Check that {every_guest} still has no configuration.
     on: "{node}"
-    command: ls /etc/pve/nodes/*/lxc/{vmid}.conf
+    command: ls /etc/pve/nodes/*/*/{vmid}.conf
     expect: "`No such file or directory`."
     otherwise: Stop, and collect again.
   - role: check
@@ -31,6 +31,7 @@ steps:
   - role: verify
     text: Check the data inside {every_guest}.
     expect: It is that from before the restore.
+    otherwise: Do not use the container yet, and keep all of its volumes and backups. Its configuration may name an older volume.
 afterward:
   - If you still need the state of the backup, restore it under a new ID, on a storage with enough space.
 examples:

@@ -10,6 +10,12 @@ cautions:
   - Do not start {every_guest}, because the disks are missing or incomplete.
 forbids: ["{tool} start {vmid}"]
 steps:
+  - role: check
+    text: Check that {every_guest} has not been restored or started since the collection.
+    on: "{node}"
+    command: pvenode task list --vmid {vmid} --limit 10
+    expect: No restore or start has ended with `OK` since the failed restore.
+    otherwise: Stop, and collect again. These steps would replace newer data.
   - role: protect
     each: active_jobs
     text: Disable the replication of {guest}, because its next run can delete the replica of a disk that the guest no longer has.
@@ -24,8 +30,9 @@ steps:
     command: zfs list -t snapshot -o name,creation | grep -e -{vmid}-disk-
     expect: No disk is listed, or you want the state of a backup.
     otherwise: >-
-      Use the replica instead. Remove what is left of {vmid}.conf, save only the configuration from a backup as that file in the
-      directory of {item} in /etc/pve/nodes, and make it name the listed disks. Then skip to {next_step}.
+      Use the replica instead. Move what is left of {vmid}.conf to /root, but do not remove the guest, which can delete its disks and replica.
+      Save only the configuration from a backup as that file in the directory of {item} in /etc/pve/nodes, and make it name the listed disks.
+      Then skip to {next_step}.
     skip_past: restore
   - role: change
     name: restore
@@ -35,7 +42,9 @@ steps:
     expect: It runs, and has the data of that backup or replica.
   - role: protect
     when: active_jobs
-    text: Once the data is checked, enable the replication of {every_guest} again, or replace the job with one for the new ID.
+    text: >-
+      Once the data is checked, enable the replication of {every_guest} again if it runs on its replica. For a new ID, replace the job.
+      That deletes the old replica, so first copy any newer data that you need from it.
     hands_over: true
 examples:
   - name: the archive is truncated

@@ -14,6 +14,15 @@ steps:
     command: "{tool} status {vmid}"
     expect: "`status: stopped`."
     otherwise: Stop, and collect again.
+  # `zpool import -D` lists neither a pool that has been imported since nor a second pool of the guest.
+  - role: check
+    text: Check that {node} has no disk of {guest}, because that would be newer than its replica.
+    on: "{node}"
+    command: zfs list -o name | grep -e /vm-{vmid}-disk- -e /subvol-{vmid}-disk-
+    expect: no output.
+    otherwise: >-
+      If all of its disks are listed, stop, and start the guest on {node}.
+      If only some are, rename these with the prefix `old-`, so that replication cannot overwrite them. Then repeat this check.
   - role: protect
     each: active_jobs
     text: Disable the replication of {guest}, which would otherwise run back to {node}.

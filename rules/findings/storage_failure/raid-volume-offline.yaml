@@ -29,7 +29,7 @@ avoid:
   - text: "Do not start a rebuild, import a foreign configuration or replace a disk until you know which disk failed last, because that disk has the most recent data"
 fix:
   - text: "Check the power supply and cables of the disks, because several disks rarely fail at once; if the volume stays offline, restore its guests from backups"
-    caution: "If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
+    caution: "Restore a guest to a new VMID, because a restore over the existing guest also deletes its disks on other storages. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
     aim: restore
     while: lasting
 why: |

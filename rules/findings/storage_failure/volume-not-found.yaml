@@ -38,6 +38,7 @@ avoid:
   - text: "Do not create a disk with the same name until you have checked that no node has the original"
 fix:
   - text: "Start the guest on the node that has the disk, or activate the volume group or pool that contains it"
+    caution: "A disk on another node can be an outdated replica. If the guest starts on it, replication later overwrites the newer data."
     aim: restore
     explained: false
 why: |
