@@ -28,7 +28,7 @@ steps:
     on: "{any_node}"
     command: "ha-manager status | grep -w {guest}"
     expect: "`error`."
-    otherwise: Its error state has been cleared, so skip to {next_step}.
+    otherwise: If an earlier attempt has removed it from HA, continue. In any other state, the error has been cleared, so skip to {next_step}.
     skip_past: add-again
     unless: state=stopped
   - role: check

@@ -102,11 +102,16 @@ def test_every_remedy_that_starts_ha_warns_of_an_unstable_network():
     assert [rule for rule, remedy in starts if "network is stable" not in remedy.caution] == []
 
 
-def with_stopped_ha(losses, units=("pve-ha-lrm", "pve-ha-crm")):
-    lines = ["Mar 14 01:00:00 alpha corosync[60]:   [QUORUM] Members[3]: 1 2 3"]
+def with_stopped_ha(losses, units):
+    lines = []
     for unit in units:
         lines.append(f"Mar 14 01:05:00 alpha systemd[1]: Stopping {unit}.service - PVE HA Daemon...")
         lines.append(f"Mar 14 01:05:02 alpha systemd[1]: Stopped {unit}.service - PVE HA Daemon.")
+    return with_quorum_losses(losses, lines)
+
+
+def with_quorum_losses(losses, other_lines):
+    lines = ["Mar 14 01:00:00 alpha corosync[60]:   [QUORUM] Members[3]: 1 2 3", *other_lines]
     for hour in range(2, 2 + losses):
         quorum = "alpha corosync[60]:   [QUORUM]"
         lines += (
@@ -120,7 +125,7 @@ def with_stopped_ha(losses, units=("pve-ha-lrm", "pve-ha-crm")):
     lines += (f"Mar 14 {time} alpha {program}: routine message" for time in times for program in programs)
     log = "".join(f"{line}\n" for line in sorted(lines, key=lambda line: line[:15]))
     return case_of_example(
-        RepairExample("stopped HA", fires=True, base="ha-guest-on-zfs", lines={"alpha": log}), shipped_pack()
+        RepairExample("lost quorum", fires=True, base="ha-guest-on-zfs", lines={"alpha": log}), shipped_pack()
     )
 
 
@@ -135,6 +140,19 @@ def test_stopped_ha_is_started_only_after_a_check_of_the_network(losses, is_unst
 @pytest.mark.parametrize(("procedure", "start"), [("ha-without-master", "--now"), ("leftover-disarmed-ha", "arm-ha")])
 def test_other_ways_to_arm_ha_have_that_check_too(procedure, start):
     assert_in_order(commands_of(example_case(procedure)), "journalctl -u corosync", start)
+
+
+@pytest.mark.parametrize(("losses", "is_unstable"), [(0, False), (1, False), (2, True)])
+def test_ha_starts_a_guest_on_an_unstable_node_only_after_that_check(losses, is_unstable):
+    failure = [
+        "Mar 14 04:40:10 alpha pve-ha-lrm[2300]: unable to start service vm:100",
+        "Mar 14 04:40:20 alpha pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'error'",
+    ]
+    repair = repair_of(with_quorum_losses(losses, failure), "ha-error-state")
+    commands = [step.command or "" for step in repair.steps]
+    before_start = commands[commands.index("ha-manager set vm:100 --state started") - 1]
+    assert ("journalctl -u corosync" in before_start) is is_unstable
+    assert any("start it directly" in text for text in repair.cautions) is is_unstable
 
 
 def after_destroyed_pool(synced, disks="scsi0: fast:vm-100-disk-0,size=8G\n", jobs=JOB):
@@ -158,7 +176,14 @@ def after_destroyed_pool(synced, disks="scsi0: fast:vm-100-disk-0,size=8G\n", jo
 def test_a_guest_of_a_destroyed_pool_starts_from_its_replica_and_loses_only_later_writes(synced, erased):
     report = after_destroyed_pool(synced)
     assert [fields["erased_guests"] for fields in fields_of(report, "destroyed")] == [erased]
-    assert_in_order(commands_of(report), "zpool import -D", "pvesr disable 100-0", "/nodes/beta/", "qm start 100")
+    assert_in_order(
+        commands_of(report),
+        "zpool import -D",
+        "-e /vm-100-disk-",
+        "pvesr disable 100-0",
+        "/nodes/beta/",
+        "qm start 100",
+    )
     starts = (step for repair in report.repairs for step in repair.steps if step.command == "qm start 100")
     assert [step.node for step in starts] == ["beta"]
 
@@ -178,7 +203,9 @@ def test_a_guest_without_a_complete_replica_is_restored(keys, has_replica):
 def test_the_replica_of_an_erased_guest_is_protected_and_checked_before_a_backup_is_restored():
     report = example_case("restore-erased-guest", **{JOBS_FILE: JOB.replace("100", "200")})
     steps = [step.command or step.text for step in repair_of(report, "restore-erased-guest").steps]
-    assert_in_order(steps, "pvesr disable 200-0", "zfs list", "under a new ID", "enable the replication")
+    assert_in_order(
+        steps, "task list --vmid 200", "pvesr disable 200-0", "zfs list", "under a new ID", "enable the replication"
+    )
 
 
 def with_thin_pool_fault(message):
@@ -195,7 +222,15 @@ def with_thin_pool_fault(message):
 )
 def test_the_metadata_of_a_thin_pool_is_saved_and_repaired_before_a_guest_starts(message):
     commands = commands_of(with_thin_pool_fault(message))
-    assert_in_order(commands, "cp --backup", "cmp ", "lvconvert --repair ssd/data", "start pvestatd", "qm start 100")
+    assert_in_order(commands, "lv_active --select", "cp --backup", "cmp ", "lvconvert --repair ssd/data")
+    assert_in_order(commands, "lvconvert --repair ssd/data", "start pvestatd", "qm start 100")
+
+
+def test_intact_metadata_is_activated_without_a_repair():
+    steps = repair_of(example_case("thin-pool-damaged"), "thin-pool-damaged").steps
+    decision = steps[[step.command for step in steps].index("lvconvert --repair pve/data") - 1]
+    assert decision.command.startswith("thin_check ")
+    assert "skip to the step “Activate the pool and its volumes”" in decision.otherwise
 
 
 def test_the_fixes_of_a_fault_without_a_repair_precede_the_start_of_its_guests(monkeypatch):

@@ -120,6 +120,13 @@ def test_the_jobs_are_checked_before_the_scheduler_starts(has_jobs, guards):
     assert [planned.step.command for planned in writer.steps] == [*guards, command]
 
 
+@pytest.mark.parametrize("is_ha", [True, False])
+def test_only_a_start_through_ha_waits_for_a_stable_cluster_network(is_ha):
+    facts = {"guest": "vm:100", "vmid": "100", "tool": "qm", "is_ha": is_ha, "unstable_nodes": ["alpha"]}
+    first = write(PROCEDURES["start-guest"], facts).steps[0].step
+    assert first.command.startswith("corosync-cfgtool" if is_ha else "qm start")
+
+
 def test_the_maintenance_mode_is_ended_after_an_ha_manager_is_started():
     status = (
         "quorum OK\n"
