@@ -3,7 +3,7 @@
 A job gets the procedure of only the first of these states, because running it would destroy what the first one saves.
 """
 
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterator, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -159,11 +159,15 @@ class _ReplicaStates:
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
         facts["next_run"] = self._next_run(route)
-        recovery = self._last_recoveries.get((route.guest, route.target), {})
+        restart = self._last_recoveries.get((route.guest, route.target))
+        recovery = restart.fields if restart else {}
         facts["was_due"] = recovery.get("was_due", "")
         facts["ran_back_by"] = recovery.get("ran_back_by", "")
         facts["is_possibly_overwritten"] = recovery.get("overwritten") == "possibly"
-        if recovery or route.awaits_recovery:
+        if restart and restart.start:
+            # A reader who wrongly takes `LastSync` for later would skip the step that saves the data.
+            facts["data_since"] = f"the recovery at {restart.start.utc_words()}"
+        elif restart or route.awaits_recovery:
             facts["data_since"] = "the recovery"
         facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
@@ -196,11 +200,14 @@ class _ReplicaStates:
         return {fields["guest"] for fields in recoveries if fields.get("blocked") == "yes"}
 
     @cached_property
-    def _last_recoveries(self) -> dict[tuple[str, str], Mapping[str, str]]:
-        """The fields of the last recovery of each guest from each node. A guest that has returned has new data there."""
-        recoveries = (recovery.fields for recovery in self._states("guest", "restored"))
-        away = (fields for fields in recoveries if self._context.node_of(fields["guest"]) != fields["node_before"])
-        return {(fields["guest"], fields["node_before"]): fields for fields in away}
+    def _last_recoveries(self) -> dict[tuple[str, str], Interval]:
+        """The last recovery of each guest from each node. A guest that has returned has new data there."""
+        recoveries = (
+            ((each.fields["guest"], each.fields["node_before"]), each) for each in self._states("guest", "restored")
+        )
+        return {
+            (guest, node): recovery for (guest, node), recovery in recoveries if self._context.node_of(guest) != node
+        }
 
     @cached_property
     def _in_error(self) -> set[str]:
@@ -239,7 +246,8 @@ class _ReplicaStates:
             return False
         if any(self._configuration.holds(route.target, disk) for disk in guest.disks):
             return False
-        was_saved = self._last_recoveries.get((route.guest, route.target), {}).get("saved", "no") != "no"
+        recovery = self._last_recoveries.get((route.guest, route.target))
+        was_saved = recovery is not None and recovery.fields.get("saved", "no") != "no"
         return was_saved or bool(set_aside_datasets(self._configuration.listing(route.target), guest, route.job))
 
     def needs_to_sync(self, job: str, findings: Sequence[Finding]) -> Iterator[Need]:

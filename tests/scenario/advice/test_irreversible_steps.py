@@ -249,6 +249,7 @@ def test_a_replica_that_a_run_has_reached_is_not_renamed(procedure):
     enabling = repair.steps[commands.index("pvesr enable 100-0")]
     assert commands[0] == "pvesr disable 100-0"
     assert "LastSync" in decision.expect
+    assert re.search(r"\d\d:\d\d:\d\d UTC", decision.text), "The reader needs the time with which to compare it."
     assert f"skip to the step “{enabling.text.partition('.')[0]}”" in decision.otherwise
     assert IF_INTERRUPTED in repair.cautions
 
