@@ -34,7 +34,7 @@ _NEARFULL = ("Ceph warned of low space",) * 2
 _NETWORK_LIKELY_LOST = ("{} likely lost its network connection", "{} likely lost their network connections")
 _NETWORK_LOST = ("{} lost its network connection", "{} lost their network connections")
 _BOOTED = ("{} booted",) * 2
-_QUORATE = ("{} was back in the cluster with quorum",) * 2
+_QUORATE = ("{} was back in the cluster with quorum", "{} were back in the cluster with quorum")
 _REJOINED = ("{} rejoined the cluster",) * 2
 
 
