@@ -19,10 +19,11 @@ if TYPE_CHECKING:
 
 _Written = TypeVar("_Written")
 _TICKET_HINT = "Not the outage on your ticket? Add --outage GUEST_OR_NODE --at TIME."
+_ATTACHMENT = "Attach the report to the ticket."
 
 
 class TextPaths(NamedTuple):
-    """Where the optional text outputs go: the ticket summaries, the post-mortem, the CSV and the brief."""
+    """Where the optional text outputs go: the summaries, the post-mortem draft, the CSV and the brief."""
 
     markdown: str | None
     jira: str | None
@@ -60,26 +61,25 @@ def print_summary(
     verbose: bool,
     offers_ticket: bool = False,
 ) -> None:
-    """Print the terminal summary and the file names. If an output went to standard output, only name the map."""
+    """Print the summary and the file names. If an output went to standard output, only name the map."""
     if is_stdout_taken:
         redaction.announce_map()
         return
-    from pveforensics.report.safe_text import show_whole_name
-    from pveforensics.report.terminal import fit_answer, terminal_summary
+    from pveforensics.report.safe_text import show_whole_name, wrap_lines
+    from pveforensics.report.terminal import terminal_answer, terminal_summary
 
     width = shutil.get_terminal_size().columns
     is_terminal = sys.stdout.isatty()
     colour = outputs.wants_colour()
     hint = _TICKET_HINT if offers_ticket and not (content.doc.reported or content.suggests_ticket) else ""
     next_run = f"After the repair, run: {show_whole_name(after_repair)}" if after_repair else ""
+    closing = [*wrap_lines(hint, width), *filter(None, [next_run]), *wrap_lines(_ATTACHMENT, width)]
     if verbose or not is_terminal:
-        outputs.print_text(redaction.checked(terminal_summary(content, width, colour=colour, wraps_logs=is_terminal)))
-        closing = [hint, next_run]
+        summary = terminal_summary(content, width, colour=colour, wraps_logs=is_terminal)
     else:
-        answer, has_room = fit_answer(content, width, hint, colour=colour, followed_by=next_run)
-        outputs.print_text(redaction.checked(answer))
-        closing = [hint if has_room else "", next_run]
-    for line in filter(None, closing):
+        summary = terminal_answer(content, width, colour=colour, followed_by="\n".join(closing))
+    outputs.print_text(redaction.checked(summary))
+    for line in closing:
         outputs.print_text(line)
     print_file_names(report, redaction)
 
@@ -178,5 +178,5 @@ def default_output(bundle: str) -> str:
 
 
 def sort_by_name(output: str | None, markdown: str | None) -> tuple[str | None, str | None]:
-    """Return the paths of the HTML report and the ticket summary. `-o ticket.md` names the summary, not the report."""
+    """Return the paths of the HTML report and the summary. `-o ticket.md` names the summary, not the report."""
     return (None, output) if output and not markdown and output.lower().endswith(".md") else (output, markdown)

@@ -1,4 +1,4 @@
-"""Jira's wiki markup, and the ticket summary in it."""
+"""Jira's wiki markup, and the summary in it."""
 
 from collections.abc import Sequence
 
@@ -58,7 +58,7 @@ class JiraMarkup(TextMarkup):
 
 
 def jira_summary(document: AnyDocument | ToldReport, footer: str = "") -> str:
-    """Return the ticket summary for Jira in at most 4,000 characters. Raises UsageError if the report is damaged.
+    """Return the summary for Jira in at most 4,000 characters. Raises UsageError if the report is damaged.
 
     A `footer` is always kept as the last paragraph.
     """

@@ -1,4 +1,4 @@
-"""Markdown that is safe wherever it is pasted, and the ticket summary in it."""
+"""Markdown that is safe wherever it is pasted, and the summary in it."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -60,7 +60,7 @@ MARKDOWN = MarkdownMarkup()
 
 
 def markdown_summary(document: AnyDocument | ToldReport, footer: str = "") -> str:
-    """Return the ticket summary in at most 4,000 characters. Raises UsageError if the report is damaged.
+    """Return the summary in at most 4,000 characters. Raises UsageError if the report is damaged.
 
     A `footer` is always kept as the last paragraph.
     """

@@ -8,6 +8,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import split_prose
 from pveforensics.report.repairs import DisplayedRepair, DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import as_one_line
+from pveforensics.report.text_reading import Passage
 
 ZERO_WIDTH_SPACE = "\u200b"
 
@@ -45,7 +46,7 @@ class TextMarkup(ABC):
 
     @abstractmethod
     def heading(self, title: str) -> str:
-        """Return the heading of a section of a ticket."""
+        """Return the heading of a section of a summary."""
 
     @abstractmethod
     def numbered(self, number: int, lines: Sequence[str]) -> str:
@@ -62,7 +63,7 @@ class TextMarkup(ABC):
 
 
 class MarkupWriter:
-    """The base of a class that writes the blocks of a ticket or a document. No repair is ever cut."""
+    """The base of a class that writes the blocks of a summary or a document. No repair is ever cut."""
 
     def __init__(self, markup: TextMarkup, clock: ReportClock) -> None:
         self.markup = markup
@@ -74,6 +75,19 @@ class MarkupWriter:
     def _cell(self, text: str, near: int | None = None, clock: ReportClock | None = None) -> str:
         """Return a sentence for a table. It has no code, because a `|` ends a cell even inside a code span."""
         return self.markup.prose(text.replace("`", ""), clock or self.clock, near)
+
+    def _passage(self, passage: Passage) -> str:
+        text = " ".join(self.markup.prose(sentence, passage.clock, passage.near) for sentence in passage.sentences)
+        return self._labeled(passage.label, text)
+
+    def _labeled(self, label: str, text: str) -> str:
+        """Return marked-up text after a label in bold, if there is one."""
+        return f"{self.markup.bold(f'{self.markup.escape(as_one_line(label))}:')} {text}" if label else text
+
+    def _table(self, table: Sequence[Sequence[str]]) -> str:
+        """Return rows of plain text, of which the first is the header, or nothing if there are none."""
+        rows = [[self.markup.escape(as_one_line(cell)) for cell in row] for row in table]
+        return self.markup.table(rows[0], rows[1:]) if rows else ""
 
     def _bullets(self, items: Iterable[str]) -> str:
         return "\n".join(f"{self.markup.bullet} {item}" for item in items)
@@ -95,7 +109,7 @@ class MarkupWriter:
             yield self.markup.bold(self._prose(repair.title))
             yield from self._repair_body(repair)
         if selection.by_goal:
-            yield selection.introduce_goals("in the full report")
+            yield selection.introduce_goals("in the report")
             yield self._bullets(map(self._prose, selection.goals))
         yield from map(self._caution, selection.other_cautions)
 
@@ -105,13 +119,16 @@ class MarkupWriter:
         if repair.table:
             header, *rows = ([self._cell(cell) for cell in row] for row in repair.table)
             yield self.markup.table(header, rows)
-        numbered = enumerate(repair.steps, first_number)
-        yield "\n".join(self.markup.numbered(number, self._repair_step(step)) for number, step in numbered)
+        yield self._numbered(repair.steps, first_number)
         if repair.afterward:
             yield self._prose(repair.afterward)
 
-    def _repair_step(self, step: DisplayedStep) -> list[str]:
-        lines = [self._prose(step.text)]
+    def _numbered(self, steps: Iterable[DisplayedStep], first_number: int = 1) -> str:
+        numbered = enumerate(steps, first_number)
+        return "\n".join(self.markup.numbered(number, self._repair_step(step)) for number, step in numbered)
+
+    def _repair_step(self, step: DisplayedStep, clock: ReportClock | None = None) -> list[str]:
+        lines = [self.markup.prose(step.text, clock or self.clock)]
         for part in step.parts:
             where = f"On {self.markup.escape(as_one_line(part.node))}: " if part.node else ""
             if part.command:

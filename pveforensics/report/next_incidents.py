@@ -1,9 +1,8 @@
-"""The other incidents on the first screen. No order is always right, so the reader gets the next few to choose from."""
+"""The other incidents in the terminal. No order is always right, so the reader gets the next few to choose from."""
 
 from operator import attrgetter
 
 from pveforensics.case import schema
-from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import sum_most_noticeable
 from pveforensics.model import ImpactLevel, IncidentCategory, Status
@@ -38,24 +37,6 @@ class NextIncidents:
         self.ids = [*map(attrgetter("incident"), self.listed), *with_line]
         """All incidents that the first screen names besides the leading one."""
         self.omitted_outages = [outage for outage in report.other_outages if outage.incident not in self.ids]
-
-    @property
-    def impact_line(self) -> str:
-        """The rating of the leading incident. It names a worse outage only if that may have no line."""
-        if any(map(self._is_worse, self.omitted_outages)):
-            return self._report.impact_line
-        return self._report.describe_rating()
-
-    def is_minor(self, incident: schema.IncidentSummary) -> bool:
-        """Return whether a line may give way on a full terminal. That of an outage never does."""
-        if incident.category == IncidentCategory.OUTAGE or incident in self._simultaneous:
-            return False
-        if not self._report.may_be_mistake(incident.incident):
-            return True
-        # A stop may be what the ticket is about, so only a short one that is over yields, and only to a repair.
-        rows = self._report.rows_of(incident.incident)
-        was_short = bool(rows) and all(row.end and (row.duration_s or 0) < LONG_OUTAGE_S for row in rows)
-        return was_short and self._report.summary.status == Status.ONGOING
 
     def describe_extent(self, incident: schema.IncidentSummary) -> str:
         """Return how long a listed incident lasted, with its impact if that is worse than that of the leading one."""

@@ -1,5 +1,6 @@
 """Shows a case in an interactive Python session: as one line, or as an HTML fragment for a notebook."""
 
+from collections.abc import Iterator
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -11,10 +12,12 @@ from pveforensics.report.page_parts import template_environment
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten
 from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.text_reading import LIST_LENGTHS, TextReading
 
 MOST_BYTES = 20_000  # A notebook stores the fragment in its own file.
 _MOST_ROWS = 50
 _LONGEST_TEXT = 400
+_LONGEST_PARAGRAPH = 2_000
 
 
 class NotebookRow(NamedTuple):
@@ -36,19 +39,30 @@ def one_line_summary(report: ToldReport) -> str:
 
 
 def notebook_fragment(report: ToldReport) -> str:
-    """Return the headline and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
+    """Return the story and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
     findings = sorted(report.doc.findings, key=lambda finding: -severity_rank(finding.criticality))
     rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
     template = template_environment().get_template("notebook.html.j2")
-    level = "" if report.denies_downtime else f"Impact: {report.summary.impact_level}. "
-    verdict = f"Status: {report.status}. {level}{report.impact_reason}"
-    opening = {"headline": _headline(report), "verdict": shorten(plain_prose(verdict, report.clock), _LONGEST_TEXT)}
+    paragraphs = [shorten(text, _LONGEST_PARAGRAPH) for text in _tell_story(TextReading(report))]
+    opening = {"headline": _headline(report), "is_complete": not report.is_incomplete}
     while True:
         omitted = len(findings) - len(rows)
-        fragment = template.render(opening, rows=rows, omitted=omitted, is_complete=not report.is_incomplete)
-        if len(fragment.encode()) <= MOST_BYTES or not rows:
+        fragment = template.render(opening, paragraphs=paragraphs, rows=rows, omitted=omitted)
+        if len(fragment.encode()) <= MOST_BYTES or not paragraphs:
             return fragment
-        rows.pop()
+        (rows or paragraphs).pop()
+
+
+def _tell_story(reading: TextReading) -> Iterator[str]:
+    """Yield the paragraphs after the headline. The repair needs the report, which shows it whole."""
+    yield from (passage.plain for passage in reading.introduction)
+    yield f"{reading.status()} {reading.present_state.plain}"
+    yield from (passage.plain for passage in (*reading.warnings, *reading.other_effects, *reading.explanation))
+    if steps := " ".join(f"{time} {step.plain}" for time, step in reading.dated_steps(LIST_LENGTHS[0])):
+        yield f"{reading.story.steps_title}: {steps}"
+    yield from (passage.plain for passage in reading.quoted_fix)
+    if reading.has_repair:
+        yield "The report has the repair, with its steps and cautions."
 
 
 def _headline(report: ToldReport) -> str:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import RepairStage, StepRole, join_names
+from pveforensics.model import RepairStage, join_names
 from pveforensics.model.advice import FOR_EVERY_ROW, IF_INTERRUPTED
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
@@ -33,14 +33,6 @@ class DisplayedStep(NamedTuple):
 
     text: str
     parts: list[StepPart]
-    verifies: str = ""
-    """The expected result of a verification, if all of its commands have the same."""
-
-    def briefly(self) -> "DisplayedStep":
-        """Return a verification with its expected result in its text, and any other step as it is."""
-        if not self.verifies:
-            return self
-        return DisplayedStep(f"{self.text} {self.verifies}", [part._replace(outcomes="") for part in self.parts])
 
 
 class DisplayedRepair(NamedTuple):
@@ -56,7 +48,6 @@ class DisplayedRepair(NamedTuple):
     is_immediate: bool
     protects_data: bool
     is_alternative: bool = False
-    is_leftover: bool = False
     goal: str = ""
     """The title without its label."""
     id: str = ""
@@ -119,11 +110,6 @@ class RepairSelection(NamedTuple):
         """Return the selection with only the goals of the alternatives."""
         return RepairSelection([repair for _, repair in self.plan], [*self.alternatives, *self.by_goal])
 
-    def without_bulk_leftovers(self) -> "RepairSelection":
-        """Return the selection with only the goals of the leftovers that need a table. No other repair requires them."""
-        bulky = [repair for repair in self.whole if repair.is_leftover and repair.table]
-        return RepairSelection([repair for repair in self.whole if repair not in bulky], [*bulky, *self.by_goal])
-
     def beginning(self, count: int) -> "RepairSelection":
         """Return the first steps of the list. Each step is safe after those before it, so the list can end anywhere."""
         begun = [(number, repair) for number, repair in self.plan if number <= count]
@@ -131,16 +117,9 @@ class RepairSelection(NamedTuple):
         first_number, last = begun[-1]
         steps = last.steps[: count - first_number + 1]
         if omitted := len(last.steps) - len(steps):
-            rest = f"Continue in the full report, which has {count_words(omitted, 'more step')} of this repair."
+            rest = f"Continue in the report, which has {count_words(omitted, 'more step')} of this repair."
             whole[-1] = last._replace(steps=steps, afterward=rest)
         return RepairSelection(whole, [*self.whole[len(whole) :], *self.by_goal])
-
-    def briefly(self) -> "RepairSelection":
-        """Return all steps, but not what to do after a failed verification or after the repair."""
-        whole = [
-            repair._replace(steps=[step.briefly() for step in repair.steps], afterward="") for repair in self.whole
-        ]
-        return self._replace(whole=whole)
 
     def introduce_goals(self, where: str) -> str:
         """Return the sentence before the goals, which says where the steps are."""
@@ -225,7 +204,6 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
         is_immediate=repair.immediate,
         protects_data=repair.stage == RepairStage.DATA,
         is_alternative=is_alternative,
-        is_leftover=is_leftover,
         goal=as_sentence(repair.goal),
         id=repair.id,
     )
@@ -242,9 +220,7 @@ def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:
         expected = _labeled("Expected", step.expect)
         outcomes = f"{expected} {_labeled('Otherwise', step.otherwise)}".strip()
         if not (displayed and step.continues and step.command):
-            displayed.append(DisplayedStep(_instruction(step), [], expected if step.role == StepRole.VERIFY else ""))
-        elif displayed[-1].verifies != expected:
-            displayed[-1] = displayed[-1]._replace(verifies="")
+            displayed.append(DisplayedStep(_instruction(step), []))
         displayed[-1].parts.append(StepPart(name_guests(step.node), show_command(step.command or ""), outcomes))
     return [step._replace(parts=_without_repeats(step.parts)) for step in displayed]
 

@@ -8,7 +8,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.repairs import DisplayedRepair, RepairSelection
+from pveforensics.report.repairs import DisplayedRepair, DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, shorten, wrap_behind, wrap_lines
 from pveforensics.report.what_to_do import AdvisedAction
 
@@ -37,26 +37,23 @@ class TextScreen:
     def _more(self, count: int, noun: str, indent: str = "") -> list[str]:
         return self._wrap(f"Use -v to show {count_words(count, f'more {noun}')}.", indent) if count else []
 
-    def _wrap(self, text: str, label: str = "", near: int | None = None) -> list[str]:
-        return wrap_behind(label, plain_prose(text, self.clock, near), self.prose_width)
+    def _wrap(self, text: str, label: str = "", near: int | None = None, clock: ReportClock | None = None) -> list[str]:
+        return wrap_behind(label, plain_prose(text, clock or self.clock, near), self.prose_width)
 
     def _paint(self, text: str, style: str) -> str:
         return f"{style}{text}{PLAIN}" if self.colour and text else text
 
     def _action(self, number: int, action: AdvisedAction) -> Iterator[str]:
         yield from self._wrap(action.text_with_caution, f"{number:<2} ", action.near)
-        yield from self._command_of(action)
+        yield from command_lines(action.node, action.command.splitlines())
         yield from self._wrap(action.expected, INDENT, action.near)
-
-    def _command_of(self, action: AdvisedAction) -> list[str]:
-        return command_lines(action.node, action.command.splitlines())
 
     def _plan(self, selection: RepairSelection) -> Iterator[str]:
         """Yield the numbered list of the repairs."""
         for first_number, repair in selection.plan:
             yield from self._repair(repair, first_number)
 
-    def _after_plan(self, selection: RepairSelection, where: str = "in the full report") -> Iterator[str]:
+    def _after_plan(self, selection: RepairSelection, where: str = "in the report") -> Iterator[str]:
         """Yield what follows that list: its alternatives, the goals of other repairs and `where` their steps are."""
         yield from self._wrap(selection.afterward)
         for repair in selection.alternatives:
@@ -75,11 +72,14 @@ class TextScreen:
             yield from self._wrap(f"Caution: {caution}")
         yield from self._table(repair.table)
         for number, step in enumerate(repair.steps, first_number):
-            yield from self._wrap(step.text, f"{number:<2} ")
-            for part in step.parts:
-                if part.command:
-                    yield from whole_command(part.node, part.command, self.prose_width)
-                yield from self._wrap(part.outcomes, INDENT)
+            yield from self._step(f"{number:<2} ", step)
+
+    def _step(self, marker: str, step: DisplayedStep, clock: ReportClock | None = None) -> Iterator[str]:
+        yield from self._wrap(step.text, marker, clock=clock)
+        for part in step.parts:
+            if part.command:
+                yield from whole_command(part.node, part.command, self.prose_width)
+            yield from self._wrap(part.outcomes, INDENT)
 
     def _table(self, table: Sequence[Sequence[str]]) -> Iterator[str]:
         rows = [[as_one_line(plain_prose(cell, self.clock)) for cell in row] for row in table]

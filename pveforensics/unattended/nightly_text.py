@@ -171,7 +171,8 @@ class _NewsScreen(TextScreen):
         return f"{self._title(item)} ({self._describe(item)})"
 
     def advice(self) -> MailPart:
-        cautions = (step for step in self._steps() if step.is_caution)
+        holds = (step for step in self._steps() if step.is_caution)
+        cautions = (plain_prose(step.text_with_caution, self.clock, step.near) for step in holds)
         return advice_part("\n".join(self.actions()), self._repairs(), cautions, self.clock)
 
     def other_problems(self) -> Iterator[str]:

@@ -90,7 +90,7 @@ def test_help_explains_the_short_version_option(desk):
 def test_demo_writes_a_report_and_prints_its_summary(tmp_path, options, name):
     done = run("demo", *options, cwd=tmp_path)
     assert (done.returncode, done.stderr) == (0, "")
-    assert "WHAT TO DO" in done.stdout
+    assert "WHAT HAPPENED" in done.stdout
     assert done.stdout.endswith(f"report: {name}\n")
     assert [file.name for file in tmp_path.iterdir()] == [name]
 

@@ -95,9 +95,11 @@ def test_notes_are_text_in_every_output_and_decide_nothing(directory):
         ("2026-02-02T02:51:00.000Z", document["summary"]["incident"]),
         (None, None),
     ]
-    assert document | {"annotations": []} == json.loads((directory / "plain.json").read_text())
+    assert document | {"annotations": [], "stories": []} == json.loads((directory / "plain.json").read_text()) | {
+        "stories": []
+    }
     for output in (case.to_html(), case.to_markdown(), case.to_jira(), case.to_postmortem()):
-        assert "Note: “Replaced the cable of alpha”" in output
+        assert "“Replaced the cable of alpha”" in output
         assert "101 password" in output
         assert [text for text in ("hunter2", "VM 101 password") if text in output] == []
     assert "<b>7" not in case.to_html() + case.to_markdown()

@@ -128,17 +128,17 @@ def readme_samples() -> list[str]:
 
 def test_the_readme_shows_the_headline_and_status_of_the_demo(demo_report):
     sample, _ = readme_samples()
-    assert sample.count("\n\n") == 1
+    assert "Times in" in sample
     assert terminal_answer(demo_report).startswith(sample)
 
 
 def test_the_readme_shows_the_headline_status_and_repair_of_the_recording_that_it_names():
     (recording,) = re.findall(r"pveforensics analyze (tests/\S+)", (ROOT / "README.md").read_text(encoding="utf-8"))
     report = json.loads(pveforensics.analyze(ROOT / recording).to_json())
-    headline, status, *sections = terminal_answer(report).split("\n\n")
-    (repair,) = [text for text in sections if text.startswith("WHAT WAS DONE\n")]
+    opening, _, rest = terminal_answer(report).partition("\n\nIMPACT\n")
+    (repair,) = [text for text in rest.split("\n\n") if text.startswith("WHAT WAS DONE\n")]
     _, sample = readme_samples()
-    assert sample == f"{headline}\n\n{status}\n\n{repair}\n"
+    assert sample == f"{opening}\n\n{repair}\n"
 
 
 def test_every_finding_class_is_documented():

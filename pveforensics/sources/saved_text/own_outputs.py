@@ -24,11 +24,17 @@ and the terminal output and Markdown of `whatif`."""
 
 _STATUS = LazyPattern(
     r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered(?: from this incident)?|Unknown|Recovery not confirmed|Status unknown"
-    r"|No (?:other |new )?failure(?: found)?|Still stopped|Running again|Over|No end reported|Outage not ruled out)"
+    r"|No (?:other |new )?failure(?: found)?|Still stopped|Running again|Over|No end reported)"
     r"(?:(?:\s(?:at|by|on|as\sof)|,\slast\schecked)\s[^.]{5,100})?(?:\s\(incomplete\sanalysis\))?\."
 )
 _ACTIONS = LazyPattern(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")
-"""The terminal summary and the tickets have both a status and this heading."""
+"""The summaries of earlier releases have both a status and this heading."""
+
+_DAY_AND_ZONE = LazyPattern(
+    r"\.\s(?:\w+day\s\d\d?\s\w+\s\d{4}|\d\d?\s\w+\s\d{4}\s\(year\sassumed\)|Date\sunknown)\."
+    r"\sTimes\sin\s[^\s.]+(?:\s\(time\szone\sassumed\))?\.\n\n"
+)
+"""This ends a paragraph near the top of every summary, whatever its status and its sections are."""
 
 _SECTIONS = (
     ("\n  Means      ", "\n  Harmless?  "),
@@ -53,6 +59,8 @@ def is_own_output(data: bytes) -> bool:
     if is_own_postmortem(data):
         return True
     head = decode_leniently(data[:8192])
-    if _STATUS.search(head) and _ACTIONS.search(head):
+    # A short summary can end with that paragraph. A log has no empty line before it.
+    is_summary = "\n\n" in head and _DAY_AND_ZONE.search(f"{head}\n\n")
+    if is_summary or (_STATUS.search(head) and _ACTIONS.search(head)):
         return True
     return _BEGINNINGS.match(head) is not None or any(one in head and other in head for one, other in _SECTIONS)

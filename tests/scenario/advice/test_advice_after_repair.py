@@ -55,7 +55,7 @@ def test_a_stated_cause_is_neither_searched_for_nor_repaired_again():
 def test_prevention_that_is_in_place_is_shown_as_done_and_other_incidents_wait():
     document = lead_with_time(make_document(recorded_case("network-edit")), "2026-12-29T01:24:00Z")
     items = postmortem_markdown(document).partition("## Action items")[2].partition("\n## ")[0]
-    assert "CT 301 has the disks or a replica (already done)" in items
+    assert re.search("Done: .*CT 301 has the disks or a replica", items)
     assert "Add a redundant corosync link" in items
     assert [text for text in ("restrict CT 301", "VM 112", "earlier incident", "retry") if text in items] == []
     assert any("Check VM 112 for missing data" in step.remedy.text for step in document.steps)

@@ -232,7 +232,7 @@ def test_the_ticket_keeps_the_steps_that_save_several_disks(write, guests, disks
     assert len(ticket) <= LIMIT
     assert all(f"pvesr disable {vmid}-0" in before_next_run for vmid in vmids)
     assert before_next_run == ticket or before_next_run.count("zfs rename") == guests * disks
-    assert "Copy the data that you need" in ticket or "Continue in the full report" in ticket
+    assert "Copy the data that you need" in ticket or "Continue in the report" in ticket
 
 
 def test_one_check_names_all_nodes_that_rejoin():

@@ -275,7 +275,8 @@ def test_the_repair_section_begins_with_what_ended_the_outage():
         opening = incident.resolution.partition(". ")[0]
         assert any(step.result.is_credited and step.actor for step in incident.response) is is_credited
         assert ("ada@pve" in opening) is is_credited
-        assert f"WHAT WAS DONE\n{opening[:20]}" in terminal_summary(make_document(report))
+        done = terminal_summary(make_document(report)).partition("WHAT WAS DONE\n")[2].partition("\n\n")[0]
+        assert ("ada@pve" in done) is is_credited
 
 
 @pytest.mark.parametrize(("first_action_s", "purposes"), [(900, []), (1800, ["prevent"])])

@@ -90,8 +90,7 @@ def test_a_guest_is_shown_from_its_stop_and_the_data_keep_the_planned_part_apart
     assert [(seconds_of(guest.first), guest.seconds) for guest in sum_rows(case.outages).guests] == [((620, 760), 140)]
     assert leading_impact(case)["ct:200"].planned_s == 60
     assert [seconds_of(row) for row in case.impact] == [(620, 760)]
-    assert "after 2 min 20 s of downtime." in screen_of(case)
-    assert "Duration: 2 min 20 s." in screen_of(case)
+    assert "10:10 10:12 about 2 min" in screen_of(case)
     assert [(seconds_of(row), row.duration_s, row.planned) for row in case.downtimes[-2:]] == [
         ((620, 680), 60, True),
         ((680, 760), 80, False),
@@ -116,8 +115,7 @@ def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_
     assert leading_impact(case)["ct:200"].omits_planned_stop
     assert "80 s beyond a planned stop" in case.summary.impact
     assert [seconds_of(row) for row in case.impact] == [(boot + 20, boot + 100)]
-    assert "after 80 s of unplanned downtime." in screen_of(case)
-    assert "Duration: 1 min 20 s." in screen_of(case)
+    assert [row.duration_s for row in case.impact] == [80]
 
 
 @pytest.mark.parametrize(("boot", "is_listed"), [(660, True), (3 * HOUR_S, False)])

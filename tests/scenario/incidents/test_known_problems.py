@@ -86,7 +86,8 @@ def test_a_newer_failure_leads_with_its_own_status_and_the_trouble_gets_one_line
         "recovered",
     )
     assert screen_of(case).count("VM 140") == 1
-    assert all("Known problems:" in text for text in (markdown_summary(document), report_html(document)))
+    assert "Known problems: - " in screen_of(case)
+    assert ("VM 140" in report_html(document), "VM 140" in markdown_summary(document)) == (True, False)
 
 
 def test_another_guest_that_fails_since_last_night_is_news():

@@ -24,7 +24,6 @@ from pveforensics.fleet.rows import rows_of_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.selection import find_incident_at
 from pveforensics.report.incidents import at_option
-from pveforensics.report.next_incidents import NextIncidents
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.timebase import parse_moment
@@ -360,11 +359,3 @@ def test_a_hanging_start_after_a_shutdown_is_found_in_a_large_log(analyze, has_r
     start = task(HOUR + 30, "qmstart", 100)[: 1 + has_result]
     case = analyze([*chores, *shutdown, *start], 2 * HOUR)
     assert case.summary.status == ("no_failure" if has_result else "ongoing")
-
-
-@pytest.mark.parametrize(("stop_s", "outage_s", "yields"), [(100, HOUR, True), (1200, HOUR, False), (100, 1200, False)])
-def test_only_a_short_stop_yields_its_line_to_an_ongoing_failure(analyze, stop_s, outage_s, yields):
-    stop = [*task(60, "qmstart", 101), *task(600, "qmstop", 101), *task(600 + stop_s, "qmstart", 101)]
-    case = analyze([*stop, *offline("nas", HOUR, outage_s)], 2 * HOUR, vmids=(100, 101))
-    others = NextIncidents(ToldReport(make_document(case)))
-    assert list(map(others.is_minor, others.listed)) == [yields]

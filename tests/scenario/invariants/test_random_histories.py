@@ -19,6 +19,9 @@ from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
 from pveforensics.unattended import boot_analysis
 from pveforensics.unattended.store import ARCHIVE
@@ -136,8 +139,12 @@ def test_the_page_tells_every_outage(past):
 
 def test_the_postmortem_gives_each_outage_its_cause(past):
     for outage, selected in past.selections:
-        text = postmortem_markdown(make_document(selected))
-        assert words(outage.cause.text) in words(text.partition("\n## Root cause")[2].partition("\n## ")[0])
+        told = TeamReading(ToldReport(make_document(selected)))
+        text = postmortem_markdown(told.report)
+        root_cause = words(text.partition("\n## Root cause")[2].partition("\n## ")[0])
+        causes = [each for each in told.story.statements if each.kind in ("failure", "cause", "question")]
+        assert told.story.incident == outage.incident
+        assert all(words(plain_prose(each.text, told.clock, told.near)) in root_cause for each in causes)
         lines = text.partition("### Other outages")[2].partition("\n## ")[0].strip().splitlines()
         others = [other for other in past.outages if other.incident != outage.incident]
         assert len(lines) == len(others)

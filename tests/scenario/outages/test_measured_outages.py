@@ -63,7 +63,7 @@ def test_a_qdevice_that_is_retried_during_a_boot_is_no_incident():
 
 def test_the_terminal_lists_what_was_unavailable():
     screen = terminal_summary(make_document(recording_case("switch-reboots")), width=120)
-    assert "Quorum on hv1" in screen
+    assert "Nodes hv1 and hv2" in screen.partition("IMPACT")[2].partition("\n\n")[0]
 
 
 def test_the_page_says_once_what_ended_the_outage_and_that_its_cause_is_open():

@@ -3,7 +3,9 @@
 from typing import NamedTuple
 
 import pytest
-from support.recordings.drill_recordings import first_screen, verbose_summary
+from support.checks.case_facts import leading_incident
+from support.recordings.drill_recordings import first_screen
+from support.shared_cases import recording_case
 
 
 class Wording(NamedTuple):
@@ -20,11 +22,9 @@ class Wording(NamedTuple):
 CAUSES = (
     Wording("did not resolve", "loopback-node-name"),
     Wording("file attributes", "backup-without-acls"),
-    Wording("enabled by default", "no-kvm"),
     Wording("new disks without snapshots", "restored-guest-replica-renamed"),
     Wording("had left the cluster as planned", "two-nodes-shut-down"),
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
-    Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
     Wording("for a reason that is not in the logs", "damaged-disk-after-power-loss"),
     Wording("may have been reset manually", "share-hangs-until-reset", ("power-cut",)),
@@ -39,18 +39,13 @@ EFFECTS = (
     Wording("unknown whether pve1 can be reached", "lan-renumbered"),
     Wording("the management of the node", "nftables-without-web-port"),
     Wording("scheduled backups and replication", "scheduler-stopped", ("nftables-without-web-port",)),
-    Wording("logged repeatedly before", "open-vswitch-in-userspace", ("link-flaps-then-stays-down",)),
     Wording("twice between", "corosync-switch-rebooted"),
 )
 RECOVERIES = (
-    Wording("Now: Nothing. The logs show the recovery.", "power-cut"),
-    Wording("Service was restored", "power-cut", ("restored-guest-replica-renamed",)),
     Wording("Also in these logs", "cluster-faults-repaired"),
     Wording("has been up again since", "reverse-proxy"),
-    Wording("/etc/hosts now has a correct entry", "hosts-entry-restored"),
-    Wording("had an uplink again by 21:08:44", "wrong-bridge-port-corrected"),
 )
-BEHIND_LONG_REPAIRS = (
+BESIDE_LONG_REPAIRS = (
     Wording("was interrupted", "backup-lock-removed", ("busy-snapshot-unlocked",)),
     Wording("VM 100", "new-router"),
     Wording("may be affected too", "new-router"),
@@ -60,23 +55,41 @@ BEHIND_LONG_REPAIRS = (
 ADVICE = (
     Wording("suspend mode interrupts running guests", "backup-without-acls"),
     Wording("has started VM 102", "collected-before-fence"),
-    Wording("Shut down the guests of pve1 yourself", "iso-ejected-after-startall"),
     Wording("is not intended", "nftables-without-web-port"),
     Wording("set kvm to 0", "no-kvm"),
     Wording("Do not unlock CT 200", "share-hangs-in-backup"),
     Wording("Power on pve2 and pve3", "two-nodes-shut-down"),
     Wording("Check the cable", "collected-before-fence", ("two-nodes-shut-down",)),
 )
+OUTSIDE_OF_THE_STORY = (
+    Wording("enabled by default", "no-kvm"),
+    Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
+    Wording("/etc/hosts now has a correct entry", "hosts-entry-restored"),
+    Wording("Shut down the guests of pve1 yourself", "iso-ejected-after-startall"),
+    Wording("Service was restored", "power-cut", ("restored-guest-replica-renamed",)),
+    Wording("had an uplink again by", "wrong-bridge-port-corrected"),
+)
 
 
-@pytest.mark.parametrize("wording", [*CAUSES, *EFFECTS, *RECOVERIES, *ADVICE], ids=lambda wording: wording.phrase)
+@pytest.mark.parametrize(
+    "wording", [*CAUSES, *EFFECTS, *RECOVERIES, *BESIDE_LONG_REPAIRS, *ADVICE], ids=lambda wording: wording.phrase
+)
 def test_the_first_screen_says_it_where_it_is_true(wording):
     assert wording.phrase in first_screen(wording.drill)
     assert [name for name in wording.not_in if wording.phrase in first_screen(name)] == []
 
 
-@pytest.mark.parametrize("wording", BEHIND_LONG_REPAIRS, ids=lambda wording: wording.phrase)
-def test_a_story_that_yields_to_the_checks_before_a_restart_is_told_on_request(wording):
-    assert "Add -v for what happened" in first_screen(wording.drill)
-    assert wording.phrase in verbose_summary(wording.drill)
-    assert [name for name in wording.not_in if wording.phrase in verbose_summary(name)] == []
+@pytest.mark.parametrize("wording", OUTSIDE_OF_THE_STORY, ids=lambda wording: wording.phrase)
+def test_the_json_report_says_it_where_it_is_true(wording):
+    assert wording.phrase in stored_sentences(wording.drill)
+    assert [name for name in wording.not_in if wording.phrase in stored_sentences(name)] == []
+
+
+def stored_sentences(name):
+    """Return the sentences on the leading incident, the key facts and the goals of all repairs."""
+    case = recording_case(name)
+    incident = leading_incident(case)
+    sentences = [sentence.text for sentence in (*case.summary.narrative, *incident.response)]
+    sentences += (fact.detail for fact in case.summary.facts)
+    sentences += (repair.goal for repair in case.repairs)
+    return " ".join((*sentences, incident.resolution))

@@ -272,4 +272,4 @@ def test_an_accepted_risk_is_not_called_a_failure(tmp_path):
     risk = replace(document.findings[0], class_="ha_replication_mismatch", course="fault", start=None, end=None)
     document = replace(document, findings=[risk])
     assert "Status: No failure found as of " in terminal_summary(document)
-    assert "No failure was identified, so" in postmortem_markdown(document)
+    assert "**Status:** No failure found as of " in postmortem_markdown(document)

@@ -46,8 +46,8 @@ def test_a_line_that_no_rule_knows_leads_where_nothing_else_does(told):
     )
     assert "frobnicator" in first_sentence(document)
     assert "No failure" not in first_sentence(document)
-    for output in (terminal_summary(document), markdown_summary(document)):
-        assert output.count("frobnicator") >= 2
+    assert "frobnicator" in markdown_summary(document)
+    assert "frobnicator" in terminal_summary(document).partition("UNRECOGNIZED ERRORS")[2]
 
 
 @pytest.mark.parametrize(

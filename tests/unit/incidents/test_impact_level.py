@@ -6,7 +6,6 @@ from small_cases import account, downtime, finding, line, rebooted, reset
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Criticality, FailureHarm, GuestEffect, Headline, RuleTraits
-from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack.vocabulary import SERVICES
 from pveforensics.summary.migration import complete_document, lead_with_time
 
@@ -59,9 +58,10 @@ def test_a_report_without_a_failure_shows_a_serious_risk():
     lines = (line("alpha", None, "corosync.conf"),)
     keys = {"class_": "misconfiguration", "evidence": lines, "headline": Headline(says="has no QDevice")}
     risk = finding(start=None, end=None, severity_reason="one failure stops the cluster", **keys)
-    text = " ".join(terminal_summary(make_document(account(risk))).split())
-    assert "Impact: none." in text
-    assert "Risk: high, because one failure stops the cluster." in text
+    summary = account(risk).summary
+    assert "alpha has no QDevice" in summary.headline
+    assert (summary.impact_level, summary.severity) == ("none", "high")
+    assert summary.severity_reason == "one failure stops the cluster"
 
 
 @pytest.mark.parametrize(("unit", "level"), [("pve-cluster", "major"), ("spiceproxy", "unknown")])

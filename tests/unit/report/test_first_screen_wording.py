@@ -28,12 +28,14 @@ def test_a_guest_that_a_user_stopped_gets_no_all_clear():
 
 def test_a_refused_start_is_the_impact_of_a_lock():
     screen = screen_of("lock-left-behind")
-    assert "Impact: minor. 1 guest could not be started." in screen
-    assert "Start failed" in screen
+    assert "Impact level: Minor. 1 guest could not be started." in screen
+    assert "It blocks starts" in screen
 
 
 def test_an_ongoing_failure_is_not_called_a_risk():
-    assert "Severity: catastrophic" in screen_of("blocked-ceph")
+    screen = screen_of("blocked-ceph")
+    assert "Status: Ongoing" in screen
+    assert "This is a risk" not in screen
 
 
 def test_the_story_does_not_repeat_a_sentence_of_the_headline():

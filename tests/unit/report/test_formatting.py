@@ -55,31 +55,23 @@ def with_head(document, **changes):
     return replace(document, findings=[replace(f, **changes) if f.id == head else f for f in document.findings])
 
 
+def with_lead(document, **changes):
+    return with_summary(document, incidents=[replace(document.summary.incidents[0], **changes)])
+
+
 def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
-    fact = schema.KeyFact(topic="changes", answer="The moon.", detail=f"It rose at {cases.t(5).utc_words()}.")
+    narrative = [
+        schema.NarrativeSentence(role="trigger", text="The tide came in.", link="came in"),
+        schema.NarrativeSentence(role="unknown", text="Why it rose."),
+    ]
+    headline = "Something odd happened."
     changed = with_summary(
         replace(fenced, at_end=replace(fenced.at_end, brief="All is odd. vm:7 floats.")),
-        headline="Something odd happened.",
-        headline_parts=[Phrase("Something odd happened.")],
-        severity="low",
-        severity_reason="nobody noticed",
-        facts=[fact],
-        narrative=[
-            schema.NarrativeSentence(role="trigger", text="The tide came in.", link="came in"),
-            schema.NarrativeSentence(role="unknown", text="Why it did."),
-        ],
-        impact="Nobody was hurt.",
-        impact_level="minor",
-        impact_reason="Nobody noticed.",
+        headline=headline,
+        headline_parts=[Phrase(headline)],
     )
-    expected = (
-        "Something odd happened.",
-        "Impact: minor. Nobody noticed.",
-        "All is odd. VM 7 floats.",
-        "The moon. It rose at 03:00:05.",
-        "The tide came in. Still unknown: Why it did.",
-        "Nobody was hurt.",
-    )
+    changed = with_lead(changed, headline=headline, opening="", narrative=narrative)
+    expected = (headline, "All is odd. VM 7 floats.", "The tide came in.", "Still unknown: Why it rose.")
     for output in outputs(changed):
         assert [each for each in expected if each not in output] == []
 
@@ -94,16 +86,12 @@ def test_a_stored_report_gives_the_same_page(fenced):
     assert report_html(load_document(document_json(fenced))) == report_html(fenced)
 
 
-@pytest.mark.parametrize(
-    ("status", "has_step", "is_calm"),
-    [("no_failure", False, True), ("no_failure", True, False), ("recovered", False, False), ("unknown", True, False)],
-)
-def test_no_action_is_required_only_without_a_failure_and_without_any_step(fenced, status, has_step, is_calm):
-    steps = [schema.AdvisedStep(haste="again", remedy=schema.Remedy(text="Add a link"))] * has_step
-    for output in outputs(with_summary(replace(fenced, steps=steps), status=status)):
-        assert ("No action required." in output) is is_calm
-        assert ("Nothing." in output) is (status == "recovered")
-        assert ("Check the current state" in output) is (status == "unknown")
+@pytest.mark.parametrize("is_immediate", [True, False])
+def test_only_a_pressing_step_gets_a_section_with_its_command(fenced, is_immediate):
+    remedy = schema.Remedy(text="Start it", step="press", command="qm start 100")
+    document = replace(fenced, steps=[schema.AdvisedStep(haste="off", remedy=remedy, immediate=is_immediate)])
+    for text in outputs(document)[1:]:
+        assert ("what to do" in text.lower(), remedy.command in text) == (is_immediate, is_immediate)
 
 
 @pytest.mark.parametrize("status", ["ongoing", "recovered", "unknown", "no_failure"])
@@ -113,9 +101,9 @@ def test_the_status_line_is_red_only_while_the_failure_is_ongoing(fenced, status
 
 @pytest.mark.parametrize("expect", ["no errors", "Expected: no errors."])
 def test_the_expected_output_has_its_label_once(fenced, expect):
-    step = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Check", expect=expect), immediate=True)
-    for output in outputs(replace(fenced, steps=[step])):
-        assert "Check. Expected: no errors." in output
+    remedy = schema.Remedy(text="Scrub", step="press", command="zpool scrub -w tank", expect=expect)
+    for output in outputs(replace(fenced, steps=[schema.AdvisedStep(haste="off", remedy=remedy, immediate=True)])):
+        assert re.search(r"-w tank`? Expected: no errors\.", output)
 
 
 def test_an_impact_row_claims_no_end_and_no_duration_that_it_does_not_have():
@@ -125,7 +113,7 @@ def test_an_impact_row_claims_no_end_and_no_duration_that_it_does_not_have():
     assert (ongoing.until, ongoing.duration) == ("Ongoing", "at least 2 h 3 min")
 
 
-def test_the_ticket_quotes_the_proof_of_the_headline_then_the_root_cause_and_never_a_risk(fenced):
+def test_the_terminal_quotes_the_proof_of_the_headline_then_the_root_cause_and_never_a_risk(fenced):
     names = ("risk", "root", "head")
     lead = schema.IncidentSummary(
         incident="i",
@@ -141,14 +129,13 @@ def test_the_ticket_quotes_the_proof_of_the_headline_then_the_root_cause_and_nev
         findings=[schema.Finding(id=name, evidence=["other", name], proof=[name]) for name in names],
         evidence={name: schema.Evidence(path="syslog", line=1, text=name) for name in (*names, "other")},
     )
-    assert "```\nsyslog, line 1: head\nsyslog, line 1: root\n```" in markdown_summary(document)
+    assert "EVIDENCE\nsyslog, line 1:\n     head\nsyslog, line 1:\n     root\n\n" in f"{terminal_summary(document)}\n\n"
 
 
-def test_a_long_ticket_gives_up_guests_before_its_evidence(fenced):
+def test_many_guests_with_long_names_leave_a_ticket_its_evidence(fenced):
     row = schema.ImpactRow(guest="vm:1", name="n" * 400, incident=fenced.summary.incident, text="Down")
     ticket = markdown_summary(replace(fenced, impact=[row] * 50))
     assert len(ticket) <= 4000
-    assert "Effect not determined (50)" in ticket
     assert "### Evidence" in ticket
 
 
@@ -268,9 +255,9 @@ def test_a_guest_is_named_in_the_place_of_a_command_but_not_in_the_command(fence
 
 def test_a_narrative_that_spans_days_dates_every_time(fenced):
     text = f"At {cases.t(-3 * 86400).utc_words()}, it began. At {cases.t(5).utc_words()}, it ended."
-    changed = with_summary(fenced, narrative=[schema.NarrativeSentence(role="trigger", text=text)])
+    changed = with_lead(fenced, narrative=[schema.NarrativeSentence(role="trigger", text=text)])
     for output in outputs(changed):
-        assert "On 11 Mar at 03:00:00, it began. On 14 Mar at 03:00:05, it ended." in output
+        assert "On 11 Mar at 03:00, it began. On 14 Mar at 03:00, it ended." in output
 
 
 def test_what_left_the_first_screen_is_still_on_the_page(fenced):

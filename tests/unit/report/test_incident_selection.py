@@ -12,7 +12,8 @@ from pveforensics.excerpts.steps import LINES_OF_OTHERS, choose_incidents
 from pveforensics.model import IncidentCategory, IncidentSummary, Overview, OverviewRow, Summary
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
-from pveforensics.report.markdown import MARKDOWN, markdown_summary
+from pveforensics.report.markdown import MARKDOWN
+from pveforensics.report.next_incidents import describe_duration
 from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.postmortem import postmortem_markdown
@@ -56,7 +57,7 @@ def test_every_outage_can_be_read_on_the_page(report, past_outages):
 def test_every_other_outage_has_its_impact_in_the_postmortem(report, past_outages):
     others = postmortem_markdown(report).partition("### Other outages")[2].partition("## Impact")[0]
     for outage in past_outages:
-        assert MARKDOWN.prose(outage.impact, report.clock, time_us(outage.start)) in others
+        assert MARKDOWN.prose(describe_duration(report, outage), report.clock, time_us(outage.start)) in others
 
 
 def test_many_outages_share_the_log_lines_and_repeats_come_last():
@@ -71,11 +72,10 @@ def test_many_outages_share_the_log_lines_and_repeats_come_last():
     assert sum(shares) <= LINES_OF_OTHERS
 
 
-@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, report_html])
-def test_other_problems_precede_the_status_at_the_end(report, write):
+def test_other_problems_follow_the_story_in_the_terminal(report):
     problems = [schema.OtherProblem(text=f"Pool tank{number} is full.") for number in range(9)]
-    text = write(replace(report.doc, summary=replace(report.summary, other_problems=problems)))
-    parts = ("Also wrong now", "Pool tank0 is full.", "4 more problems", report.status_heading(report.clock))
+    text = terminal_summary(replace(report.doc, summary=replace(report.summary, other_problems=problems)))
+    parts = ("Status: Ongoing", "WHAT TO DO", "Also wrong now", "Pool tank0 is full.", "4 more problems")
     assert tuple(sorted(parts, key=text.index)) == parts
 
 
@@ -105,15 +105,10 @@ def test_the_subject_of_the_boot_mail_has_guests_and_cause(report):
     assert "corosync" in cause
 
 
-def test_the_boot_mail_keeps_only_the_safeguards_of_past_incidents(report, past_outages):
-    def step(text, kind, haste):
-        remedy = schema.Remedy(text=text, step=kind)
-        return schema.AdvisedStep(haste=haste, remedy=remedy, findings=[past_outages[0].head], immediate=True)
-
-    steps = [
-        step("Check the fans.", "look", "again"),
-        step("Copy the disk.", "press", "overwritten"),
-        step("Do not replicate.", "hold", "again"),
-    ]
-    body = mail_body(ToldReport(replace(report.doc, steps=steps)), [report.lead])
-    assert [step.remedy.text in body for step in steps] == [False, True, True]
+@pytest.mark.parametrize("stage", ["data", "guests"])
+def test_the_boot_mail_has_the_repair_of_a_past_incident_only_if_it_saves_data(report, past_outages, stage):
+    step = schema.RepairStep(text="Copy the disk.", command="zfs send tank/a")
+    keys = {"cautions": ["Do not replicate."], "findings": [past_outages[0].head], "immediate": True}
+    repair = schema.Repair(id="r-1", goal="Save it.", stage=stage, steps=[step], **keys)
+    body = mail_body(ToldReport(replace(report.doc, repairs=[repair])), [report.lead])
+    assert [part in body for part in (step.command, "Do not replicate.")] == [stage == "data"] * 2

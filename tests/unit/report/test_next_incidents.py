@@ -21,7 +21,6 @@ from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer, terminal_summary
 from pveforensics.summary.migration import lead_with_time
-from pveforensics.summary.response import UNKNOWN_FIX
 from pveforensics.timebase import SECOND
 
 
@@ -146,14 +145,14 @@ def test_a_gap_in_the_logs_is_drawn_but_not_a_reboot(report, pause_s, gaps):
 
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary, postmortem_markdown, report_html])
-def test_a_stated_fix_answers_the_question_of_its_own_incident(report, write):
-    others = [replace(each, resolution="") for each in report.happened[1:]]
-    summary = replace(report.doc.summary, incidents=[replace(report.lead, resolution=UNKNOWN_FIX), *others])
-    for key, is_open in ((report.lead_id, False), (others[0].incident, True)):
+def test_a_stated_fix_replaces_the_found_one_of_its_own_incident(report, write):
+    found = "The fault was fixed when the cable was plugged in."
+    summary = replace(report.doc.summary, incidents=[replace(report.lead, fix=found), *report.happened[1:]])
+    for key, is_other in ((report.lead_id, False), (report.happened[1].incident, True)):
         fix = schema.Annotation(text="Replaced the switch.", incident=key, kind="fix")
-        text = write(replace(report.doc, summary=summary, annotations=[fix]))
-        assert (UNKNOWN_FIX in " ".join(text.split())) == is_open
-        assert is_open or fix.text in text
+        text = " ".join(write(replace(report.doc, summary=summary, annotations=[fix])).split())
+        assert (found in text) == is_other
+        assert is_other or fix.text in text
 
 
 @pytest.mark.parametrize("is_own", [True, False])

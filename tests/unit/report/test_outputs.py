@@ -8,14 +8,20 @@ import pytest
 from cases import first_sentence
 from msgspec.structs import replace
 
-from pveforensics.case import document
-from pveforensics.model import AdvisedStep, NotRead, Remedy
+from pveforensics.case import document, schema
+from pveforensics.model import NotRead
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.story.compose import tell_report
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.terminal import terminal_summary
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
+
+
+def with_pressing(*remedies):
+    """Return the report of a fenced node in which these steps are left to do."""
+    steps = [schema.AdvisedStep(haste="off", remedy=remedy, immediate=True) for remedy in remedies]
+    return replace(ToldReport(document.make_document(cases.fenced())).doc, steps=steps)
 
 
 @pytest.mark.parametrize("name", EVERY)
@@ -35,7 +41,7 @@ def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     plain = re.sub(r"\\(.)", r"\1", markdown_summary(report).partition("\n\n")[0].replace("**", ""))
     assert plain == sentence
     heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)</h1>", report_html(report), re.DOTALL)[1])
-    assert " ".join(heading.split()) == " ".join(sentence.replace("&", "&amp;").split())
+    assert " ".join(sentence.replace("&", "&amp;").split()).startswith(" ".join(heading.split()))
 
 
 @pytest.mark.parametrize("is_damaged", [True, False])
@@ -43,10 +49,8 @@ def test_the_status_of_an_incomplete_analysis_is_marked(is_damaged):
     skipped = NotRead("a.tgz", "the archive is cut off", damage=is_damaged)
     whole = document.case_document(replace(cases.fenced(), not_read=(skipped,)))
     for text in (markdown_summary(whole), terminal_summary(whole)):
-        assert (" (incomplete analysis)." in text) == is_damaged
-    above_headline = report_html(whole).partition("<h1>")[0]
-    assert ("Incomplete analysis." in above_headline) == is_damaged
-    assert ('href="#sources"' in above_headline) == is_damaged
+        assert ("could not be read" in " ".join(text.split())) == is_damaged
+    assert ('<a href="#sources">See Sources.' in report_html(whole)) == is_damaged
 
 
 @pytest.mark.parametrize("payload", cases.PAYLOADS)
@@ -70,12 +74,11 @@ def test_hostile_text_renders_no_markup_in_markdown(payload):
     ],
 )
 def test_evidence_never_becomes_a_link_or_a_mention(text, parted):
-    base = cases.fenced()
-    remedy = Remedy(text, "look", caution=text)
-    steps = (AdvisedStep(remedy, "off", (base.findings[0].id,), immediate=True),)
-    ticket = markdown_summary(document.case_document(replace(base, steps=steps)))
+    ticket = markdown_summary(
+        with_pressing(schema.Remedy(text=text, step="press", command="qm start 100", caution=text))
+    )
     shown = parted.replace("|", "\u200b")
-    assert f"1. **{shown}.** {shown}.\n" in ticket
+    assert f"1. {shown}. {shown}.\n" in ticket
 
 
 @pytest.mark.parametrize("width", [60, 80, 100])
@@ -100,34 +103,31 @@ def test_no_escape_sequence_reaches_the_terminal(payload):
 
 
 def test_steps_and_answers_are_those_of_the_page():
-    base = cases.fenced()
-    remedy = Remedy("Check `it` now", "look", "pvecm status", "Mind the `gap`.", "alpha", "`Quorate: Yes`.")
-    steps = (
-        AdvisedStep(remedy, "off", (base.findings[0].id,), immediate=True),
-        AdvisedStep(Remedy("Do not restart it", "hold"), "cause", (base.findings[0].id,)),
+    keys = {"command": "pvecm status", "caution": "Mind the `gap`.", "node": "alpha", "expect": "`Quorate: Yes`."}
+    whole = with_pressing(
+        schema.Remedy(text="Check `it` now", step="press", **keys), schema.Remedy(text="Do not restart it", step="hold")
     )
-    whole = document.case_document(replace(base, steps=steps))
     ticket, terminal, page = markdown_summary(whole), terminal_summary(whole), report_html(whole)
-    assert "1. **Check `it` now.** Mind the `gap`.\n   On alpha: `pvecm status`\n   Expected: `Quorate: Yes`." in ticket
+    assert "1. Check `it` now. Mind the `gap`.\n   On alpha: `pvecm status`\n   Expected: `Quorate: Yes`." in ticket
     assert "1  Check it now. Mind the gap.\n     on alpha:  pvecm status\n   Expected: Quorate: Yes.\n" in terminal
     assert "\nCaution: Do not restart it.\n" in terminal
     assert "<span>on alpha</span><code>pvecm status</code>" in page
     for output in (ticket, terminal, page):
-        assert "what happened" in output.lower()
-        assert "Recent changes" not in output
+        assert "Do not restart it." in output
 
 
 def test_where_nothing_failed_there_is_nothing_to_do():
     terminal = terminal_summary(document.case_document(cases.planned()))
-    assert "WHAT TO DO\nNow: No action required." in terminal
+    assert "WHAT TO DO" not in terminal
+    assert "FOLLOW-UP" not in terminal
     assert terminal.startswith("No failure was found")
 
 
 def test_only_a_command_itself_may_overflow_a_narrow_terminal():
-    base = cases.fenced()
     nodes = ", ".join(f"hypervisor-{number}.example.net" for number in range(5))
     short, long = "pvecm status", f"journalctl {'-u corosync ' * 6}--no-pager"
-    remedies = (Remedy(f"Check /{'x' * 90}", "look", command, node=nodes) for command in (short, long))
-    steps = tuple(AdvisedStep(remedy, "off", (base.findings[0].id,), immediate=True) for remedy in remedies)
-    text = terminal_summary(document.case_document(replace(base, steps=steps)), 60, wraps_logs=True)
+    remedies = (
+        schema.Remedy(text=f"Check /{'x' * 90}", step="press", command=command, node=nodes) for command in (short, long)
+    )
+    text = terminal_summary(with_pressing(*remedies), 60, wraps_logs=True)
     assert [line.strip() for line in text.splitlines() if len(line) > 60] == [long]

@@ -14,9 +14,9 @@ from pveforensics.case.document import case_document, document_json, load_docume
 from pveforensics.model import Acceptance
 from pveforensics.report.content import location_of
 from pveforensics.report.jira import JiraMarkup, jira_summary
+from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.postmortem import _describe_equals, postmortem_markdown
-from pveforensics.report.story.compose import tell_report
-from pveforensics.report.what_to_do import action_of
+from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
 from pveforensics.summary.migration import lead_with_time
@@ -47,8 +47,7 @@ def test_an_outage_is_filled_in_from_the_logs():
     document = tell_report(make_document(cases.fenced())).doc
     sections = sections_of(cases.fenced())
     assert document.summary.headline in sections["Summary"]
-    assert "No outage" not in sections["Summary"]
-    assert "| VM 100 | files | Down, restarted on beta |" in sections["Impact"]
+    assert "1 guest was unavailable" in sections["Impact"]
     times = re.findall(r"(?m)^\| (\d\d:\d\d:\d\d) \|", sections["Timeline"])
     assert (times, len(times)) == (sorted(times), len(document.story))
     tasks = re.findall(r"(?m)^- \[ \] .*", sections["Action items"])
@@ -60,15 +59,16 @@ def test_an_outage_is_filled_in_from_the_logs():
 
 
 @pytest.mark.parametrize("make_case", [cases.planned, cases.nothing])
-def test_the_summary_says_that_there_was_no_outage(make_case):
-    assert "No outage was found" in sections_of(make_case())["Summary"]
+def test_the_summary_says_that_there_was_no_failure(make_case):
+    sections = sections_of(make_case())
+    assert "No failure was found" in sections["Summary"]
+    assert "[ ]" not in sections["Action items"]
 
 
-def test_no_outage_is_denied_without_evidence_or_while_a_guest_is_down():
-    assert "do not show whether there was an outage" in sections_of(cases.empty())["Summary"]
-    document = tell_report(make_document(cases.nothing())).doc
-    at_end = replace(document.at_end, guests=[schema.GuestAtEnd(guest="vm:7", state="down")])
-    assert "No outage" not in postmortem_markdown(replace(document, at_end=at_end))
+def test_no_failure_is_denied_without_evidence():
+    sections = sections_of(cases.empty())
+    assert "could not be assessed" in sections["Summary"]
+    assert not re.search("No (outage|failure)", "".join(sections.values()))
 
 
 def test_each_other_outage_has_one_line_and_no_events():
@@ -91,55 +91,38 @@ def test_a_finding_of_several_nodes_is_summarized_once(switch_outage):
     assert re.search(r"self-fence.*\n.*also found on hv0\d and hv0\d", root_cause)
 
 
-def test_a_guest_that_a_user_stopped_has_a_cause_and_no_all_clear():
-    document = tell_report(make_document(cases.nothing())).doc
-    cause = schema.IncidentCause(text="helpdesk stopped it.")
-    stop = schema.IncidentSummary(incident="i-1", category="planned", cause=cause, impact="It was requested.", rank=1)
-    text = postmortem_markdown(replace(document, summary=replace(document.summary, incident="i-1", incidents=[stop])))
-    assert f"## Root cause\n\n{cause.text}" in text
-    assert not re.search("No outage|No unplanned impact|no root cause", text)
+def test_a_guest_that_a_user_stopped_has_its_request_as_the_cause():
+    report = ToldReport(make_document(recording_case("wrong-guest-stopped")))
+    root_cause = split_sections(report)["Root cause"]
+    assert report.lead.category == "planned"
+    assert root_cause.strip().startswith(
+        MARKDOWN.prose(report.story.statements[0].text, report.clock_for(report.story))
+    )
+    assert "No root cause" not in root_cause
 
 
 def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
     sections = split_sections(switch_outage)
     assert "09:52" in sections.pop("Summary")
     assert not re.search("09:5[2-7]:|pvescheduler|backup of CT 200", "".join(sections.values()))
-    assert sections["Action items"].count("corosync-cfgtool -n") == 1
+    assert sections["Action items"].count("Add a redundant corosync link") == 1
 
 
 def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
     sections = split_sections(switch_outage)
-    assert re.findall(r"(?m)^\| (\S+) \|.*(?:quorum again|regained quorum)", sections["Timeline"]) == ["10:01:47"]
-    assert "started VM 104 on hv03. It was running again at 10:05:58" in sections["Resolution"]
+    assert re.findall(r"(?m)^\|[^|]* (\S+) \|.*were back in the cluster", sections["Timeline"]) == ["10:01:47"]
+    assert re.search(r"10:05 .*started VM 104 on hv03", sections["Resolution"])
 
 
-def test_the_repair_of_another_problem_keeps_its_caution_and_protects_data():
+def test_the_repair_of_another_problem_appears_only_to_protect_data_and_stands_apart():
     document = tell_report(make_document(cases.fenced())).doc
     step = schema.RepairStep(text="Take a snapshot.", command="zfs snapshot tank@a")
     repair = schema.Repair(goal="Save it.", cautions=["Do not migrate it."], steps=[step], findings=["f-other"])
     for stage in ("data", "guests"):
         text = postmortem_markdown(replace(document, repairs=[replace(repair, stage=stage)]))
-        assert "Do not migrate it." in text
-        assert (step.command in text) == (stage == "data")
-
-
-def test_a_failure_with_an_unknown_effect_on_a_guest_is_no_outage():
-    document = tell_report(make_document(cases.fenced())).doc
-    findings = [replace(each, class_="task_failure") for each in document.findings]
-    # Incidents without a rank get their category when the report is read.
-    unranked = [replace(incident, rank=0) for incident in document.summary.incidents]
-    document = replace(document, findings=findings, summary=replace(document.summary, incidents=unranked))
-    assert "No outage" not in postmortem_markdown(document)
-    impact = [replace(row, effect="unknown") for row in document.impact]
-    assert "No outage" in postmortem_markdown(replace(document, impact=impact))
-
-
-def test_an_immediate_action_is_not_repeated_as_a_follow_up():
-    report = tell_report(make_document(cases.fenced()))
-    first = report.immediate[0]
-    before = postmortem_markdown(report)
-    report.actions.append(first._replace(is_immediate=False, command=" ".join(reversed(first.command.split()))))
-    assert postmortem_markdown(report) == before
+        separate = text.partition("### Data at risk in a separate problem")[2].partition("\n##")[0]
+        for part in (step.command, "Do not migrate it."):
+            assert (part in separate, part in text) == (stage == "data", stage == "data")
 
 
 def test_a_saved_report_gives_the_same_texts():
@@ -174,13 +157,13 @@ def test_hostile_text_stays_text(payload):
 def test_the_jira_ticket_fits_and_is_not_evidence(name):
     ticket = jira_summary(case_document(cases.ALL[name]()))
     assert len(ticket) <= 4000
-    assert "\nh3. What to do\n" in ticket
+    assert "Times in " in ticket
     assert is_own_output(ticket.encode())
 
 
 def test_the_jira_ticket_has_a_table_and_quotes_log_lines():
-    ticket = jira_summary(case_document(cases.fenced()))
-    assert re.search(r"(?m)^\|\|\w+\|\|Event\|\|$", ticket)
+    ticket = jira_summary(make_document(recording_case("storage-full")))
+    assert "\n||What||Effect||From||Until||Duration||\n| VM 7003" in ticket
     assert re.search(r"h3\. Evidence\n\n\{noformat\}\n\S+, line \d+: ", ticket)
     assert not re.search(r"\*\*|`|###", ticket)
 
@@ -213,28 +196,21 @@ def test_the_story_of_a_guest_does_not_deny_the_outages_of_others():
     document = tell_report(make_document(cases.nothing())).doc
     finding = schema.Finding(id="f-1", class_="fencing", title="beta was fenced")
     text = postmortem_markdown(replace(document, findings=[finding], guest_story=schema.GuestStory(guest="vm:7")))
-    assert "No outage" not in text
-    assert "No failure was identified for VM 7," in text
+    assert "# Post-mortem for VM 7: " in text
     assert "fenced" not in text
 
 
-def test_checks_and_cautions_belong_to_the_item_that_is_assigned():
-    report = tell_report(make_document(cases.fenced()))
+def test_the_steps_that_are_left_are_one_item_after_their_cautions():
     remedies = (
-        ("diagnose", schema.Remedy(text="Check alpha", step="look", command="uptime")),
-        ("diagnose", schema.Remedy(text="Check beta", step="look")),
-        ("diagnose", schema.Remedy(text="Do not clear the log", step="hold")),
-        ("prevent", schema.Remedy(text="List the links", step="look", command="corosync-cfgtool -n")),
-        ("prevent", schema.Remedy(text="Add a link", step="later")),
+        schema.Remedy(text="Check alpha", step="look", command="uptime"),
+        schema.Remedy(text="Start it", step="press", command="qm start 100"),
+        schema.Remedy(text="Do not clear the log", step="hold"),
     )
-    report.actions = [action_of(remedy, None, is_immediate=True)._replace(purpose=why) for why, remedy in remedies]
-    section = postmortem_markdown(report).partition("## Action items")[2]
-    investigation, change = re.findall(r"(?m)^- \[ \] .*(?:\n  .*)*", section)
-    assert (
-        "\n  - **Caution:** Do not clear the log.\n  1. Check alpha.\n     - Command: `uptime`\n  2. " in investigation
-    )
-    assert change.startswith("- [ ] Add a link.")
-    assert "\n  - Before that: List the links.\n    - Command: `corosync-cfgtool -n`" in change
+    steps = [schema.AdvisedStep(haste="off", remedy=remedy, immediate=True) for remedy in remedies]
+    section = split_sections(replace(ToldReport(make_document(cases.fenced())).doc, steps=steps))["Action items"]
+    assert "**Caution:** Do not clear the log.\n\n- [ ] " in section
+    assert "\n  1. Check alpha.\n     `uptime`\n  2. Start it.\n     `qm start 100`" in section
+    assert section.partition("### Follow-up")[0].count("[ ]") == 1
 
 
 def test_planned_work_is_not_the_first_sign_of_a_failure():
@@ -246,14 +222,6 @@ def test_planned_work_is_not_the_first_sign_of_a_failure():
     detection = postmortem_markdown(document).partition("## Detection")[2].partition("## Resolution")[0]
     assert first.text in detection
     assert "planned" not in detection
-
-
-def test_without_a_failure_the_title_names_the_worst_risk():
-    document = tell_report(make_document(cases.nothing())).doc
-    summary = replace(document.summary, facts=[schema.KeyFact(topic="risk", answer="Corosync has only one link.")])
-    assert "# Post-mortem: Corosync has only one link (no failure found)\n" in postmortem_markdown(
-        replace(document, summary=summary)
-    )
 
 
 @pytest.mark.parametrize(("osd", "text"), [(1, "This was also found on beta."), (2, "ceph-osd@2 failed on beta.")])

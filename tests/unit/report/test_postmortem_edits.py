@@ -111,5 +111,5 @@ def test_render_writes_both_outputs(wiki, tmp_path, monkeypatch):
     (tmp_path / "case.json").write_bytes(document_json(DOCUMENT))
     result = CliRunner().invoke(app, ["render", "case.json", "--postmortem", "wiki.md", "--jira", "-"])
     assert (result.exit_code, wiki.read_text()) == (0, TEXT)
-    assert "h3. Timeline" in result.stdout
+    assert "h3. Evidence" in result.stdout
     assert "report: " not in result.stdout

@@ -57,12 +57,11 @@ FIRST, SECOND = repair("mail", 12, immediate=True), repair("shop", 3, immediate=
 
 
 @pytest.mark.parametrize("write", [terminal_answer, terminal_summary, markdown_summary, jira_summary])
-def test_a_summary_has_the_first_repair_whole_and_the_goal_of_the_next(write: Output) -> None:
+def test_a_summary_has_the_first_repair_whole_and_none_that_can_wait(write: Output) -> None:
     text = write(report(FIRST, SECOND))
     assert (counts(text, FIRST), counts(text, SECOND)) == ({1}, {0})
-    assert all(part in text for part in ("Repair: Save shop.", "Keep shop.", "in the full report"))
+    assert ("Keep mail." in text, "Keep shop." in text) == (True, False)
     assert "A copy" not in text
-    assert "No immediate action" not in text
 
 
 def test_a_full_terminal_keeps_the_whole_plan_and_its_cautions() -> None:
@@ -84,15 +83,25 @@ def test_repairs_and_actions_form_one_numbered_list(write: Output) -> None:
     text = write(replace(document, steps=[before, *document.steps[1:], after]))
     numbered = re.findall(r"^(\d)\W+(\w+)", text, re.MULTILINE)
     assert numbered == [("1", "Fix"), ("2", "Check"), ("3", "Check"), ("4", "Test")]
-    assert text.index("Test") < text.index("Save shop")
 
 
-@pytest.mark.parametrize(("stage", "is_brief"), [("guests", True), ("data", False)])
-def test_a_long_plan_loses_its_fallbacks_unless_data_is_at_risk(stage: str, *, is_brief: bool) -> None:
+def test_a_long_plan_keeps_its_fallbacks() -> None:
     steps = [replace(step, role="verify", expect="Listed.", otherwise="Ask.") for step in FIRST.steps]
-    text = terminal_answer(report(replace(FIRST, steps=steps, stage=stage)), 100)
-    assert (counts(text, FIRST), text.count("Listed.")) == ({1}, len(steps))
-    assert (len(text.splitlines()) < 40, "Ask." not in text) == (is_brief, is_brief)
+    text = terminal_answer(report(replace(FIRST, steps=steps)), 100)
+    assert (counts(text, FIRST), text.count("Expected: Listed. Otherwise: Ask.")) == ({1}, len(steps))
+
+
+@pytest.mark.parametrize("write", [terminal_answer, terminal_summary, markdown_summary, jira_summary])
+@pytest.mark.parametrize("stage", ["data", "guests"])
+def test_the_repair_of_another_problem_is_named_only_as_a_hazard(write: Output, stage: str) -> None:
+    other = replace(SECOND, immediate=True, stage=stage, findings=["f-other"], requires=[])
+    text = write(report(replace(FIRST, requires=[]), other))
+    is_hazard = stage == "data"
+    above, _, own = re.split(r"(?i)(what to do)", text)
+    assert ("The report has the steps and cautions of that repair: Save shop." in " ".join(above.split())) == is_hazard
+    assert (counts(own, FIRST), "shop" in own) == ({1}, False)
+    is_whole = is_hazard and write is terminal_summary
+    assert (counts(above, other), "Keep shop." in above) == ({int(is_whole)}, is_whole)
 
 
 def test_a_command_for_several_nodes_appears_once() -> None:
@@ -125,7 +134,7 @@ def test_a_ticket_never_has_a_part_of_an_ordinary_repair(write: Output) -> None:
         (shown,) = counts(text, long)
         assert len(text) <= LIMIT
         assert "Keep mail." in text
-        assert shown or "Follow the steps in the full report" in text
+        assert shown or "Follow the steps in the report" in text
         outcomes.add(shown)
     assert outcomes == {0, 1}
 
@@ -174,14 +183,12 @@ def bulk_leftover(rows: int) -> schema.Repair:
     return replace(leftover, stage="leftovers", table=table, cautions=[*leftover.cautions, FOR_EVERY_ROW])
 
 
-@pytest.mark.parametrize(("rows", "numbers"), [(5, "123456"), (50, "1234")])
-def test_a_leftover_keeps_its_table_only_if_the_terminal_has_room(rows: int, numbers: str) -> None:
-    document = report(repair("wiki", 3, immediate=True), bulk_leftover(rows))
+def test_a_leftover_keeps_its_table_and_its_numbers() -> None:
+    document = report(repair("wiki", 3, immediate=True), bulk_leftover(50))
     action = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Test"), immediate=True)
     text = terminal_answer(replace(document, steps=[*document.steps, action]))
-    assert "".join(re.findall(r"^(\d) ", text, re.MULTILINE)) == numbers
-    assert ("VM 104" in text, "first row" in text) == (rows == 5, rows == 5)
-    assert all(part in text for part in ("Follow-up: Save options.", "Keep options."))
+    assert "".join(re.findall(r"^(\d) ", text, re.MULTILINE)) == "123456"
+    assert all(part in text for part in ("Follow-up: Save options.", "Keep options.", "VM 149", "first row"))
 
 
 def test_an_urgent_repair_keeps_its_table_in_a_full_terminal() -> None:

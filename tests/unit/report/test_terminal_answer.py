@@ -9,22 +9,27 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import main
+from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
+from pveforensics.report.text_reading import TextReading
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
 
 def test_a_recorded_outage_fits_on_one_screen():
     document = make_document(recording_case("qemu-process-killed"))
     answer = terminal_answer(document)
-    assert len(answer.splitlines()) <= ANSWER_LINES
+    story = answer.partition("WHAT TO DO")[0]
+    assert len(story.splitlines()) <= ANSWER_LINES
     assert answer.split("\n\n")[0].split() == document.summary.headline.split()
     parts = ("Ongoing at 10:", "Times in CET", "qm start 103", "Add -v")
     assert tuple(sorted(parts, key=answer.index)) == parts
     assert "09:52" in answer or "2 other outages" in answer
-    free_lines = ANSWER_LINES - len(answer.splitlines())
-    assert len(terminal_answer(document, followed_by="x" * (80 * free_lines + 1))) < len(answer)
+    crowded = terminal_answer(document, followed_by="x" * 80 * ANSWER_LINES)
+    assert ("\nIMPACT\n" in answer, "\nIMPACT\n" in crowded) == (True, False)
+    assert "The report lists 1 impact row" in crowded
+    assert crowded.partition("WHAT TO DO")[2].split("\n\n")[0] == answer.partition("WHAT TO DO")[2].split("\n\n")[0]
 
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
@@ -43,13 +48,30 @@ def test_a_saved_summary_is_not_evidence(name):
         assert is_own_output(text.encode())
 
 
-@pytest.mark.parametrize("status", ["No new failure", "Recovered from this incident", "Running again", "Still stopped"])
-def test_a_saved_summary_is_recognized_with_a_rare_status(monkeypatch, status):
-    monkeypatch.setattr(ToldReport, "status_name", status)
-    document = make_document(cases.fenced())
-    for text in (terminal_summary(document), markdown_summary(document)):
-        assert status in text
-        assert is_own_output(text.encode())
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, jira_summary])
+def test_a_saved_summary_is_recognized_whatever_its_status_is(monkeypatch, write):
+    monkeypatch.setattr(TextReading, "status", lambda _: "Half repaired.")
+    text = write(make_document(cases.fenced()))
+    assert "Half repaired." in text
+    assert is_own_output(text.encode())
+
+
+def test_a_summary_of_an_earlier_release_is_recognized_but_not_a_log_that_quotes_one():
+    assert is_own_output(b"alpha was reset.\n\nStatus: Recovered at 02:14 CET.\n\nWHAT TO DO\nNow: Nothing.\n")
+    line = "Mar 14 02:20:00 alpha report[7]: Node alpha. Saturday 14 March 2026. Times in CET.\n"
+    assert not is_own_output(f"{line}Mar 14 02:20:01 alpha systemd[1]: Started cron.service.\n".encode())
+    assert not is_own_output(line.encode())
+
+
+@pytest.mark.parametrize(
+    ("status", "line"),
+    [("recovered", "Status: Recovered, last"), ("unknown", "Status: Unknown. Recovery not confirmed as of")],
+)
+def test_scripts_find_the_name_of_the_status_before_that_of_the_story(status, line):
+    document = ToldReport(make_document(cases.fenced())).doc
+    incidents = [replace(incident, status=status) for incident in document.summary.incidents]
+    summary = replace(document.summary, status=status, incidents=incidents)
+    assert f"\n\n{line}" in terminal_summary(replace(document, summary=summary))
 
 
 @pytest.mark.parametrize("command", [["demo"], ["render", "case.json"]], ids=["demo", "render"])
@@ -63,8 +85,8 @@ def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypat
     with pytest.raises(SystemExit):
         main()
     printed = capsys.readouterr().out
-    assert printed.endswith("report: out.html\n")
-    assert "\nWHAT TO DO\n" in printed
+    assert printed.endswith("\nAttach the report to the ticket.\nreport: out.html\n")
+    assert "\nWHAT HAPPENED\n" in printed
     assert ("Status: " in printed) == (mode != "terminal")
-    for section in ("IMPACT", "TIMELINE", "EVIDENCE"):
+    for section in ("TIMELINE", "EVIDENCE"):
         assert (f"\n{section}\n" in printed) == (mode != "terminal")

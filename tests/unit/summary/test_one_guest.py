@@ -96,7 +96,7 @@ def test_the_story_is_the_chain_that_led_to_the_downtime():
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
 def test_a_saved_report_shows_only_the_story(write):
     text = write(json.loads(document_json(make_document(after_outage("105")))))
-    assert "1 other failure" in " ".join(text.split())
+    assert "VM 105 (ledger) went down" in text
     assert "1050" not in text
     assert "memory" not in text
 
@@ -145,7 +145,7 @@ def test_the_unplanned_downtime_leads_and_every_downtime_has_a_row():
     assert "81 s" in case.summary.headline
     assert case.summary.headline.endswith("The logs also show 1 planned stop.")
     assert [each.planned for each in case.guest_story.down] == [False, True]
-    assert terminal_summary(make_document(case)).count("VM 105 (ledger):") == 2
+    assert [row.guest for row in case.impact] == ["vm:105"] * 2
 
 
 def test_the_headline_keeps_to_its_limit_however_much_there_is_to_say():

@@ -6,7 +6,6 @@ from small_cases import DAY_S, account, at, downtime, finding, line, reset, seve
 from pveforensics.case.document import make_document
 from pveforensics.excerpts.steps import IncidentSteps
 from pveforensics.model import Course, Criticality, Event, GuestEffect, Headline
-from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_summary
 
 FAILED_BACKUP = {
@@ -39,11 +38,9 @@ def test_the_headline_names_the_newest_outage_and_the_first_screen_also_the_wors
     assert "(impact: major)" in summary.worse_outage
 
 
-@pytest.mark.parametrize("output", [terminal_summary, markdown_summary])
-def test_the_texts_list_the_outages(output):
-    text = " ".join(output(make_document(several_outages())).split())
-    assert "Earlier, on 18 Mar at about 02:00, beta was reset by its watchdog." in text
-    assert "2 warnings without logged downtime" in text
+def test_the_terminal_lists_the_outages():
+    text = " ".join(terminal_summary(make_document(several_outages())).split())
+    assert "- beta was reset by its watchdog (18 Mar 02:00" in text
 
 
 @pytest.mark.parametrize(
@@ -120,8 +117,7 @@ def test_a_serious_risk_leads_only_over_a_minor_failure_that_is_old(day, is_risk
     start = day * DAY_S
     case = weeks(finding(start=start, end=start, **FAILED_BACKUP), risk)
     assert (case.summary.findings == (risk.id,)) == is_risk_leading
-    text = " ".join(terminal_summary(make_document(case)).split())
-    assert ("This is a risk, not a failure." in text) == is_risk_leading
+    assert ("This is a risk, not a failure." in case.summary.impact_reason) == is_risk_leading
 
 
 def test_a_worse_outage_of_the_same_day_leads_and_the_newer_one_is_named():

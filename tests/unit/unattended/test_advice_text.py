@@ -1,16 +1,16 @@
 """A mail may name a repair instead of showing it, but it never hides that data is at risk."""
 
 import pytest
+from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import RepairStage
 from pveforensics.report.repairs import display_repairs, select_repairs
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.unattended.advice_text import advice_part
-from pveforensics.unattended.boot_text import _defer_repairs
+from pveforensics.unattended.boot_text import mail_parts
 from pveforensics.unattended.mail_text import MailPart, fit_parts
 
-OWN = schema.Repair(goal="Start VM 100", findings=["own"], immediate=True)
 OTHER = schema.Repair(goal="Restore quorum", findings=["other"], immediate=True)
 RESCUE = schema.Repair(
     goal="Save the newer disk", stage=RepairStage.DATA, cautions=["Do not migrate"], findings=["other"], immediate=True
@@ -27,9 +27,9 @@ def test_the_warning_about_data_is_never_displaced(preceding, has_details):
     assert ("Repair: Save the newer disk.\nCaution: Do not migrate." in text) == has_details
 
 
-@pytest.mark.parametrize(
-    ("repairs", "are_whole"),
-    [([OTHER], [False]), ([OWN, OTHER], [True, False]), ([OTHER, OWN], [True, True]), ([RESCUE], [True])],
-)
-def test_the_boot_mail_shows_the_repair_of_another_incident_only_if_it_must_come_first(repairs, are_whole):
-    assert [repair.immediate for repair in _defer_repairs(repairs, {"other"})] == are_whole
+@pytest.mark.parametrize(("other", "is_named"), [(OTHER, False), (RESCUE, True)])
+def test_the_short_boot_mail_names_the_repair_of_another_problem_only_if_it_saves_data(other, is_named):
+    summary = schema.Summary(headline="A failure.", impact_level="major")
+    document = schema.Document(schema=schema.SCHEMA, summary=summary, repairs=[replace(other, id="r-1")])
+    text = " ".join(fit_parts(mail_parts(ToldReport(document), []), 1800).split())
+    assert (other.goal in text, "puts data at risk" in text) == (is_named, is_named)

@@ -37,8 +37,8 @@ def test_the_requested_reboot_leads_although_another_is_newer(result, capsys):
     _, summary, findings, _ = analyze_reboots(result, (after("beta", 0), after("Gamma", 0)), "/no/accept.yaml")
     assert summary.startswith("gamma was reset")
     assert [finding.subject for finding in findings if finding.rule == "self-fence"] == ["node:gamma"]
-    assert "OTHER INCIDENTS" not in summary
-    assert "The full report lists 1 other outage.\n\nACCEPT_FILE is ignored" in summary
+    assert "--at=" not in summary
+    assert "The report lists 1 other outage.\n\nACCEPT_FILE is ignored" in summary
     assert (result / "report.html").exists()
     assert "ACCEPT_FILE is ignored" in capsys.readouterr().err
 
@@ -61,7 +61,8 @@ def test_separate_reboots_are_not_told_as_one(result):
     outcome, summary, _, _ = analyze_reboots(result, (after("gamma", 0), after("alpha", 0)), "")
     assert outcome.index("Cause on gamma: ") < outcome.index("Cause on alpha: ")
     first, second = summary.split("SEPARATE INCIDENT\n")
-    assert "alpha was reset" not in first
+    assert "A later, separate outage: alpha was reset" in " ".join(first.split())
+    assert "alpha was reset" not in first.partition("\nIMPACT\n")[2]
     assert second.startswith("alpha was reset")
     assert "other outage" not in summary
 

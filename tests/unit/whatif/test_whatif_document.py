@@ -106,12 +106,11 @@ def test_uncertain_failures_are_counted_separately(bad, uncertain, sentence):
     assert count_bad_failures(bad, uncertain, 9) == sentence
 
 
-def test_every_form_of_the_post_mortem_has_the_line(bundle):
+def test_every_long_output_has_the_line(bundle):
     case = pf.analyze(bundle)
     assert json.loads(case.to_json())["next_failure"]["fail"] == ["link:0"]
     terminal = " ".join(terminal_summary(case.document).split())
-    for text in (case.to_html(), case.to_markdown(), case.to_jira(), case.to_postmortem(), terminal):
-        assert "Next time:" in text
+    for text in (case.to_html(), case.to_postmortem(), terminal):
         assert LINE in text
     assert "Next time" not in terminal_summary(replace(case.document, next_failure=None))
 

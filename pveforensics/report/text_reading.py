@@ -1,0 +1,188 @@
+"""The story as the text outputs read it: in paragraphs, rows and steps, which each of them only has to format."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from functools import cached_property
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.model import join_names
+from pveforensics.model.response import ActionResult
+from pveforensics.model.wording import count_words
+from pveforensics.report.clock import ReportClock, timestamp
+from pveforensics.report.impact_table import UNKNOWN
+from pveforensics.report.labels import NARRATIVE_PARTS, STATEMENTS
+from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
+from pveforensics.report.safe_text import show_command
+from pveforensics.report.story.reading import TeamReading
+from pveforensics.report.story.statements import StatementKind
+
+LIST_LENGTHS = (12, 6, 3, 0)
+"""How many rows and steps a text with a limit tries to show. A story has no more than the first of these."""
+_CREDITED = (ActionResult.ENDED, ActionResult.PREPARED)
+
+
+class Passage(NamedTuple):
+    """Sentences after a label that may be empty, with the clock and the time from which they are dated."""
+
+    sentences: Sequence[str]
+    clock: ReportClock
+    near: int | None
+    label: str = ""
+
+    @property
+    def plain(self) -> str:
+        """The passage without any markup."""
+        text = " ".join(plain_prose(sentence, self.clock, self.near) for sentence in self.sentences)
+        return f"{self.label}: {text}" if self.label else text
+
+
+class TextReading(TeamReading):
+    """The story of one incident for a text that begins with its `headline`."""
+
+    @property
+    def headline(self) -> Passage:
+        """The first paragraph. Scripts compare it with `summary.headline`, so nothing in it is rounded."""
+        if self.story.incident != self.report.lead_id:
+            return self._passage([self.title.text])
+        return Passage([self.report.summary.headline], self.report.clock, self.near)
+
+    def _after_headline(self, statements: Iterable[schema.StoryStatement]) -> list[schema.StoryStatement]:
+        """Return the statements that the headline does not have already. It consists of the story's first ones."""
+        return [statement for statement in statements if statement.text not in self.headline.sentences[0]]
+
+    def _passage(self, sentences: Iterable[str], label: str = "") -> Passage:
+        return Passage(list(sentences), self.clock, self.near, label)
+
+    def _joined(self, statements: Sequence[schema.StoryStatement], label: str = "") -> list[Passage]:
+        return [self._passage((each.text for each in statements), label)] if statements else []
+
+    def _separate(self, statements: Iterable[schema.StoryStatement]) -> list[Passage]:
+        return [self._passage([each.text], each.label) for each in statements]
+
+    @property
+    def introduction(self) -> list[Passage]:
+        """What follows the headline: who was affected, what began the outage and what fixed it."""
+        return self._joined(self._after_headline(self.lead))
+
+    @property
+    def present_state(self) -> Passage:
+        """What follows the status."""
+        return self._passage(each.text for each in self.state)
+
+    @property
+    def alert_lines(self) -> list[Passage]:
+        """The guests that are still affected, and the data that is lost or at risk."""
+        return self._separate(self._after_headline(self.alerts))
+
+    @property
+    def warnings(self) -> list[Passage]:
+        """The alerts and the lines about other incidents, which no text leaves out."""
+        matters = (self._passage([each.text, *self._name_repair(each.repair)]) for each in self.other_matters)
+        return [*self.alert_lines, *matters]
+
+    def _name_repair(self, key: str) -> list[str]:
+        goals = [as_sentence(each.goal) for each in self.report.doc.repairs or () if key and each.id == key]
+        return [f"The report has the steps and cautions of that repair: {goal}" for goal in goals]
+
+    @property
+    def context(self) -> str:
+        """The system, the day and the time zone. `is_own_output` recognizes a saved summary by its end."""
+        return f"{''.join(self.report.subject)}. {self.clock.day_line}. {self.clock.zone_line}."
+
+    def table(self, most: int) -> list[list[str]]:
+        """Return the header and up to `most` rows of the impact table, or nothing. What lasts is left out last."""
+        shown = sorted(self.rows, key=lambda row: not row.ongoing)[:most]
+        cells = ("what", "effect", *self.columns)
+        rows = [[self._write_cell(row, cell) for cell in cells] for row in self.rows if row in shown]
+        return [["What", "Effect", *self.columns.values()], *rows] if rows else []
+
+    def _write_cell(self, row: schema.StoryImpact, cell: str) -> str:
+        clock = self.list_clock.with_dates() if cell == "last_backup" else self.list_clock
+        return plain_prose(getattr(row, cell), clock, self.near)
+
+    @property
+    def other_effects(self) -> list[Passage]:
+        """What follows the impact table."""
+        return self._separate(self.effects)
+
+    @property
+    def explanation(self) -> list[Passage]:
+        """What happened, the stated cause and the open questions."""
+        events = (passage._replace(clock=self.events_clock) for passage in self._joined(self.events))
+        questions = self._joined(self.questions, NARRATIVE_PARTS["unknown"])
+        return [*events, *self.quoted_cause, *questions]
+
+    @property
+    def key_facts(self) -> list[Passage]:
+        """What was checked, and what the bundle lacks."""
+        return self._separate(self.scope)
+
+    @property
+    def quoted_cause(self) -> list[Passage]:
+        """The cause as the administrator stated it, if at all."""
+        return self._joined([self.stated_cause], STATEMENTS["cause"]) if self.stated_cause else []
+
+    @property
+    def quoted_fix(self) -> list[Passage]:
+        """The fix as the administrator stated it, if at all."""
+        return self._joined([self.stated_fix], STATEMENTS["fix"]) if self.stated_fix else []
+
+    def dated_steps(self, most: int) -> list[tuple[str, Passage]]:
+        """Return up to `most` steps after their times. Those of the repair are left out last."""
+        shown = sorted(self.steps, key=lambda step: step.result not in _CREDITED)[:most]
+        return [
+            (plain_prose(timestamp(step.at), self.list_clock), Passage([step.text], self.clock, time_us(step.at)))
+            for step in self.steps
+            if step in shown
+        ]
+
+    @property
+    def dated_notes(self) -> list[Passage]:
+        """The notes of the administrator."""
+        labels = (f"Note ({plain_prose(timestamp(note.at), self.clock)})" if note.at else "Note" for note in self.notes)
+        return [self._passage([note.text], label) for note, label in zip(self.notes, labels, strict=True)]
+
+    @property
+    def further_steps(self) -> list[DisplayedStep]:
+        """The steps that continue the numbered list of the repairs."""
+        return list(map(_display, self.actions))
+
+    @property
+    def goals(self) -> list[DisplayedStep]:
+        """The follow-ups. A check has its command."""
+        return list(map(_display, self.follow_ups))
+
+    @property
+    def advice_on_goals(self) -> str:
+        """The sentence after the follow-ups, which have neither the steps nor the cautions of a change."""
+        has_change = any(goal.kind == StatementKind.CHANGE for goal in self.follow_ups)
+        return "Read the cautions in the report before any change." if has_change else ""
+
+    @cached_property
+    def separate_repairs(self) -> RepairSelection:
+        """The repairs of other problems that save data, with any steps that must precede them."""
+        others = [repair for repair in self.report.repairs if repair.id not in self.story.repairs]
+        saving = {repair.id for repair in others if repair.protects_data}
+        return RepairSelection([repair for repair in others if repair.id in saving])
+
+    def name_omissions(self, most: int) -> str:
+        """Return what a text with lists of this length leaves to the report, or nothing."""
+        more = "more " if most else ""
+        counts = {f"{more}impact row": len(self.rows[most:]), f"{more}action": len(self.steps[most:])}
+        omitted = [count_words(count, noun) for noun, count in counts.items() if count]
+        return f"The report lists {join_names(omitted)}." if omitted else ""
+
+
+def describe_rows(table: Sequence[Sequence[str]]) -> Iterator[str]:
+    """Yield each row of an impact table as one line, without the cells that are unknown."""
+    for what, effect, *cells in table[1:]:
+        known = ((title, cell) for title, cell in zip(table[0][2:], cells, strict=True) if cell not in ("", UNKNOWN))
+        yield " ".join((f"{what}: {as_sentence(effect)}", *(f"{title}: {cell}." for title, cell in known)))
+
+
+def _display(statement: schema.StoryStatement) -> DisplayedStep:
+    command = statement.command
+    parts = [StepPart(command.node, show_command(command.line), command.expected)] if command else []
+    return DisplayedStep(statement.text, parts)
