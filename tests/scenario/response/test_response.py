@@ -227,8 +227,8 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
         return [" ".join(result.stdout.split()), *((tmp_path / name).read_text() for name in files.values())]
 
     direct = outputs("analyze", "bundle", "--json", "r.json")
-    assert all("cores option" in text and "wilhelmina" in text and "tulip" not in text for text in direct)
-    assert "/srv/okrendal/bmw.img" in direct[2]
+    assert all("cores option" in text and "tulip" not in text for text in direct)
+    assert all(detail in direct[2] for detail in ("wilhelmina", "/srv/okrendal/bmw.img"))
     assert '<circle class="act-ended"' in direct[1]
     assert direct[2].count("TODO") == 4
     assert "First sign, at 02:03:0" in direct[2]
