@@ -8,7 +8,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.prose import split_prose
 from pveforensics.report.repairs import DisplayedRepair, DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.report.text_reading import Passage
+from pveforensics.report.text_reading import StoryPassage
 
 ZERO_WIDTH_SPACE = "\u200b"
 
@@ -76,7 +76,7 @@ class MarkupWriter:
         """Return a sentence for a table. It has no code, because a `|` ends a cell even inside a code span."""
         return self.markup.prose(text.replace("`", ""), clock or self.clock, near)
 
-    def _passage(self, passage: Passage) -> str:
+    def _passage(self, passage: StoryPassage) -> str:
         text = " ".join(self.markup.prose(sentence, passage.clock, passage.near) for sentence in passage.sentences)
         return self._labeled(passage.label, text)
 

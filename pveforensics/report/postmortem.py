@@ -23,7 +23,7 @@ from pveforensics.report.response import RESULTS, describe_note, with_notes
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.story.statements import StatementKind
-from pveforensics.report.text_reading import LIST_LENGTHS, Passage, TextReading
+from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
 
@@ -58,14 +58,14 @@ class _Postmortem(MarkupWriter):
             yield f"## {title}"
             yield from section
 
-    def _write(self, *passages: Passage) -> Iterator[str]:
+    def _write(self, *passages: StoryPassage) -> Iterator[str]:
         return map(self._passage, passages)
 
     def _facts(self, *topics: str) -> Iterator[str]:
         """Yield the key facts about these topics, unless the story has them."""
-        told = {fact.label for fact in self.reading.scope}
+        in_story = {fact.label for fact in self.reading.scope}
         for fact in self.report.summary.facts:
-            if fact.topic in topics and label_of(TOPICS, fact.topic) not in told:
+            if fact.topic in topics and label_of(TOPICS, fact.topic) not in in_story:
                 text = self._prose(f"{fact.answer} {fact.detail}", self.report.near(fact.findings))
                 yield self._labeled(label_of(TOPICS, fact.topic), text)
 

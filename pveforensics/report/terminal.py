@@ -18,7 +18,7 @@ from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.response import step_text
 from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_behind, wrap_lines
 from pveforensics.report.story.compose import ToldReport, tell_report
-from pveforensics.report.text_reading import LIST_LENGTHS, Passage, TextReading, describe_rows
+from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading, describe_rows
 from pveforensics.report.text_screen import BOLD, BULLET, RED, WIDTH, TextScreen, join_blocks, verbatim_line
 
 ANSWER_LINES = 39  # The path of the report follows.
@@ -56,12 +56,12 @@ def terminal_answer(
     A repair does not count, and other incidents never displace the last few rows and steps.
     """
     screen = _Screen(TextReading(tell_report(document)), width, colour=colour, wraps_logs=True)
-    room = ANSWER_LINES - _count_rows(followed_by, screen.width)
+    free_rows = ANSWER_LINES - _count_rows(followed_by, screen.width)
     others = screen.other_incidents(has_options=True)
 
     def fits(most: int) -> bool:
         counted = others if most > _FEW else []
-        return _count_rows(join_blocks(screen.answer(most, [], counted)), screen.width) <= room
+        return _count_rows(join_blocks(screen.answer(most, [], counted)), screen.width) <= free_rows
 
     repair = screen.repair(screen.reading.repairs.without_alternatives())
     return join_blocks(screen.answer(next(filter(fits, LIST_LENGTHS), 0), repair, others))
@@ -113,7 +113,7 @@ class _Screen(TextScreen):
             yield self._unrecognized_errors()
         yield self._wrap(f"{self.reading.name_omissions(most)} Add -v for more details.")
 
-    def _write(self, passages: Iterable[Passage]) -> list[str]:
+    def _write(self, passages: Iterable[StoryPassage]) -> list[str]:
         return [line for passage in passages for line in wrap_lines(passage.plain, self.prose_width)]
 
     def _painted(self, text: str, style: str) -> list[str]:
@@ -153,14 +153,14 @@ class _Screen(TextScreen):
         """Yield the rows in columns, of which the first is wrapped. If that leaves it no room, they become a list."""
         rows = [list(map(as_one_line, row)) for row in table]
         widths = [max(map(len, column)) + 2 for column in zip(*rows, strict=True)]
-        room = self.prose_width - sum(widths[1:])
-        if room < _NARROWEST_NAMES:
+        name_width = self.prose_width - sum(widths[1:])
+        if name_width < _NARROWEST_NAMES:
             yield from (line for row in describe_rows(rows) for line in wrap_behind(BULLET, row, self.prose_width))
             return
         for what, *cells in rows:
-            first, *rest = wrap_lines(what, room, rest="  ") or [""]
+            first, *rest = wrap_lines(what, name_width, rest="  ") or [""]
             padded = (cell.ljust(width) for cell, width in zip(cells, widths[1:], strict=True))
-            yield f"{first:<{min(widths[0], room + 2)}}{''.join(padded)}".rstrip()
+            yield f"{first:<{min(widths[0], name_width + 2)}}{''.join(padded)}".rstrip()
             yield from rest
 
     def _dated_lines(self, rows: Sequence[tuple[str, str]]) -> Iterator[str]:
@@ -256,7 +256,7 @@ class _Screen(TextScreen):
 
     def _unrecognized_errors(self) -> list[str]:
         errors = self.report.unrecognized_errors
-        lines = []
+        lines: list[str] = []
         for error in errors[:_MOST_ERRORS]:
             lines += (*self._wrap(describe_occurrences(error)), *self._quote(error.text))
         if more := len(errors[_MOST_ERRORS:]):

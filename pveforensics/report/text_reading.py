@@ -23,7 +23,7 @@ LIST_LENGTHS = (12, 6, 3, 0)
 _CREDITED = (ActionResult.ENDED, ActionResult.PREPARED)
 
 
-class Passage(NamedTuple):
+class StoryPassage(NamedTuple):
     """Sentences after a label that may be empty, with the clock and the time from which they are dated."""
 
     sentences: Sequence[str]
@@ -42,42 +42,42 @@ class TextReading(TeamReading):
     """The story of one incident for a text that begins with its `headline`."""
 
     @property
-    def headline(self) -> Passage:
+    def headline(self) -> StoryPassage:
         """The first paragraph. Scripts compare it with `summary.headline`, so nothing in it is rounded."""
         if self.story.incident != self.report.lead_id:
             return self._passage([self.title.text])
-        return Passage([self.report.summary.headline], self.report.clock, self.near)
+        return StoryPassage([self.report.summary.headline], self.report.clock, self.near)
 
     def _after_headline(self, statements: Iterable[schema.StoryStatement]) -> list[schema.StoryStatement]:
         """Return the statements that the headline does not have already. It consists of the story's first ones."""
         return [statement for statement in statements if statement.text not in self.headline.sentences[0]]
 
-    def _passage(self, sentences: Iterable[str], label: str = "") -> Passage:
-        return Passage(list(sentences), self.clock, self.near, label)
+    def _passage(self, sentences: Iterable[str], label: str = "") -> StoryPassage:
+        return StoryPassage(list(sentences), self.clock, self.near, label)
 
-    def _joined(self, statements: Sequence[schema.StoryStatement], label: str = "") -> list[Passage]:
+    def _joined(self, statements: Sequence[schema.StoryStatement], label: str = "") -> list[StoryPassage]:
         return [self._passage((each.text for each in statements), label)] if statements else []
 
-    def _separate(self, statements: Iterable[schema.StoryStatement]) -> list[Passage]:
+    def _separate(self, statements: Iterable[schema.StoryStatement]) -> list[StoryPassage]:
         return [self._passage([each.text], each.label) for each in statements]
 
     @property
-    def introduction(self) -> list[Passage]:
+    def introduction(self) -> list[StoryPassage]:
         """What follows the headline: who was affected, what began the outage and what fixed it."""
         return self._joined(self._after_headline(self.lead))
 
     @property
-    def present_state(self) -> Passage:
+    def present_state(self) -> StoryPassage:
         """What follows the status."""
         return self._passage(each.text for each in self.state)
 
     @property
-    def alert_lines(self) -> list[Passage]:
+    def alert_lines(self) -> list[StoryPassage]:
         """The guests that are still affected, and the data that is lost or at risk."""
         return self._separate(self._after_headline(self.alerts))
 
     @property
-    def warnings(self) -> list[Passage]:
+    def warnings(self) -> list[StoryPassage]:
         """The alerts and the lines about other incidents, which no text leaves out."""
         matters = (self._passage([each.text, *self._name_repair(each.repair)]) for each in self.other_matters)
         return [*self.alert_lines, *matters]
@@ -103,43 +103,43 @@ class TextReading(TeamReading):
         return plain_prose(getattr(row, cell), clock, self.near)
 
     @property
-    def other_effects(self) -> list[Passage]:
+    def other_effects(self) -> list[StoryPassage]:
         """What follows the impact table."""
         return self._separate(self.effects)
 
     @property
-    def explanation(self) -> list[Passage]:
+    def explanation(self) -> list[StoryPassage]:
         """What happened, the stated cause and the open questions."""
         events = (passage._replace(clock=self.events_clock) for passage in self._joined(self.events))
         questions = self._joined(self.questions, NARRATIVE_PARTS["unknown"])
         return [*events, *self.quoted_cause, *questions]
 
     @property
-    def key_facts(self) -> list[Passage]:
+    def key_facts(self) -> list[StoryPassage]:
         """What was checked, and what the bundle lacks."""
         return self._separate(self.scope)
 
     @property
-    def quoted_cause(self) -> list[Passage]:
+    def quoted_cause(self) -> list[StoryPassage]:
         """The cause as the administrator stated it, if at all."""
         return self._joined([self.stated_cause], STATEMENTS["cause"]) if self.stated_cause else []
 
     @property
-    def quoted_fix(self) -> list[Passage]:
+    def quoted_fix(self) -> list[StoryPassage]:
         """The fix as the administrator stated it, if at all."""
         return self._joined([self.stated_fix], STATEMENTS["fix"]) if self.stated_fix else []
 
-    def dated_steps(self, most: int) -> list[tuple[str, Passage]]:
+    def dated_steps(self, most: int) -> list[tuple[str, StoryPassage]]:
         """Return up to `most` steps after their times. Those of the repair are left out last."""
         shown = sorted(self.steps, key=lambda step: step.result not in _CREDITED)[:most]
         return [
-            (plain_prose(timestamp(step.at), self.list_clock), Passage([step.text], self.clock, time_us(step.at)))
+            (plain_prose(timestamp(step.at), self.list_clock), StoryPassage([step.text], self.clock, time_us(step.at)))
             for step in self.steps
             if step in shown
         ]
 
     @property
-    def dated_notes(self) -> list[Passage]:
+    def dated_notes(self) -> list[StoryPassage]:
         """The notes of the administrator."""
         labels = (f"Note ({plain_prose(timestamp(note.at), self.clock)})" if note.at else "Note" for note in self.notes)
         return [self._passage([note.text], label) for note, label in zip(self.notes, labels, strict=True)]

@@ -10,7 +10,7 @@ from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.text_reading import LIST_LENGTHS, Passage, TextReading
+from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading
 
 LIMIT = 4_000
 _LONGEST_SENTENCE = 600
@@ -97,7 +97,7 @@ class _TicketText(MarkupWriter):
         if layout.has_evidence:
             yield self._evidence()
 
-    def _write(self, passages: Iterable[Passage]) -> str:
+    def _write(self, passages: Iterable[StoryPassage]) -> str:
         """Return a paragraph for each passage. No sentence from the evidence may take the room of the repair."""
         limited = (
             each._replace(sentences=[_shortened(text, _LONGEST_SENTENCE) for text in each.sentences])

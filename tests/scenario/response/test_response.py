@@ -227,7 +227,7 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
         return [" ".join(result.stdout.split()), *((tmp_path / name).read_text() for name in files.values())]
 
     direct = outputs("analyze", "bundle", "--json", "r.json")
-    assert all("cores option" in text and "tulip" not in text for text in direct)
+    assert all("CPU cores of VM 100 from 8 to 2" in text and "tulip" not in text for text in direct)
     assert all(detail in direct[2] for detail in ("wilhelmina", "/srv/okrendal/bmw.img"))
     assert '<circle class="act-ended"' in direct[1]
     assert direct[2].count("TODO") == 4
@@ -235,7 +235,7 @@ def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
     assert outputs("render", "r.json")[1:] == direct[1:]
     private = ("wilhelmina", "bartholomew", "198.18.7.9", "zanzibar", "quixote", "xylophone", "okrendal", "bmw.img")
     for text in (*outputs("analyze", "bundle", "--redact"), *outputs("render", "r.json", "--redact")):
-        assert "cores option" in text
+        assert "CPU cores of VM 100 from 8 to 2" in text
         assert [name for name in private if name in text] == []
     milestones = json.loads((tmp_path / "r.json").read_text())["summary"]["incidents"][0]["milestones"]
     assert (milestones["first_action"], milestones["restored"]) == (START.plus(310).iso(), START.plus(961).iso())
