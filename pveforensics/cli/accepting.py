@@ -86,7 +86,7 @@ def report_reached_level(findings: Iterable[Rated], fail_on: str | None, *, quie
         title = mask_secrets(worst.title).rstrip(".")
         print_wrapped(f"{title} ({worst.criticality}, rule {worst.rule}{more}).", "-  ")
     if left_out := sum(map(len, groups[_MOST_LISTED:])):
-        print_wrapped(f"The full report lists {count_words(left_out, 'more finding')}.")
+        print_wrapped(f"The report lists {count_words(left_out, 'more finding')}.")
     return True
 
 

@@ -67,7 +67,7 @@ def _given_lines(line_parts: list[str]) -> Iterable[str]:
         name = shlex.quote(line_parts[0])
         raise UsageError(
             f"{line_parts[0]} is a file, not a log line. To explain its lines, run `pveforensics explain < {name}`. "
-            f"For a full report, run `pveforensics analyze {name}`."
+            f"For a report, run `pveforensics analyze {name}`."
         )
     return " ".join(line_parts).split("\n")
 

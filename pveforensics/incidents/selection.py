@@ -122,7 +122,7 @@ def _time_of_end_us(finding: Finding) -> int:
 
 
 def mark_background_errors(case: Case, lead: AssessedIncident | None) -> Case:
-    """Mark the unrecognized errors that have nothing to do with the lead. Only the full report lists them."""
+    """Mark the unrecognized errors that have nothing to do with the lead. Only the report lists them."""
     errors = []
     for error in case.unexplained:
         is_relevant = is_new_at_requested_time(case, error) or (_bears_on(error, lead) and not _is_chronic(case, error))

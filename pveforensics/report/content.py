@@ -1,20 +1,18 @@
-"""Looks up the content that the page, the ticket and the terminal summary share in a JSON report."""
+"""Looks up the record in a JSON report, from which its stories are composed and its appendix is filled."""
 
 import functools
 from collections.abc import Iterable, Mapping, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import parse_document
-from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.restore import restore_rows
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import (
-    HARMLESS_CLASSES,
     is_failure,
     is_lasting_stop,
     is_orderly_shutdown,
@@ -25,10 +23,7 @@ from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_boun
 from pveforensics.model import (
     FindingRole,
     IncidentCategory,
-    NarrativeRole,
     OutageRow,
-    Phrase,
-    Purpose,
     Status,
     join_names,
 )
@@ -37,31 +32,25 @@ from pveforensics.model.changes import SECTION_KEY, ChangeRole
 from pveforensics.model.incidents import REPORTED
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import count_words, sort_names
-from pveforensics.report.clock import ReportClock, clock_of, date_recovery, timestamp
-from pveforensics.report.completeness import has_no_system_logs, is_unjudged, may_hide_something
-from pveforensics.report.data_loss import describe_data_loss
-from pveforensics.report.guest_groups import MOST_UNGROUPED, GuestGroup, group_guests
-from pveforensics.report.labels import LEADS, NARRATIVE_PARTS, STATEMENTS, STATUSES, UNJUDGED, label_of
+from pveforensics.report.clock import clock_of, timestamp
+from pveforensics.report.completeness import is_unjudged, may_hide_something
+from pveforensics.report.guest_groups import GuestGroup, group_guests
+from pveforensics.report.labels import STATEMENTS, STATUSES, UNJUDGED, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
-from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import (
     DisplayedRepair,
-    RepairSelection,
     display_repairs,
     find_other_faults,
     find_preceding_steps,
-    select_repairs,
 )
-from pveforensics.report.response import describe_note, quote_note, with_notes
+from pveforensics.report.response import quote_note, with_notes
 from pveforensics.report.simultaneous import SimultaneousOutages
 from pveforensics.report.statements import close_questions, close_repairs, find_statements
 from pveforensics.report.subject_names import is_relevant_to_guest
-from pveforensics.report.unavailable import UnavailableCells, list_unavailable
 from pveforensics.report.what_to_do import (
     ActionGroup,
     AdvisedAction,
     action_of,
-    describe_relevant_scenario,
     group_actions,
 )
 from pveforensics.summary.migration import complete_document, complete_outages
@@ -76,57 +65,6 @@ _MOST_KNOWN_PROBLEMS = 3
 _MOST_NODE_NAMES = 5
 
 _MOST_DIFFS = 3
-_TOPICS_IN_NARRATIVE = frozenset({"root_cause", "recurrence", "confidence", "missing_evidence"})
-
-
-class Paragraph(NamedTuple):
-    """Sentences of the narrative that are shown together, after a label that may be empty."""
-
-    label: str
-    sentences: Sequence[schema.NarrativeSentence]
-    clock: ReportClock
-
-    @property
-    def text(self) -> str:
-        """The sentences without their links."""
-        return " ".join(sentence.text for sentence in self.sentences)
-
-
-def paragraphs_of(narrative: Sequence[schema.NarrativeSentence], clock: ReportClock) -> list[Paragraph]:
-    """Return what happened, why it became an outage, and what is unknown. A part without sentences is left out."""
-    by_label = group_by_key((NARRATIVE_PARTS.get(sentence.role, ""), sentence) for sentence in narrative)
-    paragraphs = []
-    for label in ("", *NARRATIVE_PARTS.values()):
-        if sentences := by_label.get(label):
-            times = (time for sentence in sentences for time in times_in(sentence.text, clock))
-            shared_clock = clock.for_list(times)
-            paragraphs += [Paragraph(label, part, shared_clock) for part in _split_paragraphs(sentences)]
-    return paragraphs
-
-
-def paragraph_of_leads(
-    incident: schema.IncidentSummary | None, clock: ReportClock, facts: Sequence[schema.KeyFact] = ()
-) -> list[Paragraph]:
-    """Return the paragraph that follows what is still unknown, with the leads that are not among the recent changes."""
-    stated = {line for fact in facts if fact.topic == "changes" for line in fact.evidence}
-    leads = [lead for lead in incident.leads if stated.isdisjoint(lead.evidence)] if incident else []
-    sentences = [schema.NarrativeSentence(text=lead.text, evidence=lead.evidence) for lead in leads]
-    return [paragraph._replace(label=LEADS) for paragraph in paragraphs_of(sentences, clock)]
-
-
-def count_earlier(incident: schema.IncidentSummary | None) -> list[schema.NarrativeSentence]:
-    """Return the sentence on earlier incidents of the same kind, which ends the events of a narrative."""
-    text = incident.earlier if incident else ""
-    return [schema.NarrativeSentence(role=NarrativeRole.EFFECT, text=text)] if text else []
-
-
-def _split_paragraphs(sentences: Sequence[schema.NarrativeSentence]) -> list[list[schema.NarrativeSentence]]:
-    parts: list[list[schema.NarrativeSentence]] = []
-    for sentence in sentences:
-        if sentence.starts_paragraph or not parts:
-            parts.append([])
-        parts[-1].append(sentence)
-    return parts
 
 
 def list_known_problems(problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]) -> list[str]:
@@ -144,7 +82,7 @@ def _select_known_problems(
     shown = known[:_MOST_KNOWN_PROBLEMS]
     shown += (problem for problem in known[_MOST_KNOWN_PROBLEMS:] if not diverged.isdisjoint(problem.findings))
     omitted = len(known) - len(shown)
-    return [*shown, schema.OtherProblem(text=f"The full report lists {omitted} more.")] if omitted else shown
+    return [*shown, schema.OtherProblem(text=f"The report lists {omitted} more.")] if omitted else shown
 
 
 class ReportContent:
@@ -173,7 +111,6 @@ class ReportContent:
         self.outages = group_by_key((row.incident or "", row) for row in doc.outages or ())
         self._rows_by_incident: dict[str, list[OutageRow]] = {}
         self.repairs, self.actions = self._read_advice()
-        self.first_repairs = select_repairs(self.repairs)
 
     def _read_advice(self) -> tuple[list[DisplayedRepair], list[AdvisedAction]]:
         """Return the repairs, which include the actions that must precede them, and all other actions."""
@@ -207,19 +144,6 @@ class ReportContent:
         """What follows the label "Next time", or nothing if the report has no prediction."""
         prediction = self.doc.next_failure
         return f"{prediction.text} For details, run `pveforensics whatif BUNDLE`." if prediction else ""
-
-    @property
-    def relevant_next_failure(self) -> str:
-        """The same for the first screen, where a report on an incident has only a scenario that bears on it."""
-        if self._is_about_requested_stop:
-            return ""
-        prediction = self.doc.next_failure
-        failures = [
-            finding for finding in self.look_up(self.summary.findings) if finding.class_ not in HARMLESS_CLASSES
-        ]
-        if prediction is None or not failures or self.summary.status == Status.NO_FAILURE:
-            return self.next_failure
-        return describe_relevant_scenario(prediction, failures)
 
     def _action(self, step: schema.AdvisedStep) -> AdvisedAction:
         """Return a recommended step for display, linked to the first finding that asks for it."""
@@ -262,18 +186,13 @@ class ReportContent:
         """Return the start of the first of these findings, from which a sentence about them is dated."""
         return next((time_us(finding.start) for finding in self.look_up(ids)), None)
 
-    @property
-    def headline(self) -> Sequence[Phrase]:
-        """Return the parts of the headline."""
-        return self.summary.headline_parts or [Phrase(self.summary.headline)]
-
     def other_problems(self, most: int) -> list[schema.OtherProblem]:
         """Return what else is wrong now. A last item counts the problems beyond the first `most`."""
         problems = self.summary.other_problems
         if len(problems) <= most + 1:
             return problems
         omitted = count_words(len(problems) - most, "more problem")
-        return [*problems[:most], schema.OtherProblem(text=f"The full report lists {omitted}.")]
+        return [*problems[:most], schema.OtherProblem(text=f"The report lists {omitted}.")]
 
     @functools.cached_property
     def guest_groups(self) -> list[GuestGroup]:
@@ -322,35 +241,9 @@ class ReportContent:
         incidents = (incident for incident in self.summary.incidents if incident.long_standing)
         return {key for incident in incidents for role in incident.roles for key in role.findings}
 
-    @property
-    def repairs_of_news(self) -> RepairSelection:
-        """Return the repairs for the first screen and the short formats, without the goals of known problems."""
-        old = self.known_findings
-        others = self.first_repairs.by_goal
-        recent = [repair for repair in others if not (repair.findings and old.issuperset(repair.findings))]
-        return self.first_repairs._replace(by_goal=recent)
-
-    @property
-    def paragraphs(self) -> list[Paragraph]:
-        """Return the narrative of the leading incident, without the effects that the headline has word for word."""
-        news = [sentence for sentence in self.summary.narrative if not self._repeats_headline(sentence)]
-        news += count_earlier(self.lead)
-        leads = paragraph_of_leads(self.lead, self.clock, self.summary.facts)
-        return self.with_statements([*paragraphs_of(news, self.clock), *leads], self.lead_id)
-
     def quote_statements(self, incident: str) -> dict[str, str]:
         """Return what the administrator stated about an incident, as quotations by their kind."""
         return {kind: quote_note(stated[incident]) for kind, stated in self._statements.items() if incident in stated}
-
-    def with_statements(self, paragraphs: Sequence[Paragraph], incident: str) -> list[Paragraph]:
-        """Return the narrative of an incident with the administrator's cause and fix directly after the events."""
-        stated = [
-            Paragraph(STATEMENTS[kind], [schema.NarrativeSentence(text=quotation)], self.clock)
-            for kind, quotation in self.quote_statements(incident).items()
-        ]
-        if not stated:
-            return list(paragraphs)
-        return sorted([*stated, *paragraphs], key=lambda paragraph: bool(paragraph.label))
 
     def describe_statement(self, incident: str, kind: str) -> str:
         """Return the administrator's cause or fix of an incident with its label, or an empty string."""
@@ -371,49 +264,10 @@ class ReportContent:
         """Return those that bear on the subject of the report. Only the page and the JSON report have the others."""
         return [error for error in self.doc.unexplained if not error.background]
 
-    def _repeats_headline(self, sentence: schema.NarrativeSentence) -> bool:
-        is_dispensable = sentence.role == NarrativeRole.EFFECT and not sentence.starts_paragraph
-        return is_dispensable and f". {sentence.text}" in self.summary.headline
-
-    @property
-    def paragraphs_with_metrics(self) -> list[Paragraph]:
-        """Return the narrative and any notable metrics, for the formats that have no charts."""
-        texts = [lead_up.text for lead_up in self.doc.metrics if lead_up.incident == self.lead_id and lead_up.notable]
-        metrics = (Paragraph("Metrics", [schema.NarrativeSentence(text=text)], self.clock) for text in texts if text)
-        return [*self.paragraphs, *metrics]
-
-    @property
-    def facts(self) -> Sequence[schema.KeyFact]:
-        """Return the key facts that the narrative does not already state."""
-        if not self.summary.narrative:
-            return self.summary.facts
-        return [fact for fact in self.summary.facts if fact.topic not in _TOPICS_IN_NARRATIVE]
-
-    @property
-    def notes(self) -> list[str]:
-        """Return the notes of the administrator. All are shown, whichever incident leads."""
-        return [describe_note(note) for note in self.doc.annotations]
-
     @property
     def key_rows(self) -> list[schema.StoryRow]:
         """Return the short timeline of the leading incident, with the dated notes."""
         return with_notes((row for row in self.timelines[self.lead_id] if row.key), self.doc.annotations)
-
-    @property
-    def prevention_done(self) -> str:
-        """Return the measures against the leading incident that are in place, or an empty string."""
-        texts = [measure.text for measure in self.doc.prevention_done if measure.incident == self.lead_id]
-        return " ".join(f"{text.removesuffix('.')} (already done)." for text in texts)
-
-    @property
-    def story_title(self) -> str:
-        """Return the heading of the narrative and the key facts."""
-        is_risk = self.lead is not None and self.lead.category == IncidentCategory.RISK
-        if is_risk or not self.summary.narrative:
-            return "Summary"
-        start = time_us(self.lead.start) if self.lead and self.summary.overview.rows else None
-        when = "" if start is None else f" on {self.clock.date(start)} at {self.clock.time(start)}"
-        return f"What happened{when}"
 
     @property
     def has_accepted_failure(self) -> bool:
@@ -442,24 +296,10 @@ class ReportContent:
         rows = self.outages.get(incident, ())
         return bool(head and head.needs_ticket and rows) and all(row.basis == REPORTED for row in rows)
 
-    def status_as_reported(self, incident: str, clock: ReportClock) -> str:
-        """Return the status of an incident that only a ticket states, without a period, or else an empty string."""
-        if not self.is_only_reported(incident):
-            return ""
-        end = next((ticket.end for ticket in self.tickets_of(incident)), None)
-        if end is None:
-            return f"No end reported{self.date_status(Status.UNKNOWN, None, clock)}"
-        return f"Over {clock.with_preposition('at', end.us, has_zone=True)}, as reported"
-
     @property
     def is_still_stopped(self) -> bool:
         """Whether the headline is about a guest that a user stopped and nobody started."""
         return any(map(is_lasting_stop, self.look_up(self.summary.findings)))
-
-    @property
-    def status(self) -> str:
-        """Return the status as a text states it. The part of a bundle that was not read could change it."""
-        return f"{self.status_name} (incomplete analysis)" if self.is_incomplete else self.status_name
 
     @property
     def status_name(self) -> str:
@@ -513,25 +353,6 @@ class ReportContent:
         restored_us = time_us(incident.milestones.restored)
         return sum_rows(rows, Instant(restored_us, meaning=Meaning.DETECTED) if restored_us else None).end
 
-    def date_status(self, status: str, incident: schema.IncidentSummary | None, clock: ReportClock) -> str:
-        """Return the words after the name of a status. A recovery has its own time before that of the check."""
-        end = self.end_of_logs
-        is_requested = incident is not None and self.may_be_mistake(incident.incident)
-        if status == Status.RECOVERED or (is_requested and not self.is_still_stopped):
-            return date_recovery(self.recovery_of(incident), end, clock)
-        return "" if end is None else f" {'at' if status == Status.ONGOING else 'as of'} {clock.with_zone(end)}"
-
-    def status_heading(self, clock: ReportClock, *, is_labeled: bool = False) -> str:
-        """Return the status with the time to which it applies, such as `Ongoing at 10:04 CET`."""
-        name = self.status_name
-        if self.summary.status == Status.UNKNOWN and not is_labeled:
-            name = "Recovery not confirmed" if self.lead else "Status unknown"
-        heading = f"{name}{self.date_status(self.summary.status, self.lead, clock)}"
-        if as_reported := self.status_as_reported(self.lead_id, clock):
-            # Scripts search for the name of the status after its label.
-            heading = f"{name}. {as_reported}" if is_labeled else as_reported
-        return f"{heading}{' (incomplete analysis)' if self.is_incomplete else ''}."
-
     @property
     def status_text(self) -> str:
         """Return what is true at the end of the logs, for use below the headline. Older reports have no brief form."""
@@ -540,53 +361,14 @@ class ReportContent:
         return f"{self.summary.since_then} {state}".strip()
 
     @property
-    def impact_line(self) -> str:
-        """Return the rating for the first screen, followed by a recent outage that was worse."""
-        return f"{self.describe_rating()} {self.summary.worse_outage}".strip()
-
-    def describe_rating(self) -> str:
-        """Return the rating, with its reason unless the rest of the first screen gives it."""
-        level = self.summary.impact_level
-        if self._is_about_requested_stop:
-            return self.summary.impact_reason
-        if self.denies_downtime:
-            return self.impact_reason
-        if level == "unknown":
-            return self._risk or self.impact_reason
-        return f"Impact: {level}." if self._is_rating_evident() else f"Impact: {level}. {self.impact_reason}".rstrip()
-
-    @property
     def _downtimes_of_guest(self) -> Sequence[schema.Downtime]:
         """The downtimes of the guest of `--guest`. No status or rating below them may read as their denial."""
         return self.doc.guest_story.down if self.doc.guest_story else ()
 
     @property
-    def denies_downtime(self) -> bool:
-        """Whether the impact level, which rates only failures, would read as a denial of a downtime or a complaint."""
-        has_downtime = self._has_planned_downtime or bool(self._downtimes_of_guest)
-        return self.summary.impact_level == "none" and (
-            has_downtime or self.suggests_ticket or has_no_system_logs(self.doc)
-        )
-
-    @property
     def suggests_ticket(self) -> bool:
         """Whether somebody asked about a guest and a time at which nothing was found."""
         return any(fact.topic == "ticket" for fact in self.summary.facts)
-
-    @property
-    def _has_planned_downtime(self) -> bool:
-        is_planned = self.lead is not None and self.lead.category == IncidentCategory.PLANNED
-        return is_planned and any(row.kind == "guest" for row in self.rows_of(self.lead_id))
-
-    def _is_rating_evident(self) -> bool:
-        """Return whether the reason for the rating only counts the rows of the impact table or repeats an all-clear."""
-        summary = self.summary
-        if self.lead is None:
-            return summary.status == Status.NO_FAILURE and not summary.findings
-        if self.lead.impact_reason != summary.impact_reason:
-            return False
-        affected = [row for row in self.lead_impact if row.effect != "unknown"]
-        return any(row.ongoing for row in affected) if summary.status == Status.ONGOING else bool(affected)
 
     @property
     def impact_reason(self) -> str:
@@ -649,79 +431,14 @@ class ReportContent:
         return "Backup server " if f"node:{host}" in servers else "Node "
 
     @property
-    def without_actions(self) -> str:
-        """Return what replaces the steps for now if there are none. Only evidence of a good state justifies "nothing"."""
-        if has_only_findings(self.summary):
-            return "Check the current state of the nodes and guests, because this report could not determine it."
-        if self.is_only_reported(self.lead_id):
-            return "No repair is suggested, because the logs show no failure that explains this outage."
-        return self._describe_lack_of_actions()
-
-    def _describe_lack_of_actions(self) -> str:
-        if self.summary.status == "recovered" and not self.first_repairs.whole:
-            has_steps = any(action.purpose == Purpose.NOW and not action.is_caution for action in self.actions)
-            scope = " for this incident" if has_steps or self.repairs else ""
-            return f"Nothing{scope}. {self._describe_recovery()}"
-        if self.repairs:
-            return ""
-        if any(fact.topic == "collect" for fact in self.summary.facts):
-            return "Collect the logs and the state, because these files cannot show a failure."
-        if self.doc.summary.status == "no_failure" and not self.actions:
-            return "No action required."
-        if self.summary.status in ("ongoing", "unknown") and self.lead is not None:
-            return "Check the current state of the affected nodes and guests, because the logs show no full recovery."
-        return "No immediate action was identified."
-
-    def _describe_recovery(self) -> str:
-        """Return why nothing is urgent."""
-        states = {node.state for node in self.doc.at_end.nodes}
-        if states == {"shut_down"}:
-            return "The logs show the recovery and a later planned shutdown."
-        return "The logs show the recovery."
-
-    @property
-    def what_to_do(self) -> list[ActionGroup]:
-        """Return the steps of the first screen by purpose."""
-        return self.actions_after(self.first_repairs)
-
-    def actions_after(self, repairs: RepairSelection) -> list[ActionGroup]:
-        """Return the steps of the first screen, numbered to follow those of these repairs."""
-        immediate = (action for action in self.actions if action.is_immediate)
-        return group_actions(
-            immediate, self.without_actions, first_number=repairs.next_number, done=self.prevention_done
-        )
-
-    @property
     def all_actions(self) -> list[ActionGroup]:
         """Return all steps by purpose."""
-        return group_actions(self.actions, self.without_actions)
-
-    @property
-    def urgent_work(self) -> list[str]:
-        """Return the goals of the repairs, and the other steps of the first screen."""
-        return [*(repair.title for repair in self.repairs), *(action.text for action in self.immediate)]
-
-    @property
-    def later_actions(self) -> int:
-        """Return the number of steps that are not immediate."""
-        return sum(not each.is_immediate for each in self.actions)
-
-    @property
-    def pointer_to_actions(self) -> str:
-        """Return where a reader of the ticket or the terminal finds the steps that are not immediate."""
-        count = self.later_actions
-        noun = "more step" if self.repairs or count < len(self.actions) else "recommended action"
-        return f"The full report lists {count_words(count, noun)}." if count else ""
+        return group_actions(self.actions)
 
     @property
     def lead_impact(self) -> Sequence[schema.ImpactRow]:
         """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
         return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
-
-    @property
-    def data_loss(self) -> str:
-        """Return the text of the box on lost data, or nothing."""
-        return describe_data_loss(self.lead_impact)
 
     @functools.cached_property
     def _shown_outages(self) -> Mapping[str | None, Sequence[schema.OutageRow]]:
@@ -753,39 +470,6 @@ class ReportContent:
         """Return the finding of an incident that is only the stop of a guest by a user."""
         head = self.findings.get(incident.head) if incident and incident.status == Status.NO_FAILURE else None
         return head if head and (is_lasting_stop(head) or is_undone_stop(head)) else None
-
-    def status_of_work(self, work: schema.IncidentSummary, clock: ReportClock) -> str:
-        """Return the status of requested work that does not lead. It says nothing about the rest of the cluster."""
-        stop = self.requested_stop(work)
-        if stop is None:
-            return "Planned work."
-        if is_undone_stop(stop):
-            return f"Running again{date_recovery(self.recovery_of(work), self.end_of_logs, clock)}."
-        return f"Still stopped{self.date_status(Status.NO_FAILURE, None, clock)}."
-
-    def unavailable(self, incident: str) -> list[UnavailableCells]:
-        """Return the table of an incident. Guests that are so many that they are listed by outcome have no rows."""
-        impact = self.lead_impact if incident == self.lead_id else self.impacts[incident]
-        outages = self.outages_of(incident)
-        if len(impact) > MOST_UNGROUPED and self.doc.guest_story is None:
-            listed = {row.guest for row in impact}
-            outages = [row for row in outages if row.subject not in listed]
-            impact = []
-        return list_unavailable(outages, impact, is_planned_work=self.is_planned_work(incident))
-
-    @property
-    def is_impact_in_story(self) -> bool:
-        """Whether the sentence that sums up the impact would only repeat the story and the list of guests."""
-        has_known_effect = any(row.effect != "unknown" for row in self.lead_impact)
-        is_told = any(sentence.role in ("effect", "recovery") for sentence in self.summary.narrative)
-        return has_known_effect and is_told and self.lead_id not in self.incidents_with_other_stops
-
-    @functools.cached_property
-    def incidents_with_other_stops(self) -> set[str]:
-        """The incidents in which a guest that their impact tables do not list was down as planned."""
-        listed = {(row.incident, row.guest) for row in self.doc.impact}
-        stops = (row for row in self.doc.downtimes or () if row.planned and row.end and row.incident)
-        return {stop.incident for stop in stops if (stop.incident, stop.guest) not in listed}
 
     @property
     def other_outages(self) -> list[schema.IncidentSummary]:

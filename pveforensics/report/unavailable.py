@@ -1,35 +1,26 @@
-"""The one writer of the table of an incident. The full report passes each period, and the brief the sum of each subject."""
+"""The one writer of the impact table, which gives subjects that fared alike one row."""
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
-from functools import partial
 from itertools import groupby
 from typing import NamedTuple
 
-from pveforensics.case import schema
-from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import KINDS, SubjectTotal, join_restarts, sum_by_subject, sum_periods
+from pveforensics.incidents.totals import KINDS, SubjectTotal
 from pveforensics.model import OutageRow
 from pveforensics.model.incidents import SKIPPED_AT_BOOT, STILL_STOPPED
-from pveforensics.model.wording import count_words, guest_label
+from pveforensics.model.wording import count_words
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
     ONGOING,
     UNKNOWN,
     filled_columns,
-    impact_cells,
     lower_first,
     time_cell,
-    worst_first,
 )
-from pveforensics.report.phrases import as_sentence, known_times
+from pveforensics.report.phrases import as_sentence
 from pveforensics.report.subject_names import name_effect, name_subjects, with_same_nodes
-from pveforensics.summary.rounding import with_minutes
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
-
-COLUMNS = ("labels", "start", "until", "duration", "data_loss", "last_backup")
-"""The cells after the effect. Each has its column only if some row has a value."""
 
 _MOST_PERIODS = 24
 _MOST_ROWS_OF_KIND = 8
@@ -51,11 +42,7 @@ class UnavailableCells(NamedTuple):
     duration: str
     subjects: tuple[str, ...]
     times: tuple[int, ...]
-    totals: Sequence[SubjectTotal] = ()
-    """What it sums up. A guest on which the effect is unknown has nothing."""
-    labels: str = ""
-    data_loss: str = ""
-    last_backup: str = ""
+    totals: Sequence[SubjectTotal]
 
     @property
     def is_of_guests(self) -> bool:
@@ -68,37 +55,22 @@ class UnavailableCells(NamedTuple):
         return any(total.first.planned for total in self.totals)
 
     @property
-    def is_requested(self) -> bool:
-        """Whether people brought it about, as planned or during the outage."""
-        return self.is_planned or any(total.first.during_repair for total in self.totals)
-
-    @property
     def is_ongoing(self) -> bool:
         """Whether it lasts at the end of the logs."""
         return any(total.last.ongoing for total in self.totals)
 
     @property
-    def is_inferred(self) -> bool:
-        """Whether no line states the outage."""
-        return any(row.basis == "inferred" for total in self.totals for row in total.rows)
-
-    @property
     def sentence(self) -> str:
         """The row as one line, without the cells that are unknown."""
-        columns = filled_columns([self], COLUMNS[1:])
+        columns = filled_columns([self], ("start", "until", "duration"))
         parts = (f"{heading}: {lower_first(getattr(self, cell))}." for cell, heading in columns.items())
         effect = "The effect is unknown" if self.effect == UNKNOWN else self.effect
         return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
 
 
-def write_rows(
-    totals: Iterable[SubjectTotal], *, is_planned_work: bool = True, may_be_mistake: bool = False
-) -> list[UnavailableCells]:
-    """Return a row for the totals that are alike, with the guests first.
-
-    `may_be_mistake` is the released keyword for the opposite of `is_planned_work`.
-    """
-    intent = "planned" if is_planned_work and not may_be_mistake else "requested"
+def write_rows(totals: Iterable[SubjectTotal], *, is_planned_work: bool = True) -> list[UnavailableCells]:
+    """Return a row for the totals that are alike, with the guests first."""
+    intent = "planned" if is_planned_work else "requested"
     by_kind = group_by_key((total.first.kind, total) for total in totals)
     rows = []
     are_worse_unnamed = False
@@ -108,75 +80,6 @@ def write_rows(
         row = _write_row(group, intent)
         rows.append(row._replace(what=count_words(len(group), "guest")) if are_worse_unnamed else row)
     return rows + [_write_row(group, intent) for kind in KINDS for group in _group_alike(by_kind[kind])]
-
-
-def list_unavailable(
-    outages: Sequence[schema.OutageRow],
-    impact: Sequence[schema.ImpactRow] = (),
-    *,
-    is_planned_work: bool = True,
-    may_be_mistake: bool = False,
-) -> list[UnavailableCells]:
-    """Return the table of the full report: the periods of each guest in `impact`, the worst first, and then all others."""
-    write = partial(write_rows, is_planned_work=is_planned_work, may_be_mistake=may_be_mistake)
-    periods = _without_lost_quorum(join_restarts(restore_rows(outages)))
-    # The planned stops stay with the others, so that those of one reboot share a row.
-    failures = group_by_key(
-        ((period.incident or "", period.subject), period) for period in periods if not period.planned
-    )
-    rows: list[UnavailableCells] = []
-    for guest in worst_first(impact):
-        own = failures.pop((guest.incident, guest.guest), [])
-        if not own and guest.observed == "service_down" and periods:
-            continue  # The row of its service says more.
-        rows += _add_impact(write(_keep_periods(own)), guest)
-    others = [period for period in periods if period.planned or (period.incident or "", period.subject) in failures]
-    rows += write(_keep_periods(others))
-    if not any(" min" in row.duration + row.data_loss for row in rows):
-        return rows
-    return [row._replace(duration=with_minutes(row.duration), data_loss=with_minutes(row.data_loss)) for row in rows]
-
-
-def impact_sentence(impact: schema.ImpactRow) -> str:
-    """Return all that an incident did to one guest as one line."""
-    return list_unavailable((), [impact])[0].sentence
-
-
-def _keep_periods(periods: Sequence[OutageRow]) -> Iterator[SubjectTotal]:
-    """Yield a total for each period, or for each subject of a kind that has too many periods to list."""
-    for alike in group_by_key(((period.kind, period.planned), period) for period in periods).values():
-        are_too_many = len(alike) > _MOST_PERIODS
-        yield from sum_by_subject(alike) if are_too_many else (sum_periods([period]) for period in alike)
-
-
-def _add_impact(periods: Sequence[UnavailableCells], impact: schema.ImpactRow) -> list[UnavailableCells]:
-    """Return the rows of a guest with what only its impact has: its restart, its lost data and its last backup."""
-    cells, rows = impact_cells(impact), list(periods)
-    failures = [outage for row in rows for outage in row.totals[0].rows]
-    has_condition = any(failure.condition for failure in failures)
-    if not failures or (impact.effect in ("data_lost", "unknown") and not has_condition):
-        # A failed task or a second instance is not an outage.
-        label, times = guest_label(impact.guest, impact.name), tuple(known_times(impact.start, impact.end))
-        rows.append(
-            UnavailableCells(label, cells.effect, cells.start, cells.until, cells.duration, (impact.guest,), times)
-        )
-    last = max((position for position, row in enumerate(rows) if not row.is_requested), default=-1)
-    main = rows[last]._replace(labels=cells.labels, data_loss=cells.data_loss, last_backup=cells.last_backup)
-    if len(failures) == 1 and not (main.is_requested or has_condition):
-        main = main._replace(effect=f"{cells.effect} (inferred)" if main.is_inferred else cells.effect)
-    rows[last] = main
-    return rows
-
-
-def _without_lost_quorum(periods: Sequence[OutageRow]) -> list[OutageRow]:
-    """Leave out that a node was cut off from the cluster where the row of its quorum says the same."""
-    by_subject = group_by_key((period.subject, period) for period in periods)
-
-    def is_repeat(absence: OutageRow) -> bool:
-        losses = by_subject[absence.subject.replace("node:", "quorum:")]
-        return any(loss.start_us <= absence.end_us and absence.start_us <= loss.end_us for loss in losses)
-
-    return [period for period in periods if period.condition != "left_cluster" or not is_repeat(period)]
 
 
 def _worst_guests_first(totals: Sequence[SubjectTotal]) -> list[SubjectTotal]:

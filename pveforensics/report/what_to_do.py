@@ -6,14 +6,11 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import NODE_ENDING_CLASSES, Purpose
+from pveforensics.model import Purpose
 from pveforensics.model.wording import name_guests
 from pveforensics.report.phrases import as_sentence
 
 _TITLES = {Purpose.NOW: "Now", Purpose.DIAGNOSE: "Find the cause", Purpose.PREVENT: "Prevent it"}
-_CLUSTER_FAILURES = frozenset(
-    {"quorum_loss", "network_failure", "ha_failure", "ha_replication_mismatch", "hardware_error", *NODE_ENDING_CLASSES}
-)
 
 
 class AdvisedAction(NamedTuple):
@@ -58,30 +55,12 @@ def action_of(
 
 
 class ActionGroup(NamedTuple):
-    """The steps with one purpose. `note` replaces the steps for now if there are none, or names prevention that is done.
-
-    `first_number` continues the numbering of the groups before it. A group that continues the repairs has no
-    `title`.
-    """
+    """The steps with one purpose."""
 
     purpose: str
     title: str
-    note: str
     steps: Sequence[AdvisedAction]
     cautions: Sequence[AdvisedAction]
-    first_number: int
-
-
-def describe_relevant_scenario(prediction: schema.NextFailure, failures: Iterable[schema.Finding]) -> str:
-    """Return the worst single failure if a node is down or the incident is of its kind, or else an empty string."""
-    classes = {finding.class_ for finding in failures}
-    if any(failure.startswith("link:") for failure in prediction.fail):
-        is_same_kind = "network_failure" in classes
-    elif any(failure.startswith("storage:") for failure in prediction.fail):
-        is_same_kind = "storage_failure" in classes
-    else:
-        is_same_kind = not classes.isdisjoint(_CLUSTER_FAILURES - {"hardware_error"})
-    return prediction.scenario if prediction.offline or is_same_kind else ""
 
 
 def without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedAction]:
@@ -97,20 +76,12 @@ def without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedA
     return shortened
 
 
-def group_actions(
-    actions: Iterable[AdvisedAction], if_nothing_now: str = "", *, first_number: int = 1, done: str = ""
-) -> list[ActionGroup]:
-    """Return the groups that have content, in order. A `first_number` above 1 continues the steps of the repairs."""
+def group_actions(actions: Iterable[AdvisedAction]) -> list[ActionGroup]:
+    """Return the groups that have content, in order."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
-    groups: list[ActionGroup] = []
-    number = first_number
-    for purpose, usual_title in _TITLES.items():
-        members = by_purpose.get(purpose, ())
-        steps = without_repeated_conditions([action for action in members if not action.is_caution])
-        cautions = [action for action in members if action.is_caution]
-        note = {Purpose.NOW: "" if steps else if_nothing_now, Purpose.PREVENT: done}.get(purpose, "")
-        if members or note:
-            title = "" if purpose is Purpose.NOW and first_number > 1 else usual_title
-            groups.append(ActionGroup(purpose, title, note, steps, cautions, number))
-        number += len(steps)
+    groups = []
+    for purpose, title in _TITLES.items():
+        if members := by_purpose.get(purpose):
+            steps = without_repeated_conditions([action for action in members if not action.is_caution])
+            groups.append(ActionGroup(purpose, title, steps, [action for action in members if action.is_caution]))
     return groups

@@ -45,7 +45,7 @@ from pveforensics.stages.read import DatedInput
 
 _HEADLINE = "The analysis is incomplete because of an internal error in pveforensics."
 _LOSS = "The incidents, their causes, the downtimes and the repairs are missing from this report."
-_DATA_WARNING = "Guest data may be at risk. Read the cautions in the full report before any change."
+_DATA_WARNING = "Guest data may be at risk. Read the cautions in the report before any change."
 _HARMS_TO_DATA = (
     FailureHarm.RUNS_TWICE,
     FailureHarm.SPLIT_BRAIN,
@@ -156,7 +156,7 @@ def _name_worst(worst_first: Sequence[Finding]) -> Iterator[KeyFact]:
         return
     named = worst_first[:_MOST_NAMED]
     omitted = len(worst_first) - len(named)
-    more = f"The full report lists {count_words(omitted, 'more finding')}." if omitted else ""
+    more = f"The report lists {count_words(omitted, 'more finding')}." if omitted else ""
     yield KeyFact("findings", " ".join(map(_dated_title, named)), more, tuple(finding.id for finding in named))
 
 

@@ -48,7 +48,7 @@ def describe_accepted(case: Case) -> tuple[KeyFact, ...]:
         return ()
     is_one = len(accepted) == 1
     answer = f"{count_words(len(accepted), 'finding')} {'is' if is_one else 'are'} accepted as known."
-    detail = f"The full report lists {'it with its reason' if is_one else 'them with their reasons'}."
+    detail = f"The report lists {'it with its reason' if is_one else 'them with their reasons'}."
     return (KeyFact("accepted", answer, detail),)
 
 

@@ -312,6 +312,7 @@ class _ReplicaStates:
         datasets = self._datasets(route)
         listing = self._configuration.listing(route.target)
         lacks_quorum = route.source in self._context.without_quorum
+        end = self._context.index.end
         return {
             "vmid": route.job.partition("-")[0],
             **(self._context.guest_facts(route.guest) if route.guest else {}),
@@ -328,7 +329,7 @@ class _ReplicaStates:
             # Without quorum, the job can be disabled only after the repair of the cluster has brought the target back.
             "brings_target_back": self._is_down(route.target) and not lacks_quorum,
             "awaits_recovery": route.awaits_recovery,
-            "data_since": "the bundle was collected",
+            "data_since": f"the logs ended at {end.utc_words()}" if end else "the bundle was collected",
             "datasets": datasets,
             "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
         }

@@ -16,7 +16,6 @@ from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, join_names
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.sources.task_types import REMOVING_TASKS, STARTING_TASKS
 from pveforensics.timebase import FOREVER_US
 
@@ -93,10 +92,13 @@ def _as_unconfigured(view: TimelineIndex, restore: GuestRequest) -> Iterator[Int
     """Yield the state with the volumes that are listed for the container, unless it has a configuration again."""
     if setup_of(view).disks(restore.guest, newest_time(view)).value:
         return
-    listings = (listing_of(view, restore.node, "lvs", "vg", "lv"), listing_of(view, restore.node, "zfs_list", "name"))
+    rows_of_lvm = (row for output in view.snapshots_of(restore.node, "lvs") for row in output.rows)
+    rows_of_zfs = (row for output in view.snapshots_of(restore.node, "zfs_list") for row in output.rows)
+    listed = {f"{row.get('vg', '')}/{row.get('lv', '')}" for row in rows_of_lvm}
+    listed.update(row.get("name", "") for row in rows_of_zfs)
     vmid = restore.guest.partition(":")[2]
     own = (f"vm-{vmid}-disk-", f"subvol-{vmid}-disk-")
-    names = (name for listing in listings for name in listing.rows if "@" not in name)
+    names = (name for name in listed if "@" not in name)
     volumes = sorted(name for name in names if name.rpartition("/")[2].startswith(own))
     yield _state_after(view, restore, "unconfigured", {"guest": restore.guest, "volumes": join_names(volumes, None)})
 

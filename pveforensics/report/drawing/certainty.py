@@ -1,4 +1,4 @@
-"""How well a period is known. The charts of the brief and of the full report draw it accordingly."""
+"""How well a period is known. The charts of the brief and of the report draw it accordingly."""
 
 from collections.abc import Sequence
 from enum import StrEnum

@@ -11,7 +11,7 @@ from pveforensics.report.content import AnyDocument, ReportContent
 from pveforensics.report.incidents import incidents_in_full
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
-from pveforensics.report.story.impact import tell_alerts, tell_effects, write_table
+from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
 from pveforensics.report.story.mentions import PrivateNames
 from pveforensics.report.story.narration import narrate
 from pveforensics.report.story.other_matters import tell_other_matters
@@ -94,6 +94,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
         *alerts,
         *tell_other_matters(view, clock, repair.ids),
         *tell_effects(view, table, has_alert=bool(alerts)),
+        *tell_other_downtimes(view),
         *tell_steps(view),
         *tell_annotations(view),
         *(state_follow_up(view, goal, repair) for goal in follow_ups),

@@ -8,8 +8,9 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
+from pveforensics.report.clock import timestamp
 from pveforensics.report.data_loss import describe_data_loss, has_lost_data
-from pveforensics.report.impact_table import impact_cells
+from pveforensics.report.impact_table import duration_text, impact_cells
 from pveforensics.report.phrases import known_times
 from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
@@ -19,6 +20,7 @@ from pveforensics.timebase import SECOND
 
 _SHORT_OUTAGE_S = 120
 _MOST_NAMED_GUESTS = 6
+_MOST_OTHER_DOWNTIMES = 5
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _OPERATIONS = ("backup:", "replication:", "lock:")
 _FAILED_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
@@ -124,3 +126,20 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
     if text := " ".join(dict.fromkeys(sentences)):
         lines = view.proof_of([view.incident.head])
         yield state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
+
+
+def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield the latest downtimes of the guest of `--guest` that belong to other incidents, or to none."""
+    downtimes = (view.report.doc.downtimes or ()) if view.guest and view.is_lead else ()
+    others = [row for row in downtimes if row.start and not (view.id and row.incident == view.id)]
+    if not (view.guest and others and view.report.outages_of(view.id)):
+        return
+    periods = join_names(list(map(_describe_downtime, reversed(others))), _MOST_OTHER_DOWNTIMES)
+    text = f"Apart from this incident, {guest_label(view.guest.guest)} was unavailable {periods}."
+    statement = state(StoryPart.IMPACT, StatementKind.OTHER_OUTAGE, StoryBasis.DERIVED, text, others[-1].evidence)
+    yield replace(statement, is_internal=True)
+
+
+def _describe_downtime(row: schema.DowntimeRow) -> str:
+    remarks = ", ".join(filter(None, (duration_text(row), "planned" if row.planned else "")))
+    return f"at {timestamp(row.start)} ({remarks})" if remarks else f"at {timestamp(row.start)}"

@@ -21,12 +21,13 @@ _NOTICEABLE = ("guest", "node", "quorum", "web")
 _WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
 _OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
 _MOST_HAZARDS = 3
+_SAVES_DATA = "overwritten"
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
 
 def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequence[str]) -> list[schema.StoryStatement]:
     """Return one line about another problem or outage, one about a later outage, and each further hazard to data."""
-    hazards = list(_tell_hazards(view, own_repairs)) if view.is_lead else []
+    hazards = [*_tell_hazards(view, own_repairs), *_tell_saving_steps(view)] if view.is_lead else []
     if view.guest:
         return hazards
     lines = list(_tell_unresolved(view, clock)) or list(_tell_nearby(view, clock))
@@ -34,7 +35,8 @@ def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequenc
     lines += (line for line in _tell_later(view, clock) if line.incident not in named)
     repairs = {hazard.incident: hazard.repair for hazard in reversed(hazards)}
     linked = [replace(line, repair=repairs.get(line.incident, "")) for line in lines]
-    return [*linked, *(hazard for hazard in hazards if all(hazard.repair != line.repair for line in linked))]
+    told = {line.repair for line in linked}
+    return [*linked, *(hazard for hazard in hazards if not (hazard.repair and hazard.repair in told))]
 
 
 def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, text: str) -> schema.StoryStatement:
@@ -101,6 +103,19 @@ def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schem
     for repair, finding in list(diverged)[:_MOST_HAZARDS]:
         yield _about_repair(
             view, repair, StatementKind.OTHER_PROBLEM, f"A separate problem: {as_sentence(finding.title)}"
+        )
+
+
+def _tell_saving_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield a line for each other problem whose data a single step saves. A user's rule has no whole repair."""
+    steps = (step for step in view.report.doc.steps if step.haste == _SAVES_DATA and not step.repair)
+    foreign = [step.findings[0] for step in steps if step.findings and view.findings.isdisjoint(step.findings)]
+    for finding in view.report.look_up(list(dict.fromkeys(foreign))):
+        advice = "Before any other change, follow its steps in the appendix of the report."
+        text = f"A separate problem puts data at risk: {as_sentence(finding.title)} {advice}"
+        lines = view.proof_of([finding.id])
+        yield replace(
+            state(StoryPart.OTHER_MATTERS, StatementKind.HAZARD, StoryBasis.DERIVED, text, lines), is_internal=True
         )
 
 

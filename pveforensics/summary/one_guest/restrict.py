@@ -203,4 +203,4 @@ def _describe_scope(case: Case, focus: GuestStory) -> KeyFact:
         return KeyFact("scope", answer)
     ongoing = len({failure.id for failure in others}.intersection(case.at_end.ongoing))
     count = count_words(len(others), "other failure") + (f" ({ongoing} ongoing)" if ongoing else "")
-    return KeyFact("scope", answer, f"The full report lists {count} under “Other findings”.")
+    return KeyFact("scope", answer, f"The report lists {count} under “Other findings”.")

@@ -212,7 +212,7 @@ def test_a_command_that_timed_out_matters_only_if_it_could_change_the_result(com
 def test_a_diverged_replica_is_never_cut_from_the_known_problems():
     problems = [schema.OtherProblem(text=name, findings=[name], long_standing=True) for name in "abcdef"]
     lines = list_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
-    assert lines == [*"abcf", "The full report lists 2 more."]
+    assert lines == [*"abcf", "The report lists 2 more."]
 
 
 def test_a_period_whose_edges_read_alike_is_one_time():
