@@ -108,7 +108,8 @@ def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schem
 
 def _tell_saving_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     """Yield a line for each other problem whose data a single step saves. A user's rule has no whole repair."""
-    steps = (step for step in view.report.doc.steps if step.haste == _SAVES_DATA and not step.repair)
+    pressing = (step for step in view.report.doc.steps if step.immediate and not step.repair)
+    steps = (step for step in pressing if step.haste == _SAVES_DATA)
     foreign = [step.findings[0] for step in steps if step.findings and view.findings.isdisjoint(step.findings)]
     for finding in view.report.look_up(list(dict.fromkeys(foreign))):
         advice = "Before any other change, follow its steps in the appendix of the report."
