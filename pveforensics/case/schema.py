@@ -658,6 +658,8 @@ class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
     starts_paragraph: bool = False
     topic: str = "by_role"
+    kind: str = ""
+    basis: str = "unknown"
 
 
 class Lead(msgspec.Struct, frozen=True, kw_only=True, gc=False):

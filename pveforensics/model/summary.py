@@ -171,9 +171,20 @@ class NarrativeTopic(enum.StrEnum):
     BY_ROLE = "by_role"  # A recovery is a detail, and any other sentence an explanation.
     EXPLANATION = "explanation"
     FAILURE = "failure"  # It only restates the main failure.
+    HEADLINE = "headline"  # The headline has it too, as the reason or as a remark.
+    CHANGE = "change"  # It is the full form of the sentence on the change that caused the failure.
     PRELUDE = "prelude"  # It came before the failure, but its lines do not show the cause.
     DETAIL = "detail"
     NEXT_TEST = "next_test"  # What would settle an open cause.
+
+
+class SentenceBasis(enum.StrEnum):
+    """How a sentence is known."""
+
+    UNKNOWN = "unknown"  # It says what the bundle does not show.
+    LOGGED = "logged"  # A line states it.
+    DERIVED = "derived"  # It follows from several lines, or from how Proxmox VE works.
+    LIKELY = "likely"  # The lines only point to it.
 
 
 class NarrativeSentence(Struct, frozen=True, gc=False):
@@ -185,6 +196,9 @@ class NarrativeSentence(Struct, frozen=True, gc=False):
     link: str = ""
     starts_paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
+    kind: str = ""
+    """Its kind of statement. The reports of releases up to 0.10.0 have neither this nor a basis."""
+    basis: SentenceBasis = SentenceBasis.UNKNOWN
 
 
 class FindingRole(Struct, frozen=True, gc=False):
