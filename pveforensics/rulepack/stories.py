@@ -8,7 +8,10 @@ from pveforensics.rulepack.procedures import Conditional, ConditionalText
 
 
 class SharedPart(enum.StrEnum):
-    """What every narrative gets, unless a sentence of its story replaces it."""
+    """What every narrative gets, unless a sentence of its story replaces it.
+
+    No narrative has the survivors or the recovery any longer, but the stories of users may still name them.
+    """
 
     GUESTS = "guests"
     SURVIVORS = "survivors"

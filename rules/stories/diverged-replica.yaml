@@ -3,10 +3,6 @@ title: A replica has diverged from its source
 rules: [no-common-snapshot, replica-diverged]
 facts: replication
 sentences:
-  - role: trigger
-    text: "Job {job} replicates {guests} from {nodes} to {target}."
-    when: rule=no-common-snapshot
-    topic: detail
   - text: "{restored.at}, {guests} was restored from a backup. That gave it new disks without snapshots, while the replica of its earlier disks remained[[ on {target}]]."
     link: restored from a backup
   - text:
@@ -20,10 +16,7 @@ sentences:
   - role: effect
     text: "Until the replica is rebuilt, a failover would use outdated data."
     when: is_ongoing
-  - role: recovery
-    text: "Replication was working again {recovered.at}."
-    link: working again
-  - role: recovery
+  - role: effect
     text: "The earlier replica is still on {set_aside_on} as {set_aside}. It uses space until you destroy it, so check first that its data is not needed."
     link: earlier replica
 examples:

@@ -16,21 +16,10 @@ sentences:
     link: The log states
   - text: "A backup in suspend mode first copies the container to a temporary directory (`tmpdir` in /etc/vzdump.conf), which did not accept these attributes."
     when: has_unsuitable_tmpdir
-  - text: "When the bundle was collected, {free} of {size} was free there."
-    when: task.fields.full_storage
-    covers: [backup-storage-still-full, storage-nearly-full]
-    link: was free
-    topic: detail
-  - text: "Old backups are pruned only after a new one has succeeded, so the storage needs room for one more."
-    when: task.fields.full_storage
-    topic: detail
   - role: effect
     text: "The newest successful backup in the logs dates from {last_good.time}."
     at: failure
     link: newest successful backup
-  - role: recovery
-    text: "A later backup, which began {next_good.at}, succeeded."
-    link: later backup
 examples:
   - name: an earlier backup remains
     lines:

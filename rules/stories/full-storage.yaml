@@ -13,11 +13,6 @@ sentences:
   - text:
       - {text: "The logs and the configuration are stored there, so services fail as soon as they have to write.", when: rule=root-full}
       - {text: "ZFS never overwrites data in place, so on a full pool even changes to existing data can fail.", when: type=zfspool}
-  - text: "A full storage can still be read, but every write that needs new space fails."
-    unless: rule=root-full
-    topic: detail
-  - text: "When the bundle was collected, {free} of {size} was free."
-    topic: detail
 examples:
   - name: a full share
     lines:

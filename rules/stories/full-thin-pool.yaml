@@ -14,17 +14,9 @@ sentences:
       - "A disk of {largest} uses {largest_share} of that space."
       - "{writer} wrote nearly all of the data in the hour before the pool filled up."
   - text: "LVM had logged warnings since {warning.time}, when the pool was {warning}% full."
-  - text:
-      - {text: "From {queued.time}, the kernel queued writes that needed new blocks.", when: provisioned}
-      - {text: "The kernel then queued writes that needed new blocks.", when: queued}
-      - "A thin pool allocates space only when a guest writes, so a full pool stops all writes that need new blocks."
-    link: queued writes
-    topic: detail
   - role: effect
     text: "{rejected.at}, the kernel began to reject writes that needed new blocks, so the file systems of running guests need a check."
     link: reject
-  - text: "The volume group has {group_free} free to extend the pool."
-    topic: detail
 examples:
   - name: one guest filled an overcommitted pool
     lines:

@@ -14,18 +14,10 @@ sentences:
     when: [rule=started-without-its-disk, moved]
     unless: replica_nodes
   - role: effect
-    text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]]."
-    when: [rule=started-without-its-disk, moved]
-    link: failed
-    topic: detail
-  - role: effect
     text:
       - {text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved, unless: rule=started-without-its-disk}
       - {text: "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]].", unless: moved}
     link: failed
-  - role: effect
-    text: "HA then relocated {guests} to {retry_failed}, where the last start failed {retry_failed.at}."
-    topic: detail
   - role: effect
     text: "{gave_up.at}, HA put {guests} into the error state, in which it makes no further attempt."
     link: error state

@@ -7,9 +7,6 @@ sentences:
       - "When the bundle was collected, {failure}[[, and `{hang.fields.command}` timed out]]."
     at: failure
     link: did not respond
-  - text: "The process list shows {hang.fields.waiting} waiting for it."
-    link: process list
-    topic: detail
   - text: "A process that accesses a hung storage waits without an error, so the logs may not show when the hang began."
 examples:
   - name: ZFS commands hang

@@ -19,12 +19,6 @@ sentences:
       - {text: "A process that accesses the share waits for a timeout and then gets an error.", when: type=cifs}
       - "Without its iSCSI session, the node holds back I/O until a timeout and then fails it."
     covers: iscsi-session-down
-  - text: "The outage also held up {store.fields.blocked}."
-    topic: detail
-  - text: "{silent_server.at}, the kernel reported that {silent_server} was not responding."
-    when: server
-    link: not responding
-    topic: detail
   - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
     link: failed too
 examples:

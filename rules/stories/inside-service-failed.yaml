@@ -12,10 +12,6 @@ sentences:
       - "{svc.at}, {svc.fields.unit} in {guests} failed[[{reason}]]."
     link: [failed, terminated, crashed]
   - text: "Proxmox VE does not monitor the services inside a guest."
-  - role: recovery
-    text: "{svc.end.at}, {svc.fields.unit} was started successfully."
-    when: svc.fields.closed_by=started
-    replaces: recovery
 examples:
   - name: a restart fails
     files:

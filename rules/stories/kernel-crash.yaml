@@ -10,7 +10,6 @@ sentences:
       - "The kernel of {nodes} had an oops[[ {crash.at}]][[{reason}]]."
     link: [panicked, had an oops]
   - text: "The fault occurred in the function {function}[[ of the {module} module]][[ (kernel {kernel})]][[ while {process} was running]]."
-    topic: detail
   - text: "A panic halts the node at once, without shutting down its guests."
     when: rule=kernel-panicked
     cite: [crash, node_end]

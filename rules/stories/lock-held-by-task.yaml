@@ -3,11 +3,6 @@ title: A task kept its guest locked
 rules: lock-held-by-task
 facts: stale_lock
 sentences:
-  - role: trigger
-    text: "{lock.fields.user} had started a {lock.fields.task} task for {guests} at {lock.fields.began}."
-    cite: lock
-    link: had started
-    topic: detail
   - text:
       - {text: "The {lock.fields.task} task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
       - "{holder_failed.at}, the {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind."

@@ -15,9 +15,6 @@ sentences:
     text: "{reset.at}, {nodes} {nodes:was|were}[[ {doubt}]] reset by {nodes:its watchdog|their watchdogs}[[{reason}]]."
     link: [reset by its watchdog, reset by their watchdogs]
     topic: failure
-  - text: "The watchdog expires when the HA services have not updated it for 60 s."
-    unless: lost_lock
-    topic: detail
 examples:
   - name: a node loses the cluster network
     base: three-nodes

@@ -9,10 +9,6 @@ sentences:
       - {text: "{vanished.at}, {nodes} dropped out of the cluster{reason}.", when: cause}
       - "{vanished.at}, {nodes} dropped out of the cluster without announcing a shutdown."
     link: dropped out
-  - text: "To {observers}, a power loss, a crash and a network failure look the same."
-    when: [is_unexplained, is_main]
-    unless: cause
-    topic: detail
   - text: "HA had to wait for the lock of {nodes} before it could recover guests, and confirmed the fencing {fence_confirmed.at}."
     link: confirmed the fencing
 examples:

@@ -16,8 +16,6 @@ sentences:
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
     link: [requested more memory, ran out of memory]
-  - text: "In such a shortage, the kernel usually ends the largest process, even if another one caused it."
-    topic: detail
 examples:
   - name: a VM is the largest process
     lines:

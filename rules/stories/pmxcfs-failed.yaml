@@ -9,7 +9,6 @@ sentences:
     when: [is_name_unresolved, after_boot]
     cite: [is_name_unresolved, wrong_name, unit]
     link: could not resolve the node name
-    replaces: [recovery]
   - role: trigger
     text: "[[{failure.at}, ]]pve-cluster on {nodes} could not resolve the node name[[, which /etc/hosts spells “{wrong_name}”]]."
     when: is_name_unresolved
@@ -37,13 +36,6 @@ sentences:
   - text: "Without /etc/pve, nobody can log in to the web interface of the node."
     when: is_main
     unless: [dependents, rule=pmxcfs-hangs]
-  - role: recovery
-    text:
-      - {text: "The file now also has a correct entry, and pve-cluster was started {started.at}.", when: [wrong_name, correct_entry]}
-      - {text: "/etc/hosts now has a correct entry, and pve-cluster was started {started.at}.", when: correct_entry}
-      - "pve-cluster was running again {started.at}."
-    cite: [correct_entry]
-    link: a correct entry
   - role: recovery
     text: "{resolved_again.at}, the node name resolved again, so the fault had been removed by then."
     unless: correct_entry

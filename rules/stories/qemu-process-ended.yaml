@@ -11,8 +11,6 @@ sentences:
   - text: "QEMU logged that it had received signal {exit.fields.signal} from the process `{exit.fields.sender}`."
     when: exit.fields.sender
     cite: exit
-  - text: "Proxmox VE logs a task for every stop or shutdown that it performs, and there is none for this one."
-    topic: detail
   - role: effect
     text: "HA does not manage the VM, so nothing restarted it."
     when: [stays_down, is_unmanaged]

@@ -11,18 +11,6 @@ sentences:
       - "{because}."
     cite: need
   - text:
-      - {text: "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) refers to {need.fields.refers_to}, which depends on it.", when: need.fields.indirect}
-      - {text: "It is in line {need.fields.file_line} of {need.fields.file}, and the error was “{need.fields.actual}”.", when: need.fields.defect=rejected}
-      - {text: "It is on the disk in line {need.fields.file_line} of {need.fields.file} ({need.fields.option}).", when: need.fields.thing=guest_file}
-      - {text: "It is in line {need.fields.file_line} of {need.fields.file}.", when: need.fields.thing=setting}
-      - {text: "The value is in line {need.fields.file_line} of {need.fields.file} ({need.fields.option}).", when: need.fields.thing=cpu|memory}
-      - "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) requires it."
-      - {text: "{guests} {guests:depends|depend} on it, because the kvm option is enabled by default.", when: need.fields.thing=kvm}
-      - "{guests} {guests:depends|depend} on it."
-    cite: need
-    link: [refers to, requires it]
-    topic: detail
-  - text:
       - {text: "The bridge is only in the pending network configuration (/etc/network/interfaces.new), which has not been applied.", when: need.fields.unapplied}
       - "{need.fields.emptied_at_boot} is emptied at every boot."
       - {text: "The node does have {need.fields.candidate}.", when: need.fields.thing=device}

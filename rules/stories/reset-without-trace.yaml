@@ -8,17 +8,9 @@ sentences:
   - role: trigger
     text: "The log of {nodes} ends at {log_end.time} without a shutdown or a reason for stopping."
     link: without a shutdown
-    topic: failure
-  - text: "A power loss, a hardware reset or a sudden kernel crash can stop a node before it logs anything."
-    unless: [has_later_fault, responder]
-    topic: detail
   - text: "The node may have been reset manually, because somebody had logged in during the failure. The logs do not confirm that."
     when: responder
     link: logged in
-  - role: recovery
-    text: "{nodes} booted again {booted.at}[[ and rejoined the cluster {rejoined.at}]]."
-    link: booted again
-    unless: has_later_fault
 examples:
   - name: the log stops in ordinary traffic
     lines:

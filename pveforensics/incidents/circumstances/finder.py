@@ -1,15 +1,13 @@
 """Finds the circumstances that need the settings, command output and metrics of a bundle, and not only its case."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from functools import cached_property
 
 from msgspec import Struct
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.start_settings import (
-    StartSettings,
     find_removals_from_ha,
-    find_start_settings,
 )
 from pveforensics.incidents.circumstances.storage_clues import (
     FullStorage,
@@ -32,7 +30,7 @@ from pveforensics.timebase import Instant
 class Circumstances(Struct, frozen=True):
     """What the story of an incident tells besides its record."""
 
-    start_settings: StartSettings = StartSettings()
+    managed_guests: Collection[str] = ()
     removals_from_ha: Mapping[str, Event] = {}
     full_storages: Sequence[FullStorage] = ()
     unaffected_clients: UnaffectedClients | None = None
@@ -60,7 +58,7 @@ class CircumstanceFinder:
             return Circumstances()
         setup = Setup(self._view)
         return Circumstances(
-            start_settings=find_start_settings(setup, incident, self._managed_guests),
+            managed_guests=self._managed_guests,
             removals_from_ha=find_removals_from_ha(setup, incident),
             full_storages=list(find_full_storages(index, incident, self._view)),
             unaffected_clients=find_unaffected_clients(incident, self._view),

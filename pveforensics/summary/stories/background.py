@@ -20,7 +20,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import LIKELY, Course, Event, Finding, NarrativeRole, NarrativeTopic
+from pveforensics.model import LIKELY, Event, Finding, NarrativeRole, NarrativeTopic
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.changes import ChangeRole
@@ -29,7 +29,7 @@ from pveforensics.model.wording import list_guests, list_nodes, without_parenthe
 from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
 from pveforensics.summary.gaps import describe_deciding_evidence
-from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
+from pveforensics.summary.last_messages import describe_repetition
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import find_earlier_fault, with_equals
 from pveforensics.summary.stories.statements import Statement
@@ -204,9 +204,7 @@ def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
     """Yield who asked for the planned shutdowns that the previous sentence reports."""
     if requests:
         lines = [line for request in requests for line in request.evidence[:1]]
-        yield Statement(
-            NarrativeRole.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by"
-        ).as_detail()
+        yield Statement(NarrativeRole.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by")
 
 
 def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -281,16 +279,11 @@ def _is_answered(incident: AssessedIncident) -> bool:
     return bool(incident.trigger) or has_change or (is_misconfigured and bool(root.headline.lead))
 
 
-def tell_open_end(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield that a lasting failure is neither known to persist nor known to be over."""
-    head = incident.view.head
-    is_lasting_failure = is_failure(head) and head.course is not Course.EVENT
-    is_settled = bool(incident.ongoing) or incident.is_main_failure_over
-    if incident.is_unconfirmed and not is_settled:
-        state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(head.nodes)}"
+def tell_open_end(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that a failed replication job is neither known to persist nor known to work again."""
+    if incident.is_unconfirmed and not (incident.ongoing or incident.is_main_failure_over):
+        state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(incident.view.head.nodes)}"
         yield Statement(NarrativeRole.UNKNOWN, f"Whether the job has recovered. The file {state} would show it.")
-    elif is_lasting_failure and not is_settled and not recurs_until_end(logs, head):
-        yield Statement(NarrativeRole.UNKNOWN, "It was not determined whether the problem is over.").as_detail()
 
 
 def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:

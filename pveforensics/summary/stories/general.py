@@ -1,4 +1,4 @@
-"""The general form of a failure that has no story: its time, the clause of its rule, its reason and its end.
+"""The general form of a failure that has no story: its time, the clause of its rule and its reason.
 
 A logged event is stated as a fact. Only the step from one event to the next is an inference, so only that is hedged.
 """
@@ -9,11 +9,10 @@ from msgspec.structs import replace
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.causes.fences import describe_lost_locks, describe_survivors
+from pveforensics.incidents.causes.fences import describe_lost_locks
 from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk, lines_of
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import (
@@ -25,16 +24,14 @@ from pveforensics.model import (
     Finding,
     NarrativeRole,
     NarrativeTopic,
-    OutageRow,
 )
-from pveforensics.model.wording import list_nodes, name_guests, repeats_error, start_with_nodes
+from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
-_LEAD_UP_US = 5 * MINUTE
 _TOGETHER_US = 5 * SECOND
 
 _Group = Sequence[Finding]
@@ -55,8 +52,7 @@ class GeneralForm:
         reason = describe_reason(self._incident, group)
         head = self._view.head
         is_main = head in group
-        minutes = self._incident.fence.last_minutes if is_main else ()
-        lost_locks = self._about_fence(describe_lost_locks(minutes), NarrativeRole.MECHANISM)
+        lost_locks = self._tell_lost_locks() if is_main else ()
         if self._root in group and not is_main and self._root.earlier and self._root.rule == REQUIREMENT_RULE:
             # The main failure says what the unmet requirement prevented.
             text = f"The earlier bundle shows that {name_guests(self._root.headline.reason)}."
@@ -66,7 +62,7 @@ class GeneralForm:
             yield self._state(group, NarrativeRole.TRIGGER, reason)
             yield from self._quote(first)
             yield from self.tell_hints([first])
-            yield from self._tell_repeats(group)
+            yield from _tell_lasting_loss(group, NarrativeRole.TRIGGER)
             yield from lost_locks
         elif is_main:
             yield from lost_locks
@@ -74,10 +70,9 @@ class GeneralForm:
             yield from self.tell_hints([head])
         elif group[0].id in self._cause_ids:
             yield self._state(group, NarrativeRole.MECHANISM, reason)
-            yield from self._tell_repeats(group, NarrativeRole.MECHANISM)
+            yield from _tell_lasting_loss(group, NarrativeRole.MECHANISM)
         else:
             yield self._state(group, NarrativeRole.EFFECT, reason if self._has_own_reason(group) else "")
-        yield from self._tell_confirmation(group)
 
     def _has_own_reason(self, group: _Group) -> bool:
         """Return False for a later failure whose reason is the one that the narrative has just described."""
@@ -101,11 +96,6 @@ class GeneralForm:
             for text in filter(None, (lead, finding.headline.known)):
                 yield Statement(NarrativeRole.MECHANISM, as_sentence(text), lines_of([finding]))
 
-    def tell_survivors(self) -> Iterator[Statement]:
-        """Yield which nodes a fence left alone."""
-        texts = describe_survivors(self._incident.fence.last_minutes, self._logs.nodes)
-        return self._about_fence(texts, NarrativeRole.EFFECT)
-
     def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> Statement:
         """Return the sentence about a group of equal findings, which opens with their time if that is known."""
         logs = self._logs
@@ -120,15 +110,6 @@ class GeneralForm:
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
         link = next((phrase for phrase in phrases if phrase and phrase in text), "")
         return Statement(role, text, lines, link, at, topic=NarrativeTopic.FAILURE)
-
-    def _tell_confirmation(self, group: _Group) -> Iterator[Statement]:
-        """Yield when HA confirmed a fence that only its manager reports. That is minutes after the node was lost."""
-        confirmations = [at for fence in group if (at := self._logs.fence_confirmed_at(fence))]
-        if len(confirmations) == len(group):
-            at = max(confirmations)
-            lines = self._logs.lines_at(at, lines_of(group)) or lines_of(group)
-            text = f"HA confirmed the fencing {sentence_time(at)}."
-            yield Statement(NarrativeRole.MECHANISM, text, lines, "confirmed the fencing", at).as_detail()
 
     def _time_of(self, group: _Group) -> Instant | None:
         """Return when the first of equal findings showed, or None if that time would confuse the order.
@@ -155,39 +136,19 @@ class GeneralForm:
             return f"It is {word} that {in_mid_sentence(clause, self._logs.nodes)}"
         return clause
 
-    def _tell_repeats(self, group: _Group, role: NarrativeRole = NarrativeRole.TRIGGER) -> Iterator[Statement]:
-        """Yield until when a fault kept being logged, so that a long lead-up does not read like one event."""
-        if lasting := _tell_lasting_loss(group, role):
-            yield lasting
-            return
-        first = self._time_of(group)
-        ends = [(at, finding) for finding in group if (at := finding.end or failure_time(finding))]
-        if first is None or not ends:
-            return
-        last, latest = max(ends, key=lambda end: end[0])
-        is_repeated = latest.intermittent or len(group) > len({finding.nodes for finding in group})
-        if is_repeated and last.us - first.us >= _LEAD_UP_US:
-            lines = self._logs.lines_at(last, lines_of([latest])) or latest.evidence[-1:]
-            # The end of a failure that recovered is not one of its messages.
-            has_recovered = latest.ending is Ending.RECOVERY
-            period = f"{'before' if has_recovered else 'until'} {last.utc_words()}"
-            yield Statement(role, f"This was logged repeatedly {period}.", lines, "logged repeatedly").as_detail()
-
     def _quote(self, finding: Finding) -> Iterator[Statement]:
-        """Yield the words of the log, if they add something."""
+        """Yield the words of the log, if they add something to the failure and no reason explains them."""
         headline, lines = finding.headline, lines_of([finding])
-        # After a service has failed for a stated reason, its detail is only what other services logged about that.
-        is_aftermath = bool(headline.because) and finding.class_ == "service_failure"
         is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
-        if headline.detail and not is_aftermath and not is_repetition:
+        if headline.detail and not headline.because and not is_repetition:
             text = f"The log states: {quote_error(headline.detail)}."
-            quotation = Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
-            yield quotation.as_detail() if headline.because else quotation
+            yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
 
-    def _about_fence(self, texts: Sequence[str], role: NarrativeRole) -> Iterator[Statement]:
-        """Yield sentences that rest on the last minute before the fences of the main failure."""
-        lines = [line for minute in self._incident.fence.last_minutes for line in minute.evidence]
-        yield from (Statement(role, text, lines or lines_of(self._view.group)) for text in texts)
+    def _tell_lost_locks(self) -> Iterator[Statement]:
+        """Yield how the watchdogs expired in the last minute before the fences of the main failure."""
+        minutes = self._incident.fence.last_minutes
+        lines = [line for minute in minutes for line in minute.evidence] or lines_of(self._view.group)
+        yield from (Statement(NarrativeRole.MECHANISM, text, lines) for text in describe_lost_locks(minutes))
 
 
 def _period_of_stops(group: _Group) -> str:
@@ -240,30 +201,13 @@ def time_of_last(times: Sequence[Instant]) -> Instant:
     return last.meant_as(Meaning.DETECTED) if last.us - min(times).us >= SECOND else last
 
 
-def describe_return(logs: LogContext, milestones: Sequence[Milestone]) -> Statement:
-    """Return the last of these milestones, for all nodes that reached it in the same way."""
-    last = max(milestones, key=lambda milestone: milestone.at)
-    in_order = sorted(milestones, key=lambda milestone: milestone.at)
-    times = {milestone.node: milestone.at for milestone in in_order if milestone.sentences == last.sentences}
-    singular, plural = ("{} booted again",) * 2 if last.is_boot else last.sentences
-    pattern = singular if len(times) == 1 else plural
-    at = time_of_last(list(times.values()))
-    text = start_with_nodes(f"{pattern.format(list_nodes(times, logs.count_nodes(at)))} {sentence_time(at)}.")
-    return Statement(NarrativeRole.RECOVERY, text, (last.line,), pattern.partition("{} ")[2], at)
-
-
-def describe_end(logs: LogContext, group: Sequence[Finding], row: OutageRow | None = None) -> Statement | None:
-    """Return the recovery from a failure, if a line or later command output shows it for all its findings.
-
-    The end of its `row` replaces the time of the output, which is only a bound.
-    """
+def describe_end(logs: LogContext, group: Sequence[Finding]) -> Statement | None:
+    """Return the recovery from a failure, if a line or later command output shows it for all its findings."""
     ends = [(at, finding) for finding in group if (at := _time_of_recovery(finding))]
     if len(ends) < len(group):
         return None
     at, last = max(ends, key=lambda end: end[0])
-    if at.meaning is Meaning.OUTPUT and row and row.duration_s and row.end and row.end.meaning is Meaning.ITSELF:
-        at = row.end
-    elif _has_several_subjects(last) or len({moment.us // SECOND for moment, _ in ends}) > 1:
+    if _has_several_subjects(last) or len({moment.us // SECOND for moment, _ in ends}) > 1:
         at = at.meant_as(Meaning.DETECTED)
     clause = write_clause(group, "recovered", logs) or "The problem had ended"
     lines = last.recovery_proof or logs.lines_at(at, reversed(lines_of([last]))) or last.evidence[-1:]
@@ -287,15 +231,15 @@ def _time_of_recovery(finding: Finding) -> Instant | None:
     return finding.end if is_lasting and finding.ending is Ending.RECOVERY else None
 
 
-def _tell_lasting_loss(group: _Group, role: NarrativeRole) -> Statement | None:
-    """Return from when a connection that had flapped stayed down, if it did."""
+def _tell_lasting_loss(group: _Group, role: NarrativeRole) -> Iterator[Statement]:
+    """Yield from when a connection that had flapped stayed down, if it did."""
     latest = max(group, key=start_us)
     match = latest.facts[-1].first if latest.facts else None
     if match is None or match.start is None or not match.fields.get(STEADY_FROM):
-        return None
+        return
     lost = replace(match.start, us=int(match.fields[STEADY_FROM]))
     if latest.end and latest.ending is Ending.RECOVERY:
         text = f"The connection then stayed down from {lost.utc_words()} until {latest.end.utc_words()}."
     else:
         text = f"The connection then stayed down from {lost.utc_words()}."
-    return Statement(role, text, lines_of([latest]), "stayed down")
+    yield Statement(role, text, lines_of([latest]), "stayed down")

@@ -23,7 +23,6 @@ from pveforensics.model import (
     Criticality,
     FailureHarm,
     Finding,
-    ImpactRow,
 )
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -105,14 +104,6 @@ def _errors_that_reveal_fence(view: IncidentView) -> set[str]:
     lines = {line for fence in view.group if fence.class_ == "fencing" and not fence.start for line in fence.evidence}
     errors = (finding for finding in view.findings if finding.class_ == "ha_failure")
     return {error.id for error in errors if not lines.isdisjoint(error.evidence)}
-
-
-def guests_described_by(group: _Group, impact: Sequence[ImpactRow]) -> set[str]:
-    """Return the guests of which the general sentence about these findings says all that their rows would."""
-    about_guests = (finding for finding in group if finding.headline.about == "guests")
-    stated = {(guest, finding.impact.effect) for finding in about_guests for guest in finding.guests}
-    kept_running = (row for row in impact if row.effect != "down" or row.restart == "doubled")
-    return {row.guest for row in kept_running if (row.guest, row.effect) in stated}
 
 
 def _began_earlier(logs: LogContext, view: IncidentView, group: _Group) -> bool:

@@ -1,9 +1,9 @@
 """Tells what went wrong after the first failure: it came back, or its repair broke more."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 
 from pveforensics.incidents.circumstances.relapses import find_nodes_down_again, find_power_off
-from pveforensics.incidents.failures import is_reboot, lines_of
+from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
@@ -13,8 +13,6 @@ from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 
 _MOST_LISTED = 3
-_DEPARTURES = ("corosync-stopped", "left-cleanly", "removed-while-running", "stop-announced")
-"""These rules show that a node left the cluster, which it can do without a shutdown."""
 
 
 def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -27,39 +25,20 @@ def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> I
         yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), at=at, topic=topic)
 
 
-def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
-    """Yield the shutdowns of the repair that took guests down. Without them, the failure would seem to have done that."""
-    causes = {key for outage in incident.guests for key in outage.ended_by}.difference(covered)
-    stops = (stop for stop in incident.view.shutdowns_during_repair if stop.id in causes)
-    shutdowns = [stop for stop in stops if stop.rule not in _DEPARTURES]
-    for shutdown in shutdowns[:_MOST_LISTED]:
-        if at := shutdown.start:
-            deed = "reboot" if is_reboot(shutdown) else "shutdown"
-            node = shutdown.nodes[0]
-            text = (
-                f"{opening_time(at)}, a {deed} of {node} began during the outage. Its guests went down with the node."
-            )
-            yield Statement(NarrativeRole.EFFECT, text, lines_of([shutdown]), deed, at).as_detail()
-
-
 def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield when the main failure came back."""
+    """Yield when a node went down again. Its story dates only the first time, and the table joins them all."""
     later = incident.relapses
     if not later or incident.long_standing:
+        return
+    yield from _tell_power_off(logs, incident)
+    if not incident.view.head.is_node_end:
         return
     when = join_names([sentence_time(relapse) for relapse in later[:_MOST_LISTED]], _MOST_LISTED)
     if len(later) > _MOST_LISTED:
         when = f"{len(later):,} more times, last {sentence_time(later[-1])}"
-    yield from _tell_power_off(logs, incident)
     lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
-    if incident.view.head.is_node_end:
-        # The story of a node's end dates only the first one, and the table of the brief joins them all.
-        text = f"{list_nodes(find_nodes_down_again(incident))} went down again {when}."
-        yield Statement(NarrativeRole.EFFECT, text, lines, at=later[0])
-    else:
-        yield Statement(
-            NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0]
-        ).as_detail()
+    text = f"{list_nodes(find_nodes_down_again(incident))} went down again {when}."
+    yield Statement(NarrativeRole.EFFECT, text, lines, at=later[0])
 
 
 def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:

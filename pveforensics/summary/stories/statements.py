@@ -24,10 +24,6 @@ class Statement(Struct, frozen=True):
     starts_paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
 
-    def as_detail(self) -> "Statement":
-        """Return the statement as one that the brief leaves out."""
-        return replace(self, topic=NarrativeTopic.DETAIL)
-
     def finish(self) -> NarrativeSentence:
         """Return the sentence as the report stores it."""
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]

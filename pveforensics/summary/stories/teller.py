@@ -1,6 +1,6 @@
 """Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -11,8 +11,7 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
-from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, role_of_requirement
-from pveforensics.incidents.milestones import Milestone
+from pveforensics.incidents.failures import lines_of, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
@@ -20,7 +19,7 @@ from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FilledSentence, fill_story
-from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
+from pveforensics.summary.stories.general import GeneralForm
 from pveforensics.summary.stories.guests import GuestPart
 from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.maintenance import tell_chores
@@ -33,7 +32,7 @@ from pveforensics.summary.stories.preludes import (
     tell_repetition,
     tell_unrequested_stops,
 )
-from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
+from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
 from pveforensics.summary.stories.statements import Statement, merge_by_time, without_repeated_times
 from pveforensics.summary.tickets.narrative import tell_answers, tell_report
 from pveforensics.summary.triggers import deed_as_reason
@@ -57,14 +56,13 @@ class Storyteller:
         """Return the sentences about one incident in reading order, each once."""
         if incident.is_only_reported:
             return tell_report(index, incident, self._finder)
-        # A requested stop has a list of steps only with a ticket.
-        is_listed_as_step = incident.is_undone_stop and incident.response is not None
         by_text: dict[str, NarrativeSentence] = {}
         statements = _Narration(self, index, incident, self._finder.circumstances_of(index, incident)).write()
         # The headline for a late ticket only dates the outage, so the story has to say what failed.
         for statement in map(_as_other_failure, statements) if incident.late_ticket else statements:
-            is_step = is_listed_as_step and statement.role is NarrativeRole.RECOVERY
-            by_text.setdefault(statement.text, (statement.as_detail() if is_step else statement).finish())
+            # With a ticket, a requested stop has a list of steps, which has the start of the guest.
+            if not (incident.is_undone_stop and incident.response and statement.role is NarrativeRole.RECOVERY):
+                by_text.setdefault(statement.text, statement.finish())
         return (*by_text.values(), *tell_answers(index, incident), *tell_later_stops(index, incident))
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
@@ -104,7 +102,6 @@ class _Narration:
         self._found = found
         self._general = GeneralForm(index, incident)
         self._covered: dict[str, Finding] = {}
-        self._with_recovery: set[str] = set()
         self._described_guests: set[str] = set()
         self._replaced: set[str] = set()
         self._labeled: list[Statement] = []
@@ -128,7 +125,7 @@ class _Narration:
             labeled += self._tell_open_cause()
         labeled += background.tell_open_failure_under_repair(self._index, self._incident)
         labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
-        labeled += background.tell_open_end(self._index, self._incident)
+        labeled += background.tell_open_end(self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
 
@@ -145,21 +142,16 @@ class _Narration:
     def _tell_events(self) -> list[Statement]:
         index, incident = self._index, self._incident
         chain = self._tell_chain()
-        guests = GuestPart(incident, self._covered, self._found.start_settings)
+        guests = GuestPart(incident, self._covered, self._found.managed_guests)
         if SharedPart.GUESTS not in self._replaced:
             self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
         consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
-        effects: list[Statement] = []
-        restarts: list[Statement] = []
+        restarts = list(background.tell_holdup(index, incident, guests.failed_starts))
+        restarts += particulars.tell_lost_qdevice(incident)
         still_down: list[Statement] = []
         if SharedPart.GUESTS not in self._replaced:
-            effects += guests.tell_effects(self._described_guests)
-            restarts += guests.tell_restarts()
+            restarts += guests.tell_failed_starts()
             still_down += guests.tell_still_down(self._described_guests)
-        if SharedPart.SURVIVORS not in self._replaced:
-            effects += map(Statement.as_detail, self._general.tell_survivors())
-        restarts[:0] = particulars.tell_lost_qdevice(incident)
-        restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
         restarts += particulars.tell_unmanaged_guests(incident)
         restarts += background.tell_removals_from_ha(self._found.removals_from_ha)
         restarts += clues.tell_left_out(index, incident)
@@ -169,7 +161,7 @@ class _Narration:
         self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
         # A trigger comes first even if its effect is dated by an earlier sign of life.
         events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
-        setbacks = [*tell_relapses(index, incident), *tell_shutdowns(incident, self._covered)]
+        setbacks = list(tell_relapses(index, incident))
         stops = list(tell_first_stop(incident)) or list(background.tell_opening_stop(incident))
         stops = stops or list(tell_failed_moves(incident, self._covered))
         stops += tell_opening_shutdowns(index, incident, self._covered)
@@ -183,12 +175,9 @@ class _Narration:
             [*clues.tell_full_storages(self._found.full_storages)],
             [*particulars.tell_cron_run(incident)],
         ]
-        effects[:0] = particulars.tell_server(incident)
-        effects += clues.tell_stale_mount(index, incident)
+        effects = [*particulars.tell_server(incident), *clues.tell_stale_mount(index, incident)]
         effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)
-        events += merge_by_time(
-            [*circumstances, stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts]
-        )
+        events += merge_by_time([*circumstances, stops, *chain, effects, *consequences, setbacks, restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
@@ -208,9 +197,9 @@ class _Narration:
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)
-        if opening and deed_as_reason(self._incident):
-            opening[0] = opening[0].as_detail()  # The sentence on the trigger has this stop.
-        if opening:
+        if deed_as_reason(self._incident):
+            opening = opening[1:]  # The sentence on the trigger has this stop.
+        elif opening:
             opening += background.tell_requester(find_stop_requests(self._index, first))
         if self._incident.graver_effects:
             main += self._tell(self._incident.graver_effects)
@@ -226,8 +215,7 @@ class _Narration:
         fault = self._incident.interrupted_fault
         if fault is None:
             return [opening, *between, main]
-        end = describe_end(self._index, [fault])
-        return [self._tell([fault]), opening, *between, main, [end] if end else []]
+        return [self._tell([fault]), opening, *between, main]
 
     def _tell(self, group: _Group) -> list[Statement]:
         """Return the story of equal findings, or else their general form. It is empty if they are already covered."""
@@ -238,7 +226,6 @@ class _Narration:
             passage = self._record(sentences, group)
         else:
             passage = list(self._general.tell(group))
-            self._described_guests.update(plot.guests_described_by(group, self._incident.impact))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
         is_in_headline = self._incident.view.head in group and not self._incident.is_led_by_later_fault
@@ -258,45 +245,9 @@ class _Narration:
                 self._cover(fact.findings)
                 self._described_guests.update(fact.guests)
         roles = [statement.role for statement in passage]
-        end = len(passage)
-        if NarrativeRole.RECOVERY in roles:
-            end = roles.index(NarrativeRole.RECOVERY)
-            self._with_recovery.update(finding.id for finding in group)
+        end = roles.index(NarrativeRole.RECOVERY) if NarrativeRole.RECOVERY in roles else len(passage)
         hinted = [root, group[0]] if was_root_pending and root.id in self._covered else group[:1]
         return [*passage[:end], *self._general.tell_hints(hinted), *passage[end:]]
-
-    def _tell_recovery(self) -> list[Statement]:
-        """Return when the nodes came back or the main failure ended, unless a story has said so."""
-        if SharedPart.RECOVERY in self._replaced:
-            return []
-        view = self._incident.view
-        pending = self._covered.keys() - self._with_recovery
-        end = describe_end(self._index, view.group, self._incident.main.last) if view.head.id in pending else None
-        returns = self._find_returns(pending)
-        # A node that was shut down as planned may come back long after the outage has ended.
-        are_of_other_work = all(
-            is_orderly_shutdown(step.finding) and step.finding not in view.group for step in returns
-        )
-        if returns and not (end and are_of_other_work):
-            return [describe_return(self._index, returns)]
-        return [end] if end and not self._has_ended_with_restart() else []
-
-    def _find_returns(self, pending: Collection[str]) -> list[Milestone]:
-        """Return the returns of the nodes of the `pending` findings, unless a story has mentioned them."""
-        steps = [step for step in self._incident.milestones if step.is_recovery and not step.guest]
-        back = {step.node for step in steps if step.finding.id in self._with_recovery}
-        return [step for step in steps if step.finding.id in pending and step.node not in back]
-
-    def _has_ended_with_restart(self) -> bool:
-        """Return whether the sentence on the restart of its guests already says that the main failure is over."""
-        head = self._incident.view.head
-        restarted = {row.guest for row in self._incident.impact if row.effect == "down" and row.end}
-        restarted.update(
-            stop.guest for stop in self._incident.guests if stop.is_repair and head.impact.effect == "hung"
-        )
-        is_of_operation = head.class_ in ("task_failure", "stuck_lock") or is_failed_start(head)
-        is_downtime = head.subject.startswith("guest:") and head.impact.effect in ("down", "hung")
-        return (is_of_operation or is_downtime) and bool(restarted) and restarted.issuperset(head.guests)
 
     def _cover(self, findings: Iterable[Finding]) -> None:
         self._covered.update((finding.id, finding) for finding in findings)
