@@ -22,7 +22,7 @@ from pveforensics.incidents.fix.workarounds import mark_workaround
 from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime, is_first_failure
+from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime
 from pveforensics.incidents.option_effects import is_beside_failure
 from pveforensics.model import Finding, GuestOutage, OutageRow, Status
 from pveforensics.model.actions import (
@@ -36,7 +36,7 @@ from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
 from pveforensics.sources.task_types import look_up_task
-from pveforensics.timebase import HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _POLLING_US = 15 * SECOND
 """The services of a node notice a recovery within this time."""
@@ -48,12 +48,11 @@ _DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
 
 
 class IncidentResponse(Struct, frozen=True):
-    """What was done about one incident. `revealing_request` is the one during which the failure first showed."""
+    """What was done about one incident."""
 
     milestones: ResponseMilestones
     actions: Sequence[JudgedAction] = ()
     disruptions: Sequence[Disruption] = ()
-    revealing_request: Action | None = None
     notification: Notification | None = None
     comebacks: Sequence[Comeback] = ()
     fix: IncidentFix = IncidentFix()
@@ -113,7 +112,6 @@ def find_response(
         milestones=_find_milestones(index.actions, first_sign, notification, actions),
         actions=list(map(with_return_of_link, actions)),
         disruptions=disruptions,
-        revealing_request=_find_revealing_request(index.actions, disruptions, first_sign),
         notification=notification,
         comebacks=sorted([*comebacks, *find_ended_instances(index, failures)], key=lambda back: back.at.us),
         fix=conclude_fix(view, status, actions, comebacks),
@@ -300,16 +298,3 @@ def _precedence(judged: JudgedAction) -> tuple[int, ...]:
         -disruption.start_us,
         disruption.end_us,
     )
-
-
-def _find_revealing_request(
-    actions: ActionIndex, disruptions: Sequence[Disruption], first_sign: Instant
-) -> Action | None:
-    for disruption in disruptions:
-        recent = actions.on_resource(disruption.resource, first_sign.us - HOUR, first_sign.us + ROUNDING_US)
-        for action in recent[-1:]:
-            # A long task that was merely running at the time, and failed later, brought nothing to light.
-            is_close = min(first_sign.us - action.at.us, action.last_us - first_sign.us) <= _POLLING_US
-            if action.actor and not action.is_automatic and is_close and is_first_failure(action, first_sign):
-                return action
-    return None

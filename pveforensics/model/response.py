@@ -39,7 +39,7 @@ class ResponseStep(Struct, frozen=True):
     routine: bool = False
     """Whether it is implied by another step, as the start of a guest is by a boot, and its stop by a restart."""
     short: str = ""
-    """The text without the command, the login and the time of the recovery. It is empty if `text` has none of these."""
+    """The same sentence without what only the team sees: the command, the login and the count of repeats."""
     attempt: str = ""
     """An action without effect as the subject of a sentence, such as `restarting corosync on pve1`."""
 

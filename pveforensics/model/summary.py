@@ -241,7 +241,7 @@ class IncidentCause(Struct, frozen=True, gc=False):
     confidence: float | None = None
     finding: str = ""
     conclusion: str = ""
-    """The cause for a reader who already has the narrative. It is empty if nothing is known."""
+    """The same as `text`. Earlier releases worded the cause a second time here."""
     origin: str | None = None
     """The change or the shared part behind the first fault, unless the narrative names it. Older reports have None."""
     change: str = ""

@@ -136,8 +136,7 @@ def describe_incidents(
     earlier = dict(count_earlier_incidents(index, incidents))
     summaries = []
     for incident in incidents:
-        narrative = teller.write_narrative(index, incident) if incident.id in narrated else ()
-        summary = summarize_incident(index, incident, times, narrative)
+        summary = summarize_incident(index, incident, times, teller if incident.id in narrated else None)
         summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
     known = {incident.id for incident in incidents if incident.long_standing}
     return replace(

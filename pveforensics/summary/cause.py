@@ -7,23 +7,29 @@ from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
 from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import describe_earlier_fault, describe_mechanism
 from pveforensics.incidents.causes.root_cause import cause_name
-from pveforensics.incidents.failures import REQUIREMENT_RULE, confidence_word, failure_time, is_only_observed, is_risk
+from pveforensics.incidents.failures import (
+    REQUIREMENT_RULE,
+    confidence_word,
+    failure_time,
+    is_orderly_shutdown,
+    is_risk,
+    lines_of,
+)
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
+from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact, NarrativeRole
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.wording import repeats_error, without_parentheses
-from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of
+from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
-from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import with_equals
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time
 from pveforensics.summary.triggers import (
     deed_as_reason,
-    describe_aggravation,
     describe_trigger,
     suspected_deed,
     told_trigger,
@@ -58,15 +64,25 @@ def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCau
         return IncidentCause(finding=cause.finding.id)
     wording = word_cause(logs, incident)
     text = f"{wording.answer} {wording.detail}".strip()
-    conclusion = " ".join(filter(None, (*_conclude(logs, incident), *_explain_added_harm(logs, incident))))
     origin = "" if told_trigger(incident) else _name_origin(logs, incident) or name_cause_briefly(incident)
-    change = _name_change(logs, incident)
-    return IncidentCause(
-        text, wording.brief, cause.basis, cause.confidence, cause.finding.id, conclusion, origin, change
-    )
+    change = name_change(logs, incident)
+    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, text, origin, change)
 
 
-def _name_change(logs: LogContext, incident: AssessedIncident) -> str:
+def tell_cause(logs: LogContext, incident: AssessedIncident, *, is_reason_said: bool) -> Iterator[Statement]:
+    """Yield what the events leave out: a reason for which the headline had no room, and where the fault began."""
+    cause = incident.cause
+    if is_risk(incident.view.head) or is_orderly_shutdown(incident.view.head):
+        return
+    lines = lines_of([cause.finding])
+    is_likely = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) >= LIKELY
+    if (cause.basis is CauseBasis.STATED or is_likely) and not is_reason_said:
+        yield Statement(NarrativeRole.MECHANISM, _own_reason(incident).brief, lines)
+    if not told_trigger(incident) and not name_revealed_cause(logs, incident) and incident.common_part:
+        yield Statement(NarrativeRole.MECHANISM, _COMMON_PARTS[incident.common_part], lines_of(incident.view.group))
+
+
+def name_change(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change or action that caused the failure, unless it is the reason in the headline."""
     is_in_headline = deed_as_reason(incident) or (suspected_deed(incident) and not incident.cause.reason)
     if is_in_headline or incident.view.failures_under_repair:
@@ -125,33 +141,6 @@ def _name_origin(logs: LogContext, incident: AssessedIncident) -> str:
     at_address = f" at {server.address}" if server else ""
     common_part = _COMMON_PARTS[incident.common_part].format(at_address=at_address) if incident.common_part else ""
     return name_revealed_cause(logs, incident) or common_part
-
-
-def _conclude(logs: LogContext, incident: AssessedIncident) -> tuple[str, ...]:
-    """Return the sentences on the cause without the steps from there to the outage, which the narrative has."""
-    cause, trigger = incident.cause, incident.trigger
-    wording = _word_findings(logs, incident)
-    action = told_trigger(incident)
-    if action and trigger and (cause.basis is not CauseBasis.STATED or trigger.is_interruption):
-        deed = f"{describe_trigger(action)} at {action.at.utc_words()}"
-        return as_sentence(deed) if trigger.is_certain else _qualify(deed, LIKELY), _quote(incident.view.head)
-    origin = _name_origin(logs, incident)
-    if _is_earlier_fault(incident):
-        clause = in_mid_sentence(_name_earlier_fault(logs, incident), logs.nodes)
-        return _qualify(clause, cause.confidence or 0), cause.finding.headline.lead, origin
-    if cause.basis is CauseBasis.UNKNOWN:
-        # The finding of a bare outage only says how that was observed.
-        hint = "" if origin or is_only_observed(cause.finding) else cause.finding.headline.lead
-        return wording.brief, origin or name_cause_briefly(incident), _quote(cause.finding) or hint
-    return wording.answer, origin or wording.detail
-
-
-def _explain_added_harm(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
-    """Yield why something worse followed the main failure. That can be known even if the cause of that failure is not."""
-    effects = incident.graver_effects
-    if effects and effects[0].headline.because and not doubt_about(effects[0]):
-        yield as_sentence(describe(effects, logs) + stated_reason(effects[0]))
-    yield from (describe_aggravation(known) for known in incident.aggravations[:1] if known.harm.is_about_data)
 
 
 def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:

@@ -5,7 +5,7 @@ Each part is selected together with the facts that it states. The fullest combin
 
 import math
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -18,7 +18,7 @@ from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject, sum_rows
+from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject
 from pveforensics.model import LIKELY, Phrase
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
@@ -28,24 +28,27 @@ from pveforensics.model.wording import (
     without_parentheses,
     zone_words,
 )
+from pveforensics.summary.cause import name_change
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.headline_parts import (
     MOST_WORDS,
     HeadlinePart,
     Pairing,
+    Said,
     count_headline_words,
     first_that_fits,
     fit_headline,
     plain_text,
     remark,
 )
-from pveforensics.summary.impact import is_grave, qualify_downtime
+from pveforensics.summary.impact import is_grave
 from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
+    describe_downtime,
     downtime_in_brief,
+    estimate_downtimes,
     further_remarks,
-    name_reboot,
     remark_on_graver_effect,
     remarks_on_guests,
     remarks_on_present,
@@ -84,7 +87,7 @@ def write_headline(
         _with_graver_effect(logs, incident, forms),
         ([*explained, *shorter] or forms, [_UNKNOWN_AGE] if _lacks_beginning(incident) else []),
         (forms, urgent_remarks(logs, incident)),
-        ([full], [HeadlinePart(change) for change in headline_sentences(incident, times)]),
+        ([full], list(_remarks_on_change(logs, incident, times))),
         (before_guests, remarks_on_guests(logs, incident)),
         ([full], remarks_on_present(logs, incident)),
     ]
@@ -94,6 +97,13 @@ def write_headline(
     choices.insert(0 if incident.view.head.headline.known else len(choices), further)
     choices.append(([without_duration], list(downtime_in_brief(incident))))
     return fit_headline(forms, choices, most_words)
+
+
+def _remarks_on_change(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Iterator[HeadlinePart]:
+    """Yield the short forms of the sentence on the change that caused the failure."""
+    for sentence in headline_sentences(incident, times):
+        part = HeadlinePart(sentence)
+        yield part.as_abridgment() if name_change(logs, incident) else part
 
 
 def _lacks_beginning(incident: AssessedIncident) -> bool:
@@ -131,7 +141,7 @@ def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times
     view, fault = incident.view, incident.interrupted_fault
     if fault is None or incident.ongoing or doubt_about(view.head) or any(map(is_grave, incident.impact)):
         return None
-    first = state_failure(logs, [fault], times).followed_by(".")
+    first = state_failure(logs, [fault], times).followed_by(".").telling(fault)
     consequence = fault.headline.consequence
     beginnings = [first.followed_by(f" {as_sentence(consequence)}"), first] if consequence else [first]
     node_end = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
@@ -165,19 +175,28 @@ def _forms_of_failure(
     failure = state_main_failure(logs, incident, times, with_duration=with_duration)
     if qualifier := doubt_about(incident.view.head):
         failure = HeadlinePart((Phrase(qualifier),)) + failure
-    endings = []
-    if reason := incident.cause.reason:
-        conjunction = _conjunction(reason, qualifier)
-        clauses = (deed_as_reason(incident) or reason.clause, reason.brief)
-        endings = [f"{conjunction} {name_guests(clause)}." for clause in clauses if clause]
-    elif deed := suspected_deed(incident):
-        endings = [f", likely because {deed}."]
-    forms = [failure.followed_by(ending) for ending in endings]
+    endings = list(_reasons(incident, qualifier))
+    forms = [failure + ending for ending in endings]
     if incident.obstacles and is_failed_start(incident.view.head):
         # What keeps a guest down matters more than the time of the attempt.
         undated = HeadlinePart((Phrase(describe(incident.view.group, logs), strong=True),))
-        forms += [undated.followed_by(ending) for ending in endings]
+        forms += [undated + ending for ending in endings]
     return [*forms, failure.followed_by(".")]
+
+
+def _reasons(incident: AssessedIncident, qualifier: str) -> Iterator[HeadlinePart]:
+    """Yield the end of the first sentence with its full reason, and then with a brief one."""
+    reason = incident.cause.reason
+    if reason is None:
+        if deed := suspected_deed(incident):
+            yield HeadlinePart((Phrase(f", likely because {deed}."),))
+        return
+    conjunction = _conjunction(reason, qualifier)
+    clause = deed_as_reason(incident) or reason.clause
+    full = HeadlinePart((Phrase(f"{conjunction} {name_guests(clause)}."),), said=Said.REASON)
+    yield full.telling(reason.finding) if reason.finding else full
+    if reason.brief:
+        yield HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.brief)}."),))
 
 
 def _conjunction(explanation: Explanation, qualifier: str) -> str:
@@ -195,24 +214,34 @@ def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sent
 
 
 def write_opening(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
-    """Return the headline for the brief, which has room to say who was out and for how long, if anybody was."""
-    guests = sum_rows(list(map(as_estimate, incident.rows))).guests
-    if not guests:
-        return _with_guests_of_forced_shutdown(logs, incident, headline)
-    if not _needs_opening(incident, headline):
+    """Return the top of the story: the headline, which there has room to say who was out and for how long.
+
+    The result is empty if the headline is that already.
+    """
+    downtimes = list(_remarks_on_downtime(incident, headline))
+    is_only_word_on_guests = Said.GUESTS in headline.said and not _has_downtime(incident, headline)
+    abridged = () if is_only_word_on_guests else headline.abridged
+    if not (downtimes or abridged):
         return ""
-    opening = [phrase for phrase in headline.sentence if phrase not in headline.on_guests]
-    stated = frozenset() if headline.on_guests else headline.stated.guests | incident.guests_of_main_rows
+    own = (phrase for phrase in headline.sentence if phrase not in abridged)
+    return plain_text(_insert_names(logs, incident, (*own, *downtimes)))
+
+
+def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart) -> Iterator[Phrase]:
+    """Yield a sentence on the guests that are still out and one on those that are back, unless they are stated."""
+    guests = estimate_downtimes(incident)
+    if not guests:
+        yield from _remarks_on_forced_shutdown(incident, headline)
+    if not _has_downtime(incident, headline):
+        return
+    stated = frozenset() if Said.GUESTS in headline.said else headline.stated.guests | incident.guests_of_main_rows
     lasting = [guest for guest in guests if guest.last.ongoing]
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     for alike in news:
-        if _repeats_failure(incident, alike, headline):
-            continue
-        qualifier = qualify_downtime(incident.impact, alike, reboot=name_reboot(incident))
-        ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
-        opening.append(Phrase(f" {describe_guests(alike, 3)}{qualifier}{ending}."))
-    return plain_text(_insert_names(logs, incident, tuple(opening)))
+        if not _repeats_failure(incident, alike, headline):
+            ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
+            yield Phrase(f" {describe_downtime(incident, alike)}{ending}.")
 
 
 def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal], headline: HeadlinePart) -> bool:
@@ -222,26 +251,25 @@ def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal],
     if head.headline.about != "guests" or named != {guest.first.subject for guest in guests}:
         return False
     if describe_length(guests):
-        return _do_guests_give_duration(incident) and headline.has_duration
+        return _do_guests_give_duration(incident) and Said.DURATION in headline.said
     return head.impact.effect == "unreachable" and guests[0].last.ongoing
 
 
-def _with_guests_of_forced_shutdown(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
-    """Return the opening for a shutdown that a fault has prompted. Its stops were requested, but nobody planned them."""
+def _remarks_on_forced_shutdown(incident: AssessedIncident, headline: HeadlinePart) -> Iterator[Phrase]:
+    """Yield the downtime for a shutdown that a fault has prompted. Its stops were requested, but nobody planned them."""
     is_forced = incident.has_failed and incident.view.head.class_ == "planned_shutdown"
-    if not is_forced or headline.on_guests:
-        return ""
+    if not is_forced or Said.GUESTS in headline.said:
+        return
     guests = sum_by_subject(as_estimate(row) for row in incident.rows if row.kind == "guest")
-    if not guests or not all(guest.last.end for guest in guests):
-        return ""
-    opening = (*headline.sentence, Phrase(f" {describe_guests(guests, 3)}."))
-    return plain_text(_insert_names(logs, incident, opening))
+    if guests and all(guest.last.end for guest in guests):
+        yield Phrase(f" {describe_guests(guests, 3)}.")
 
 
-def _needs_opening(incident: AssessedIncident, headline: HeadlinePart) -> bool:
-    """Return False if the headline says that the guests run on a failing disk. "Unavailable" would claim more."""
+def _has_downtime(incident: AssessedIncident, headline: HeadlinePart) -> bool:
+    """Return whether guests were out. If the headline says that they run on a failing disk, that would claim more."""
     can_still_read = all(row.ongoing and row.disk_access in ("unwritable", "failing") for row in incident.impact)
-    return incident.is_outage and not (headline.on_guests and can_still_read)
+    is_outage = incident.is_outage and bool(estimate_downtimes(incident))
+    return is_outage and not (Said.GUESTS in headline.said and can_still_read)
 
 
 def _doubt_about_end(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

@@ -1,8 +1,10 @@
 """A part of a headline together with the facts that it states, so that no decision has to read its words."""
 
+import enum
 from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.model import Finding, ImpactRow, Phrase
 from pveforensics.summary.times import Sentence
@@ -31,27 +33,51 @@ class StatedFacts(Struct, frozen=True):
         )
 
 
+class Said(enum.Flag):
+    """What a headline says about its incident, so that the rest of the story need not repeat it."""
+
+    NOTHING = 0
+    DURATION = enum.auto()
+    REASON = enum.auto()
+    QUOTE = enum.auto()
+    GUESTS = enum.auto()
+
+
 class HeadlinePart(Struct, frozen=True):
-    """The words of a headline or of one of its sentences, and what they say about the end of the logs."""
+    """The words of a headline or of one of its sentences, and the facts that they state."""
 
     sentence: Sentence = ()
     stated: StatedFacts = StatedFacts()
-    on_guests: Sentence = ()
-    """Those of its phrases that say no more than the table of the guests and the box on lost data."""
-    has_duration: bool = False
-    """Whether it says for how long the failure lasted."""
+    said: Said = Said.NOTHING
+    other_failures: frozenset[str] = frozenset()
+    """The IDs of the findings that it tells in addition to the main failure."""
+    abridged: Sentence = ()
+    """Those of its phrases that only abridge a statement which the story has in full, such as its lost data."""
 
     def __add__(self, other: "HeadlinePart") -> "HeadlinePart":
         return HeadlinePart(
             (*self.sentence, *other.sentence),
             self.stated | other.stated,
-            self.on_guests + other.on_guests,
-            self.has_duration or other.has_duration,
+            self.said | other.said,
+            self.other_failures | other.other_failures,
+            self.abridged + other.abridged,
         )
 
     def followed_by(self, text: str) -> "HeadlinePart":
         """Return the statement with more words that state no further fact."""
-        return HeadlinePart((*self.sentence, Phrase(text)), self.stated, self.on_guests, self.has_duration)
+        return replace(self, sentence=(*self.sentence, Phrase(text)))
+
+    def saying(self, said: Said) -> "HeadlinePart":
+        """Return the same words with the note that they say this."""
+        return replace(self, said=self.said | said)
+
+    def telling(self, failure: Finding) -> "HeadlinePart":
+        """Return the same words with the note that they tell this failure."""
+        return replace(self, other_failures=self.other_failures | {failure.id})
+
+    def as_abridgment(self) -> "HeadlinePart":
+        """Return the same words as ones that the story replaces with its full statement."""
+        return replace(self, abridged=self.sentence)
 
 
 Pairing = tuple[Sequence[HeadlinePart], Sequence[HeadlinePart]]
@@ -79,8 +105,7 @@ def remark(sentence: str, stated: StatedFacts | None = None, *, strong: bool = T
 
 def remark_on_guests(sentence: str, stated: StatedFacts | None = None) -> HeadlinePart:
     """Return a second sentence that only sums up the table of the guests."""
-    part = remark(sentence, stated)
-    return HeadlinePart(part.sentence, part.stated, part.sentence)
+    return remark(sentence, stated).saying(Said.GUESTS).as_abridgment()
 
 
 def stated_by_failures(failures: Iterable[Finding]) -> StatedFacts:

@@ -10,7 +10,6 @@ from pveforensics.incidents.length_words import describe_length, joint_duration
 from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
-from pveforensics.summary.total_words import describe_guests
 
 _MOST_NAMES = 3
 _OLD_DATA_S = 3600
@@ -61,29 +60,27 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
     return sentences
 
 
-def describe_worst_harm(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, reboot: str) -> Iterator[str]:
-    """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
+def are_all_back(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal]) -> bool:
+    """Return whether one sentence on a finished downtime says all about these rows."""
     known = [row for row in rows if row.has_known_effect]
     are_back = bool(known and guests) and all(map(_is_back_with_its_data, known))
-    if are_back and (describe_length(guests) or len(group_by_outcome(known)) > 1):
-        qualifier = qualify_downtime(known, guests, reboot=reboot)
-        yield from (f"{describe_guests(guests, most_names)}{qualifier}." for most_names in (_MOST_NAMES, 1))
-        if not reboot:
-            yield f"{describe_guests(guests, 1)}."
-    else:
-        # The story says why a guest stays down.
-        unexplained = [replace(row, stays_down="") if row.ongoing else row for row in rows]
-        for most_names in (_MOST_NAMES, 1):
-            yield from describe_impact(unexplained, most_names)[:1]
-    yield from _describe_lost_storage(rows)
-    yield from _describe_recent_loss(known)
+    return are_back and (bool(describe_length(guests)) or len(group_by_outcome(known)) > 1)
+
+
+def describe_worst_harm(rows: Sequence[ImpactRow]) -> Iterator[str]:
+    """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
+    # The story says why a guest stays down.
+    unexplained = [replace(row, stays_down="") if row.ongoing else row for row in rows]
+    for most_names in (_MOST_NAMES, 1):
+        yield from describe_impact(unexplained, most_names)[:1]
+    yield from _describe_recent_loss([row for row in rows if row.has_known_effect])
 
 
 def _is_back_with_its_data(row: ImpactRow) -> bool:
     return row.end is not None and row.effect in _OUTAGES and not row.data_age_s
 
 
-def _describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:
+def describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield only the names of guests that lost their storage, for a headline that has a long reason."""
     if rows and all(row.disk_access for row in rows):
         verb = "affects" if all(row.ongoing for row in rows) else "affected"

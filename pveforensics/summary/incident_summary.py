@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
     interrupts_web_interface,
     is_failure,
@@ -21,7 +22,6 @@ from pveforensics.model import (
     ImpactLevel,
     IncidentCause,
     IncidentSummary,
-    NarrativeSentence,
     Status,
 )
 from pveforensics.model.wording import list_nodes, sort_names
@@ -39,6 +39,7 @@ from pveforensics.summary.impact import (
 )
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
+from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
 
 NO_DOWNTIME = "No guest was down in that time."
@@ -57,9 +58,9 @@ _LABELS = {
 
 
 def summarize_incident(
-    logs: LogContext, incident: AssessedIncident, times: TimePhrases, narrative: tuple[NarrativeSentence, ...]
+    logs: CaseIndex, incident: AssessedIncident, times: TimePhrases, teller: Storyteller | None
 ) -> IncidentSummary:
-    """Return the summary of one incident, which is the same whether or not it leads the report."""
+    """Return the summary of one incident, which is the same whether or not it leads. A `teller` adds its story."""
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
@@ -80,7 +81,7 @@ def summarize_incident(
         impact_level=incident.rating.level,
         impact_reason=_justify_rating(incident),
         chart_label=_chart_label(incident),
-        narrative=narrative,
+        narrative=teller.write_narrative(logs, incident, headline) if teller else (),
         headline=plain_text(finish_headline(logs, incident, headline.sentence)),
         opening=write_opening(logs, incident, headline),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),

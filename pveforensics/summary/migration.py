@@ -128,7 +128,8 @@ def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident) -> Cas
     entries = list(case.summary.incidents)
     for position, entry in enumerate(entries):
         if entry.incident == lead.id and not entry.narrative:
-            entries[position] = replace(entry, narrative=Storyteller().write_narrative(index, lead))
+            derived = summarize_incident(index, lead, TimePhrases(index.clock, index.start, index.end), Storyteller())
+            entries[position] = replace(entry, narrative=derived.narrative)
     return replace(case, summary=replace(case.summary, incidents=tuple(entries)))
 
 
@@ -355,7 +356,7 @@ def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     missing = _DECISIONS if has_impact_levels else (*_DECISIONS, *_DESCRIPTIONS)
     entries = {stored.incident: stored for stored in case.summary.incidents}
     for incident in incidents:
-        derived = summarize_incident(index, incident, times, Storyteller().write_narrative(index, incident))
+        derived = summarize_incident(index, incident, times, Storyteller())
         entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:

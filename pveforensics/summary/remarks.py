@@ -18,6 +18,7 @@ from pveforensics.incidents.linking.links import HA_CLASSES
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.seriousness import seriousness_of
+from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_rows
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, ImpactRow, join_names
 from pveforensics.model.wording import (
     list_guests,
@@ -27,6 +28,7 @@ from pveforensics.model.wording import (
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline_parts import (
     HeadlinePart,
+    Said,
     StatedFacts,
     remark,
     remark_on_guests,
@@ -35,12 +37,16 @@ from pveforensics.summary.headline_parts import (
 )
 from pveforensics.summary.impact import (
     REASONS_TO_STAY_DOWN,
+    are_all_back,
+    describe_lost_storage,
     describe_worst_harm,
     group_by_outcome,
     has_old_data,
     is_grave,
+    qualify_downtime,
 )
 from pveforensics.summary.quotes import quote_log
+from pveforensics.summary.total_words import describe_guests
 
 
 def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
@@ -82,15 +88,38 @@ def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> Hea
 def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
     """Return the forms of the sentence on the affected guests. Those that say why guests stay down come first."""
     rows = _rows_that_add_news(incident)
-    stated = stated_by_rows(next(iter(group_by_outcome(rows)), ()))
+    worst = next(iter(group_by_outcome(rows)), ())
+    stated = stated_by_rows(worst)
     is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
     write = remark_on_guests if is_in_table else remark
-    forms = describe_worst_harm(rows, incident.totals.guests, reboot=name_reboot(incident))
-    on_harm = (write(sentence, stated) for sentence in forms)
+    guests = estimate_downtimes(incident)
+    forms = _forms_of_downtime(incident, guests) if are_all_back(rows, guests) else describe_worst_harm(rows)
+    on_harm = [write(sentence, stated) for sentence in (*forms, *describe_lost_storage(rows))]
+    if any(row.effect == "data_lost" for row in worst):
+        on_harm = [part.as_abridgment() for part in on_harm]
     return [*_blocked_guests(logs, incident), *_kept_down(incident), *on_harm]
 
 
-def name_reboot(incident: AssessedIncident) -> str:
+def estimate_downtimes(incident: AssessedIncident) -> Sequence[SubjectTotal]:
+    """Return the downtime of each guest as the table of the story has it."""
+    return sum_rows(list(map(as_estimate, incident.rows))).guests
+
+
+def describe_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal], most_names: int = 3) -> str:
+    """Return the clause on who was out and for how long."""
+    qualifier = qualify_downtime(incident.impact, guests, reboot=_name_reboot(incident))
+    return describe_guests(guests, most_names) + qualifier
+
+
+def _forms_of_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> Iterator[str]:
+    """Yield the sentence of the story on a finished downtime, and then shorter forms of it."""
+    yield f"{describe_downtime(incident, guests)}."
+    yield f"{describe_downtime(incident, guests, most_names=1)}."
+    if not incident.has_only_rebooted_guests:
+        yield f"{describe_guests(guests, 1)}."
+
+
+def _name_reboot(incident: AssessedIncident) -> str:
     """Return the words for the reboot that alone took the guests of an incident down, or an empty string."""
     if not incident.has_only_rebooted_guests:
         return ""
@@ -119,7 +148,10 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     consequence = view.head.headline.consequence
     # A consequence that names one node would be read as that of the whole group.
     if consequence and all(other.headline.consequence == consequence for other in view.group):
-        yield remark(as_sentence(consequence), strong=False)
+        part = remark(as_sentence(consequence), strong=False)
+        # The story has the extent of lost data, and what a lock has refused.
+        is_told_below = view.head.impact.effect == "data_lost" or view.head.rule == "lock-held-by-task"
+        yield part.as_abridgment() if is_told_below else part
     yield from _failed_operation(logs, incident)
     yield from _guests_on_storage(incident)
 
@@ -175,35 +207,30 @@ def _kept_down(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     # A second instance, and data that is old or can still be saved, matter more than a guest that needs a start.
     has_run_twice = any(row.restart == "doubled" for row in incident.impact)
     if not (has_run_twice or has_old_data(incident.impact) or find_threats_to_data(incident.ongoing)):
-        stated = stated_by_rows(incident.impact)
-        yield from (remark(sentence, stated) for sentence in _sentences_on_guests_down(incident, down))
+        yield from _remarks_on_guests_down(incident, down)
 
 
-def _sentences_on_guests_down(incident: AssessedIncident, down: set[str]) -> Iterator[str]:
+def _remarks_on_guests_down(incident: AssessedIncident, down: set[str]) -> Iterator[HeadlinePart]:
+    stated = stated_by_rows(incident.impact)
     subject = f"{list_guests(down, 1)} {'is' if len(down) == 1 else 'are'}"
     undecided = sum(row.undecided for row in incident.impact)
     if undecided and len(down) > 1:
         subject = f"At least {subject}"
-        yield f"{subject} still down, and {undecided:,} more may be."
+        yield remark(f"{subject} still down, and {undecided:,} more may be.", stated)
     if rolled_back := {row.guest for row in incident.impact if row.data_age_s}:
         others = list_guests(rolled_back) if len(rolled_back) == 1 else f"{len(rolled_back):,}"
         for ending in (f", and {others} lost recent writes", f", and {others} lost writes", ""):
-            yield f"{subject} still down{ending}."
+            yield remark(f"{subject} still down{ending}.", stated)
         return
-    for reason in _reasons_to_stay_down(incident, down):
-        yield f"{subject} still down {reason}."
-
-
-def _reasons_to_stay_down(incident: AssessedIncident, down: set[str]) -> Iterator[str]:
     if all(row.stays_down == "no_onboot" for row in incident.impact if row.guest in down):
         singular, plural = REASONS_TO_STAY_DOWN["no_onboot"]
-        yield f"because {singular if len(down) == 1 else plural}"
+        yield remark(f"{subject} still down because {singular if len(down) == 1 else plural}.", stated)
     findings = (*incident.obstacles, *incident.view.findings)
     for obstacle in (finding for finding in findings if down.issubset(finding.guests)):
         if role_of_requirement(obstacle) == "cause" and not doubt_about(obstacle):
-            yield f"because {obstacle.headline.reason}"
+            yield remark(f"{subject} still down because {obstacle.headline.reason}.", stated).telling(obstacle)
         elif obstacle.class_ == "stuck_lock" and obstacle in incident.ongoing:
-            yield "and locked"
+            yield remark(f"{subject} still down and locked.", stated)
 
 
 def _rows_that_add_news(incident: AssessedIncident) -> Sequence[ImpactRow]:
@@ -322,7 +349,7 @@ def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Headli
     if cause.headline.because and explanation.clause.startswith(cause.headline.because):
         return
     if cause.headline.because:
-        yield remark(f"The service failed because {name_guests(cause.headline.because)}.", strong=False)
+        yield remark(f"The service failed because {name_guests(cause.headline.because)}.", strong=False).telling(cause)
     elif cause.headline.detail and (quote := quote_log(cause.headline.detail, spare)):
         yield remark(quote, strong=False)
 
@@ -353,6 +380,6 @@ def _explanations(view: IncidentView, explanation: Explanation | None, spare: in
     is_named = cause is not None and cause.rule == REQUIREMENT_RULE
     may_quote = bool(headline.detail) and len(view.group) == 1 and not is_named
     if may_quote and (quote := quote_log(headline.detail, spare, has_reason=bool(headline.because))):
-        yield remark(quote, strong=False)
+        yield remark(quote, strong=False).saying(Said.QUOTE)
     if explanation is not None and not headline.detail:
         yield from _why_service_failed(explanation, spare)

@@ -17,7 +17,7 @@ from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, D
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
-from pveforensics.model.wording import count_words, sort_names
+from pveforensics.model.wording import count_words, list_nodes, sort_names
 from pveforensics.summary.comebacks import describe_last_comeback, write_comebacks
 from pveforensics.summary.rolling_restarts import join_rolling_restarts
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
@@ -36,14 +36,6 @@ _DELIVERIES = {
     Delivery.MAIL_SENT: "{node} sent a mail at {at}. Its subject is not logged.",
     Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced at {at}, so the alert may have reached nobody.",
 }
-_RECOVERED_STATES = {
-    Aspect.RUNNING: "running again",
-    Aspect.UNPAUSED: "running again",
-    Aspect.REACHABLE: "connected again",
-    Aspect.UNLOCKED: "no longer locked",
-    Aspect.HA_SERVICE: "out of the error state",
-}
-_ASPECTS_OF_MEMBERS = (Aspect.QUORUM, Aspect.MEMBER, Aspect.ONLINE, Aspect.PRESENT)
 
 _Group = list[JudgedAction]
 
@@ -53,7 +45,7 @@ def add_response(
 ) -> IncidentSummary:
     """Return the summary of an incident with its response, whose first and last milestones are those of the rows.
 
-    The brief has its own sentence on the `fix`, so the short forms of those steps have no verdict.
+    The story has its own sentence on the `fix`, so those steps have no verdict.
     """
     first_sign = response.milestones.first_sign
     if first_sign and totals.start and totals.start.us <= first_sign.us + ROUNDING_US:
@@ -154,23 +146,24 @@ def _wording_key(judged: JudgedAction) -> Hashable:
 def _write_step(group: _Group, groups: Sequence[_Group], kind: FixKind, fix: Sequence[Action]) -> ResponseStep:
     first = group[0].action
     actions = [judged.action for judged in group]
-    sentence = _describe_deed(actions) + name_command(actions) + _count_repeats(actions)
-    outcome = _describe_part(group) if _has_restored_part(group[0], kind) else _what_followed(group)
-    outcome = outcome or _explain_replication_run(group, groups)
+    # The table of outages has the time of each recovery.
     is_outcome_told = group[0].result is ActionResult.ENDED or first in fix
+    outcome = "" if is_outcome_told else _describe_outcome(group, groups, kind)
+    for_team = _describe_deed(actions) + name_command(actions) + _count_repeats(actions)
+    for_others = _describe_deed(list(map(in_brief, group)))
     lines = (*first.evidence[:_LINES_PER_ACTION], *(line for action in actions[1:] for line in action.evidence[:1]))
     is_inferred = first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
     return ResponseStep(
         at=first.at,
         node=first.node,
         actor=first.actor or None,
-        text=f"{sentence}. {outcome}".rstrip(),
+        text=f"{for_team}. {outcome}".rstrip(),
         result=group[0].result,
         basis="inferred" if is_inferred else "logged",
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         automatic=first.is_automatic,
         routine=_is_routine(first),
-        short=_shorten_step(group, "" if is_outcome_told else outcome),
+        short=f"{for_others}. {outcome}".rstrip(),
         attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
 
@@ -197,11 +190,10 @@ def _is_routine(action: Action) -> bool:
     return action.is_automatic and action.verb in (Verb.SHUT_DOWN, Verb.STOP, Verb.MIGRATE)
 
 
-def _shorten_step(group: _Group, outcome: str) -> str:
-    """Return a step for a reader who has the time of each recovery in a table."""
-    actions = [judged.action if judged.action.is_automatic else in_brief(judged) for judged in group]
-    deed = _describe_deed(actions)
-    return f"{deed}. {outcome}".rstrip()
+def _describe_outcome(group: _Group, groups: Sequence[_Group], kind: FixKind) -> str:
+    if _has_restored_part(group[0], kind):
+        return _describe_part(group)
+    return _what_followed(group) or _explain_replication_run(group, groups)
 
 
 def _has_restored_part(step: JudgedAction, kind: FixKind) -> bool:
@@ -237,10 +229,7 @@ def _what_followed(group: _Group) -> str:
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:
         return _describe_continuation(first.disruption)
-    if first.is_likely_fix:
-        return "This was likely the fix."
-    end = max((judged.disruption.end for judged in group if judged.disruption.end), default=None)
-    return _describe_recovery(group, end) if end and first.result is ActionResult.ENDED else ""
+    return "This was likely the fix." if first.is_likely_fix else ""
 
 
 def _explain_replication_run(group: _Group, groups: Sequence[_Group]) -> str:
@@ -275,47 +264,16 @@ def _describe_failure(group: _Group) -> str:
     return f"{attempts} failed."
 
 
-def _describe_recovery(group: _Group, end: Instant) -> str:
-    """Return when the subject of a step worked again. Forced quorum needs no such words."""
-    action, disruption = group[0].action, group[0].disruption
-    if action.resource != disruption.resource:
-        return ""
-    count = len({judged.disruption.resource for judged in group})
-    if disruption.is_of_job:
-        return f"{'It' if count == 1 else 'Each'} succeeded." if action.has_succeeded else ""
-    # A daemon can be at work before the line that dates its start.
-    time = _time_after(action.at, max(end, action.at))
-    if count > 1:
-        return f"{'Both' if count == 2 else 'All'} were {_state_of(disruption)} by {time}."
-    preposition = "at" if disruption.is_watched or end == action.end else "by"
-    return f"It was {_state_of(disruption)} {preposition} {time}."
-
-
 def _time_after(step: Instant, at: Instant) -> str:
     """Return a time within a step. It needs no date if it is close to that of the step."""
     return at.utc_words().partition(" ")[2] if at.us - step.us < HOUR else at.utc_words()
 
 
-def _state_of(disruption: Disruption) -> str:
-    if disruption.aspect in _ASPECTS_OF_MEMBERS:
-        return "online again"
-    return _RECOVERED_STATES.get(disruption.aspect, "working again")
-
-
 def _describe_detection(response: IncidentResponse) -> str:
-    """Return how the failure showed, how long the first action took, and whether anybody was notified."""
-    milestones = response.milestones
-    sentences = []
-    if (request := response.revealing_request) and not request.login:
-        sentences.append(f"The failure first showed when {describe_deed(request, names_node=False)}.")
-    if milestones.first_sign and milestones.first_action:
-        delay = duration_words(max(milestones.first_action.us - milestones.first_sign.us, 0) / SECOND)
-        sentences.append(f"The first action in the logs came {delay} after the first sign.")
+    """Return whether anybody was notified."""
     if (alert := response.notification) and alert.delivery in _DELIVERIES:
-        sentences.append(describe_delivery(alert))
-    else:
-        sentences.append("No notification is logged.")
-    return " ".join(sentences)
+        return describe_delivery(alert)
+    return "No notification is logged."
 
 
 def describe_delivery(alert: Notification) -> str:
@@ -382,16 +340,19 @@ def _describe_ending(response: IncidentResponse, subject: str) -> str:
         step.is_by_person for step in endings
     ):
         return f"{subject} ended when {describe_last_comeback(response.comebacks)}."
-    if endings:
-        last = _group_actions(endings, FOREVER_US)[-1]
-        deeds = (judged.action if judged.action.is_automatic else in_brief(judged) for judged in last)
-        return f"{subject} ended when {describe_deed(*deeds)}."
-    return ""
+    if not endings:
+        return ""
+    deeds = list(map(in_brief, _group_actions(endings, FOREVER_US)[-1]))
+    if deeds[0].actor == START_AT_BOOT:
+        return f"{subject} ended with the boot of {list_nodes(deed.node for deed in deeds)}."
+    return f"{subject} ended when {describe_deed(*deeds)}."
 
 
 def in_brief(judged: JudgedAction) -> Action:
-    """Return an action without the login and the state of a file, which its step has."""
+    """Return an action without the login and the state of a file, which only the team sees."""
     action = judged.action
+    if action.is_automatic:
+        return action
     is_state_of_file = action.trace is ActionTrace.FILE_TIME and not action.change and action.verb is not Verb.MOVE
     detail = "" if is_state_of_file else action.detail
     return replace(action, actor=action.author, login=None, detail=detail)

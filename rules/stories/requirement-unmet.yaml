@@ -9,6 +9,7 @@ sentences:
       - {text: "The pre-start hook did not find a path. It is likely that {because}, since the container has no other bind mount that could be missing.", when: [need.fields.basis=suspected, need.fields.problem=missing]}
       - {text: "It is likely that {because}.", when: need.fields.basis=suspected}
       - "{because}."
+    topic: failure
     cite: need
   - text:
       - {text: "The bridge is only in the pending network configuration (/etc/network/interfaces.new), which has not been applied.", when: need.fields.unapplied}

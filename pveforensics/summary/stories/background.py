@@ -149,11 +149,12 @@ def _tell_lead_up(
             yield Statement(role, text, lines_of(group))
 
 
-def tell_trigger(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield the action that set off the first fault."""
+def tell_trigger(incident: AssessedIncident, *, is_at_top: bool) -> Iterator[Statement]:
+    """Yield the action that set off the first fault. The top of the story may have it as the change."""
     if action := told_trigger(incident):
         text = f"{opening_time(action.at)}, {describe_trigger(action)}."
-        yield Statement(NarrativeRole.TRIGGER, text, action.evidence, action.author, action.at)
+        topic = NarrativeTopic.CHANGE if is_at_top else NarrativeTopic.BY_ROLE
+        yield Statement(NarrativeRole.TRIGGER, text, action.evidence, action.author, action.at, topic=topic)
 
 
 def tell_opening_stop(incident: AssessedIncident) -> Iterator[Statement]:

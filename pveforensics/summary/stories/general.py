@@ -27,6 +27,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
+from pveforensics.summary.headline_parts import Said
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
@@ -40,7 +41,8 @@ _Group = Sequence[Finding]
 class GeneralForm:
     """Writes the passages of one incident from the headlines of its rules."""
 
-    def __init__(self, logs: LogContext, incident: AssessedIncident) -> None:
+    def __init__(self, logs: LogContext, incident: AssessedIncident, in_headline: Said) -> None:
+        self._in_headline = in_headline
         self._logs = logs
         self._incident = incident
         self._view = incident.view
@@ -140,7 +142,8 @@ class GeneralForm:
         """Yield the words of the log, if they add something to the failure and no reason explains them."""
         headline, lines = finding.headline, lines_of([finding])
         is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
-        if headline.detail and not headline.because and not is_repetition:
+        is_said = Said.QUOTE in self._in_headline and finding is self._view.head
+        if headline.detail and not (headline.because or is_repetition or is_said):
             text = f"The log states: {quote_error(headline.detail)}."
             yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
 

@@ -10,6 +10,7 @@ from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
 _OUTLIVES_LAST_LINE_S = 90
+_OMITTED = (NarrativeTopic.DETAIL, NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE, NarrativeTopic.CHANGE)
 _SAME_TIME = {"At": "At the same time", "At about": "At about the same time", "By": "By then"}
 
 
@@ -73,6 +74,6 @@ def without_repeated_times(statements: Iterable[Statement]) -> Iterator[Statemen
         preposition = opening.removesuffix(f" {statement.at.utc_words()}") if statement.at else ""
         is_repeated = opening == previous and preposition in _SAME_TIME
         yield replace(statement, text=f"{_SAME_TIME[preposition]}, {rest}") if is_repeated else statement
-        # The brief omits some statements, so no other one can refer to their time.
-        may_be_omitted = _is_recovery(statement) or statement.topic in (NarrativeTopic.DETAIL, NarrativeTopic.FAILURE)
+        # A page omits what its top has, so no other statement can refer to that time.
+        may_be_omitted = _is_recovery(statement) or statement.topic in _OMITTED
         previous = "" if may_be_omitted else opening

@@ -11,10 +11,12 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
-from pveforensics.incidents.failures import lines_of, role_of_requirement
+from pveforensics.incidents.failures import REQUIREMENT_RULE, lines_of, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
+from pveforensics.summary.cause import name_change, tell_cause
+from pveforensics.summary.headline_parts import HeadlinePart, Said
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
@@ -52,14 +54,15 @@ class Storyteller:
         self._finder = finder or CircumstanceFinder()
         self.notes: list[str] = []
 
-    def write_narrative(self, index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
-        """Return the sentences about one incident in reading order, each once."""
+    def write_narrative(
+        self, index: CaseIndex, incident: AssessedIncident, headline: HeadlinePart
+    ) -> tuple[NarrativeSentence, ...]:
+        """Return the sentences about one incident in reading order. Their topics say which the headline has too."""
         if incident.is_only_reported:
             return tell_report(index, incident, self._finder)
         by_text: dict[str, NarrativeSentence] = {}
-        statements = _Narration(self, index, incident, self._finder.circumstances_of(index, incident)).write()
-        # The headline for a late ticket only dates the outage, so the story has to say what failed.
-        for statement in map(_as_other_failure, statements) if incident.late_ticket else statements:
+        found = self._finder.circumstances_of(index, incident)
+        for statement in _Narration(self, index, incident, found, headline).write():
             # With a ticket, a requested stop has a list of steps, which has the start of the guest.
             if not (incident.is_undone_stop and incident.response and statement.role is NarrativeRole.RECOVERY):
                 by_text.setdefault(statement.text, statement.finish())
@@ -81,9 +84,9 @@ class Storyteller:
         return []
 
 
-def _as_other_failure(statement: Statement) -> Statement:
-    """Return a statement about a failure that the headline does not report, and that it therefore cannot repeat."""
-    return replace(statement, topic=NarrativeTopic.BY_ROLE) if statement.topic is NarrativeTopic.FAILURE else statement
+def _with_topic(passage: Iterable[Statement], topic: NarrativeTopic) -> list[Statement]:
+    """Return a passage with another topic for its statements on the failure itself."""
+    return [replace(each, topic=topic) if each.topic is NarrativeTopic.FAILURE else each for each in passage]
 
 
 def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) -> bool:
@@ -95,12 +98,20 @@ def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) ->
 class _Narration:
     """Writes one narrative, and records what has been said so that nothing is said twice."""
 
-    def __init__(self, teller: Storyteller, index: CaseIndex, incident: AssessedIncident, found: Circumstances) -> None:
+    def __init__(
+        self,
+        teller: Storyteller,
+        index: CaseIndex,
+        incident: AssessedIncident,
+        found: Circumstances,
+        headline: HeadlinePart,
+    ) -> None:
         self._teller = teller
+        self._headline = headline
         self._index = index
         self._incident = incident
         self._found = found
-        self._general = GeneralForm(index, incident)
+        self._general = GeneralForm(index, incident, headline.said)
         self._covered: dict[str, Finding] = {}
         self._described_guests: set[str] = set()
         self._replaced: set[str] = set()
@@ -127,7 +138,13 @@ class _Narration:
         labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
         labeled += background.tell_open_end(self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
+        yield from tell_cause(self._index, self._incident, is_reason_said=self._is_reason_said)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
+
+    @property
+    def _is_reason_said(self) -> bool:
+        """Whether the headline has the reason for the main failure, or the story does because the headline lacks both."""
+        return Said.REASON in self._headline.said or self._incident.late_ticket is not None
 
     def _tell_open_cause(self) -> list[Statement]:
         """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""
@@ -160,7 +177,10 @@ class _Narration:
         restarts += aggravations[NarrativeRole.EFFECT]
         self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
         # A trigger comes first even if its effect is dated by an earlier sign of life.
-        events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
+        events = list(tell_failure_under_repair(index, incident))
+        if incident.late_ticket:
+            events = _with_topic(events, NarrativeTopic.BY_ROLE)
+        events += background.tell_trigger(incident, is_at_top=bool(name_change(index, incident)))
         setbacks = list(tell_relapses(index, incident))
         stops = list(tell_first_stop(incident)) or list(background.tell_opening_stop(incident))
         stops = stops or list(tell_failed_moves(incident, self._covered))
@@ -228,8 +248,18 @@ class _Narration:
             passage = list(self._general.tell(group))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
-        is_in_headline = self._incident.view.head in group and not self._incident.is_led_by_later_fault
-        return passage if is_in_headline else list(map(_as_other_failure, passage))
+        return _with_topic(passage, self._topic_of(group, has_story=bool(sentences)))
+
+    def _topic_of(self, group: _Group, *, has_story: bool) -> NarrativeTopic:
+        """Return whether the headline has a failure, as the main one or as another."""
+        incident, first = self._incident, group[0]
+        # The headline for a late ticket only dates the outage, so the story has to say what failed.
+        if incident.view.head in group and not (incident.is_led_by_later_fault or incident.late_ticket):
+            return NarrativeTopic.FAILURE
+        # A story or a reason of its own says more than the clause in the headline. A requirement is only that clause.
+        says_more = (has_story or bool(first.headline.because)) and first.rule != REQUIREMENT_RULE
+        is_repeat = first.id in self._headline.other_failures and not says_more
+        return NarrativeTopic.HEADLINE if is_repeat else NarrativeTopic.BY_ROLE
 
     def _record(self, sentences: Sequence[FilledSentence], group: _Group) -> list[Statement]:
         """Record what the sentences of a story cover, and return its passage with the hints of the rule."""
