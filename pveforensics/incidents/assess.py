@@ -121,11 +121,16 @@ def assess_case(case: Case) -> Assessment:
     elif any(incident.has_failed for incident in incidents):
         incidents += (assess_incident(index, view, table) for view in view_undated_errors(index, views))
     incidents += (assess_incident(index, view, table) for view in (*irregular, *view_planned_round(index)))
-    ranked = rank_incidents(index, incidents)
+    # A reading of the load stays a finding. It is an incident only if the report has nothing else to tell.
+    ranked = rank_incidents(index, [each for each in incidents if not _is_reading_of_load(each.view)] or incidents)
     if any(incident.view not in impacts for incident in ranked):
         table = _with_rows_of_work(index, table, ranked)
     table = _mark_planned(table, ranked)
     return Assessment(index, ranked, mark_rows_of_steps(index, table, ranked))
+
+
+def _is_reading_of_load(view: IncidentView) -> bool:
+    return all(finding.reading and finding.class_ == "resource_exhaustion" for finding in view.findings)
 
 
 def _make_rows(

@@ -36,9 +36,8 @@ from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
 from pveforensics.sources.task_types import look_up_task
-from pveforensics.timebase import MINUTE, SECOND, Instant
+from pveforensics.timebase import MINUTE, Instant
 
-_POLLING_US = 15 * SECOND
 """The services of a node notice a recovery within this time."""
 
 _LONGEST_UPGRADE_US = 10 * MINUTE

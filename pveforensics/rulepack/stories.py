@@ -18,6 +18,8 @@ class SharedPart(enum.StrEnum):
     RECOVERY = "recovery"
     CONTRIBUTING = "contributing"
     UNKNOWN = "unknown"
+    CAUSE = "cause"
+    CONSEQUENCE = "consequence"
 
 
 class SentenceTemplate(Conditional, frozen=True, kw_only=True):

@@ -15,6 +15,7 @@ from pveforensics.incidents.failures import (
     is_risk,
     lines_of,
 )
+from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact, NarrativeRole
@@ -124,7 +125,7 @@ def _word_findings(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     if _is_earlier_fault(incident):
         return _earlier_fault(logs, incident)
     if incident.cause.basis is CauseBasis.UNKNOWN:
-        return _unexplained_failure(incident.view.head)
+        return _unexplained_failure(logs, incident.view)
     return _own_reason(incident)
 
 
@@ -192,9 +193,10 @@ def _own_reason(incident: AssessedIncident) -> CauseWords:
     return CauseWords(answer, detail, _hedge(names[0].upper() + names[1:], certainty))
 
 
-def _unexplained_failure(head: Finding) -> CauseWords:
+def _unexplained_failure(logs: LogContext, view: IncidentView) -> CauseWords:
     """Word a failure that nothing explains, with the log's own words unless they would only repeat its title."""
-    title = title_of(head)
+    head = view.head
+    title = describe(view.group, logs) if len(view.group) > 1 else title_of(head)
     statement = as_sentence(doubt_about(head) + title)
     if head.headline.detail and not repeats_error(title, head.headline.detail):
         return CauseWords(statement, _quote(head))

@@ -11,15 +11,13 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
-from pveforensics.incidents.failures import (
-    is_failed_start,
-)
+from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failed_start
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject
-from pveforensics.model import LIKELY, Phrase
+from pveforensics.model import LIKELY, Finding, NarrativeSentence, Phrase
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
     guest_label,
@@ -60,6 +58,7 @@ from pveforensics.summary.total_words import date_past_failure, describe_guests
 from pveforensics.summary.triggers import deed_as_reason, suspected_deed
 from pveforensics.timebase import MINUTE
 
+_FAULTS_OF_RESOURCES = ("storage_failure", "hardware_error")
 _SAME_LENGTH = 0.1
 _UNKNOWN_AGE = remark("It is unknown when this fault began.", strong=False)
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
@@ -192,11 +191,19 @@ def _reasons(incident: AssessedIncident, qualifier: str) -> Iterator[HeadlinePar
             yield HeadlinePart((Phrase(f", likely because {deed}."),))
         return
     conjunction = _conjunction(reason, qualifier)
-    clause = deed_as_reason(incident) or reason.clause
-    full = HeadlinePart((Phrase(f"{conjunction} {name_guests(clause)}."),), said=Said.REASON)
-    yield full.telling(reason.finding) if reason.finding else full
+    if deed := deed_as_reason(incident):
+        yield HeadlinePart((Phrase(f"{conjunction} {name_guests(deed)}."),))
+    else:
+        full = HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.clause)}."),), said=Said.REASON)
+        yield full.telling(reason.finding) if reason.finding and _is_whole_as_reason(reason.finding) else full
     if reason.brief:
         yield HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.brief)}."),))
+
+
+def _is_whole_as_reason(cause: Finding) -> bool:
+    """Return whether a reason says all about its finding. Those of networks and nodes leave out who and how often."""
+    is_about_resource = cause.class_ in _FAULTS_OF_RESOURCES and not cause.headline.because
+    return is_about_resource or cause.rule == REQUIREMENT_RULE
 
 
 def _conjunction(explanation: Explanation, qualifier: str) -> str:
@@ -213,17 +220,21 @@ def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sent
     return _add_guest_names(logs, incident, rounded if count_headline_words(rounded) <= MOST_WORDS else headline)
 
 
-def write_opening(logs: LogContext, incident: AssessedIncident, headline: HeadlinePart) -> str:
+def write_opening(
+    logs: LogContext, incident: AssessedIncident, headline: HeadlinePart, story: Sequence[NarrativeSentence]
+) -> str:
     """Return the top of the story: the headline, which there has room to say who was out and for how long.
 
     The result is empty if the headline is that already.
     """
     downtimes = list(_remarks_on_downtime(incident, headline))
     is_only_word_on_guests = Said.GUESTS in headline.said and not _has_downtime(incident, headline)
-    abridged = () if is_only_word_on_guests else headline.abridged
+    abridged = 0 if is_only_word_on_guests else headline.abridged
+    if Said.CONSEQUENCE in headline.said and any(sentence.kind == "consequence" for sentence in story):
+        abridged = 1
     if not (downtimes or abridged):
         return ""
-    own = (phrase for phrase in headline.sentence if phrase not in abridged)
+    own = headline.sentence[: len(headline.sentence) - abridged]
     return plain_text(_insert_names(logs, incident, (*own, *downtimes)))
 
 

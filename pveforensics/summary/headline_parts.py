@@ -40,6 +40,7 @@ class Said(enum.Flag):
     DURATION = enum.auto()
     REASON = enum.auto()
     QUOTE = enum.auto()
+    CONSEQUENCE = enum.auto()
     GUESTS = enum.auto()
 
 
@@ -51,8 +52,8 @@ class HeadlinePart(Struct, frozen=True):
     said: Said = Said.NOTHING
     other_failures: frozenset[str] = frozenset()
     """The IDs of the findings that it tells in addition to the main failure."""
-    abridged: Sentence = ()
-    """Those of its phrases that only abridge a statement which the story has in full, such as its lost data."""
+    abridged: int = 0
+    """How many of its last phrases only abridge a statement that the story has in full, such as its lost data."""
 
     def __add__(self, other: "HeadlinePart") -> "HeadlinePart":
         return HeadlinePart(
@@ -60,7 +61,7 @@ class HeadlinePart(Struct, frozen=True):
             self.stated | other.stated,
             self.said | other.said,
             self.other_failures | other.other_failures,
-            self.abridged + other.abridged,
+            other.abridged,
         )
 
     def followed_by(self, text: str) -> "HeadlinePart":
@@ -77,7 +78,7 @@ class HeadlinePart(Struct, frozen=True):
 
     def as_abridgment(self) -> "HeadlinePart":
         """Return the same words as ones that the story replaces with its full statement."""
-        return replace(self, abridged=self.sentence)
+        return replace(self, abridged=len(self.sentence))
 
 
 Pairing = tuple[Sequence[HeadlinePart], Sequence[HeadlinePart]]

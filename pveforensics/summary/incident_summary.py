@@ -65,6 +65,7 @@ def summarize_incident(
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     headline = write_own_headline(logs, incident, times)
+    narrative = teller.write_narrative(logs, incident, headline) if teller else ()
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -81,9 +82,9 @@ def summarize_incident(
         impact_level=incident.rating.level,
         impact_reason=_justify_rating(incident),
         chart_label=_chart_label(incident),
-        narrative=teller.write_narrative(logs, incident, headline) if teller else (),
+        narrative=narrative,
         headline=plain_text(finish_headline(logs, incident, headline.sentence)),
-        opening=write_opening(logs, incident, headline),
+        opening=write_opening(logs, incident, headline, narrative),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,

@@ -94,7 +94,9 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
     elif change.has_unknown_content:
         yield "Which option was changed is not in the logs."
     elif candidate.need or candidate.failure.id == incident.cause.finding.id:
-        yield "This change is a candidate cause."
+        # A change that only touches the same guest has nothing to do with a reason that the failure states.
+        if candidate.need or not incident.cause.finding.headline.because:
+            yield "This change is a candidate cause."
     else:
         yield f"This change is a candidate cause of a later failure: {clause}."
     if change.is_pending:

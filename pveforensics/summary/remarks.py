@@ -92,8 +92,7 @@ def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[Head
     stated = stated_by_rows(worst)
     is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
     write = remark_on_guests if is_in_table else remark
-    guests = estimate_downtimes(incident)
-    forms = _forms_of_downtime(incident, guests) if are_all_back(rows, guests) else describe_worst_harm(rows)
+    forms = _forms_of_downtime(incident) if are_all_back(rows, incident.totals.guests) else describe_worst_harm(rows)
     on_harm = [write(sentence, stated) for sentence in (*forms, *describe_lost_storage(rows))]
     if any(row.effect == "data_lost" for row in worst):
         on_harm = [part.as_abridgment() for part in on_harm]
@@ -111,8 +110,9 @@ def describe_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]
     return describe_guests(guests, most_names) + qualifier
 
 
-def _forms_of_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> Iterator[str]:
+def _forms_of_downtime(incident: AssessedIncident) -> Iterator[str]:
     """Yield the sentence of the story on a finished downtime, and then shorter forms of it."""
+    guests = estimate_downtimes(incident)
     yield f"{describe_downtime(incident, guests)}."
     yield f"{describe_downtime(incident, guests, most_names=1)}."
     if not incident.has_only_rebooted_guests:
@@ -148,10 +148,8 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     consequence = view.head.headline.consequence
     # A consequence that names one node would be read as that of the whole group.
     if consequence and all(other.headline.consequence == consequence for other in view.group):
-        part = remark(as_sentence(consequence), strong=False)
-        # The story has the extent of lost data, and what a lock has refused.
-        is_told_below = view.head.impact.effect == "data_lost" or view.head.rule == "lock-held-by-task"
-        yield part.as_abridgment() if is_told_below else part
+        part = remark(as_sentence(consequence), strong=False).saying(Said.CONSEQUENCE)
+        yield part.as_abridgment() if any(row.data_age_s for row in incident.impact) else part
     yield from _failed_operation(logs, incident)
     yield from _guests_on_storage(incident)
 

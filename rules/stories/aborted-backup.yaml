@@ -11,7 +11,7 @@ sentences:
     text: "{run.at}, a backup job on {run.node} ended early[[, while it was backing up {run.fields.interrupted}]]."
     link: ended early
     when: has_trigger
-    topic: failure
+    topic: headline
   - text: "What killed it was not determined."
     when: run.fields.how=killed
     unless: has_trigger

@@ -15,6 +15,7 @@ sentences:
       - text: "The backup of {store.fields.backing_up} to this storage hangs and keeps the guest locked."
         when: store.fields.hung_backup=ongoing
       - "The backup of {store.fields.backing_up} to this storage hung and kept the guest locked."
+    replaces: consequence
   - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
     link: failed too
 examples:

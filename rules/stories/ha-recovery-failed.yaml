@@ -8,6 +8,7 @@ sentences:
     link: HA moved
   - text: "A recovery moves only the configuration, and {target} lacked a disk of {guests}[[ on storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
+    cite: [moved, start_failed]
   - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
   - text: "{guests} is replicated only to {replicated_to}, but HA does not consider disks when it chooses a node."

@@ -19,6 +19,7 @@ sentences:
       - "Between {lock.fields.period}, {guests} could not be {lock.fields.refused} because of the lock."
       - "{failure.at}, {guests} could not be {lock.fields.refused} because of the lock."
     at: lock
+    replaces: consequence
     link: because of the lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
   - role: recovery

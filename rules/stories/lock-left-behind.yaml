@@ -12,6 +12,7 @@ sentences:
       - {text: "{interrupted.at}, a migration was interrupted and left the lock behind.", when: lock.fields.lock=migrate}
       - "{interrupted.at}, a {interrupted} task was interrupted and left the lock behind."
       - "A task removes its lock as its last step, so an interrupted task leaves the guest locked."
+    replaces: cause
   - role: effect
     text: "{start_refused.at}, a start of {guests} was refused because of this lock."
     link: was refused

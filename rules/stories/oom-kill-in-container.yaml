@@ -8,6 +8,7 @@ sentences:
       - "{failure.at}, {failure}[[ of {kill.fields.size}]][[, and the OOM killer terminated {kill.fields.comm}]][[ of {kill.fields.guest_unit}]]."
       - "{failure}."
     link: memory limit
+    replaces: consequence
   - text: "The limit has since been raised to {kill.fields.raised_to}."
   - role: unknown
     text:

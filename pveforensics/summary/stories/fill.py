@@ -60,7 +60,16 @@ def _fill_sentence(
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
-    statement = Statement(template.role, text, evidence, link, at, template.paragraph, template.topic)
+    statement = Statement(
+        template.role,
+        text,
+        evidence,
+        link,
+        at,
+        template.paragraph,
+        template.topic,
+        "consequence" if "consequence" in template.replaces else "",
+    )
     return FilledSentence(statement, template, used)
 
 

@@ -24,23 +24,23 @@ class Statement(Struct, frozen=True):
     at: Instant | None = None
     starts_paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
+    kind: str = ""
 
     def finish(self) -> NarrativeSentence:
         """Return the sentence as the report stores it."""
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         link = self.link if self.link in self.text else ""
-        return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph, self.topic)
+        return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph, self.topic, self.kind)
 
 
 def merge_by_time(passages: Iterable[Sequence[Statement]]) -> list[Statement]:
     """Return the statements in order of time. Within one second, the given order decides, so causes must come first."""
     keyed: list[tuple[int, Statement]] = []
-    latest_fault_s = 0
+    latest_s = 0
     for passage in passages:
-        for second, statement in _assign_seconds(passage, latest_fault_s):
+        for second, statement in _assign_seconds(passage, latest_s):
             keyed.append((second, statement))
-            if not _is_recovery(statement):
-                latest_fault_s = max(latest_fault_s, second)
+            latest_s = max(latest_s, second)
     return [statement for _, statement in sorted(keyed, key=lambda entry: entry[0])]
 
 

@@ -11,9 +11,10 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
-from pveforensics.incidents.failures import REQUIREMENT_RULE, lines_of, role_of_requirement
+from pveforensics.incidents.failures import lines_of, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model.actions import Verb
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.summary.cause import name_change, tell_cause
 from pveforensics.summary.headline_parts import HeadlinePart, Said
@@ -37,7 +38,7 @@ from pveforensics.summary.stories.preludes import (
 from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
 from pveforensics.summary.stories.statements import Statement, merge_by_time, without_repeated_times
 from pveforensics.summary.tickets.narrative import tell_answers, tell_report
-from pveforensics.summary.triggers import deed_as_reason
+from pveforensics.summary.triggers import deed_as_reason, told_trigger
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
 _MOST_OBSTACLES = 3
@@ -87,6 +88,15 @@ class Storyteller:
 def _with_topic(passage: Iterable[Statement], topic: NarrativeTopic) -> list[Statement]:
     """Return a passage with another topic for its statements on the failure itself."""
     return [replace(each, topic=topic) if each.topic is NarrativeTopic.FAILURE else each for each in passage]
+
+
+def _is_stopped_by_trigger(incident: AssessedIncident) -> bool:
+    """Return whether the first fault is only that the trigger has stopped a daemon."""
+    action = told_trigger(incident)
+    is_first = incident.cause.finding not in incident.view.group
+    return (
+        is_first and action is not None and action.verb is Verb.STOP and incident.cause.finding.rule == "pmxcfs-stopped"
+    )
 
 
 def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) -> bool:
@@ -143,8 +153,9 @@ class _Narration:
 
     @property
     def _is_reason_said(self) -> bool:
-        """Whether the headline has the reason for the main failure, or the story does because the headline lacks both."""
-        return Said.REASON in self._headline.said or self._incident.late_ticket is not None
+        """Whether the headline has the reason for the main failure, or an event of the story has it."""
+        is_in_story = SharedPart.CAUSE in self._replaced or self._incident.late_ticket is not None
+        return is_in_story or Said.REASON in self._headline.said
 
     def _tell_open_cause(self) -> list[Statement]:
         """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""
@@ -217,7 +228,7 @@ class _Narration:
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)
-        if deed_as_reason(self._incident):
+        if deed_as_reason(self._incident) or _is_stopped_by_trigger(self._incident):
             opening = opening[1:]  # The sentence on the trigger has this stop.
         elif opening:
             opening += background.tell_requester(find_stop_requests(self._index, first))
@@ -248,18 +259,15 @@ class _Narration:
             passage = list(self._general.tell(group))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
-        return _with_topic(passage, self._topic_of(group, has_story=bool(sentences)))
+        return _with_topic(passage, self._topic_of(group))
 
-    def _topic_of(self, group: _Group, *, has_story: bool) -> NarrativeTopic:
+    def _topic_of(self, group: _Group) -> NarrativeTopic:
         """Return whether the headline has a failure, as the main one or as another."""
-        incident, first = self._incident, group[0]
+        incident = self._incident
         # The headline for a late ticket only dates the outage, so the story has to say what failed.
         if incident.view.head in group and not (incident.is_led_by_later_fault or incident.late_ticket):
             return NarrativeTopic.FAILURE
-        # A story or a reason of its own says more than the clause in the headline. A requirement is only that clause.
-        says_more = (has_story or bool(first.headline.because)) and first.rule != REQUIREMENT_RULE
-        is_repeat = first.id in self._headline.other_failures and not says_more
-        return NarrativeTopic.HEADLINE if is_repeat else NarrativeTopic.BY_ROLE
+        return NarrativeTopic.HEADLINE if group[0].id in self._headline.other_failures else NarrativeTopic.BY_ROLE
 
     def _record(self, sentences: Sequence[FilledSentence], group: _Group) -> list[Statement]:
         """Record what the sentences of a story cover, and return its passage with the hints of the rule."""

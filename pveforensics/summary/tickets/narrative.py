@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
@@ -140,10 +141,10 @@ def _tell_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
 
 
 def _tell_changes(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
-    for action in changes:
-        # Being logged in does not make somebody the author of a change that is merely close in time.
-        deed = describe_deed(_without_login(action))
-        yield _fact(f"At {action.at.utc_words()}, {deed}.", action.evidence)
+    # Being logged in does not make somebody the author of a change that is merely close in time.
+    by_deed = group_by_key((describe_deed(_without_login(action)), action) for action in changes)
+    for deed, (first, *_) in by_deed.items():
+        yield _fact(f"At {first.at.utc_words()}, {deed}.", first.evidence)
 
 
 def _tell_detached_guest(
