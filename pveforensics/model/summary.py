@@ -187,18 +187,18 @@ class SentenceBasis(enum.StrEnum):
     LIKELY = "likely"  # The lines only point to it.
 
 
-class NarrativeSentence(Struct, frozen=True, gc=False):
+class NarrativeSentence(Struct, frozen=True, gc=False, kw_only=True):
     """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
 
+    kind: str
+    """Its kind of statement. It is empty in the reports of releases up to 0.10.0, whose basis is not known either."""
+    basis: SentenceBasis
     role: NarrativeRole
     text: str
     evidence: tuple[Evidence, ...] = ()
     link: str = ""
     starts_paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
-    kind: str = ""
-    """Its kind of statement. The reports of releases up to 0.10.0 have neither this nor a basis."""
-    basis: SentenceBasis = SentenceBasis.UNKNOWN
 
 
 class FindingRole(Struct, frozen=True, gc=False):

@@ -2,7 +2,7 @@
 
 import enum
 
-from pveforensics.model import NarrativeRole, NarrativeTopic
+from pveforensics.model import NarrativeRole, NarrativeTopic, SentenceBasis
 from pveforensics.rulepack.clauses import Example
 from pveforensics.rulepack.procedures import Conditional, ConditionalText
 
@@ -34,6 +34,7 @@ class SentenceTemplate(Conditional, frozen=True, kw_only=True):
     replaces: tuple[str, ...] = ()
     paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
+    basis: SentenceBasis | None = None
     line: int = 0
 
 

@@ -3,7 +3,7 @@
 from pathlib import Path
 from typing import Any
 
-from pveforensics.model import NarrativeRole, NarrativeTopic
+from pveforensics.model import NarrativeRole, NarrativeTopic, SentenceBasis
 from pveforensics.rulepack import fields
 from pveforensics.rulepack.fields import Required, Table, YamlPlace
 from pveforensics.rulepack.load import load_entries
@@ -53,6 +53,7 @@ _SENTENCE: Table = {
     "covers": _TEXTS,
     "replaces": fields.parse_one_or_more(fields.parse_one_of(tuple(SharedPart))),
     "topic": fields.parse_member(NarrativeTopic),
+    "basis": fields.parse_member(SentenceBasis),
     "paragraph": fields.parse_flag,
 }
 _EXPECT: Table = {"says": _TEXTS, "never": _TEXTS}

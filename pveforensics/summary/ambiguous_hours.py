@@ -4,14 +4,16 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import Case, IncidentSummary, NarrativeRole, NarrativeSentence, Status
+from pveforensics.model import Case, IncidentSummary, Status
+from pveforensics.summary.stories import kinds
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.timebase import FOREVER_US
 
-_DOUBT = NarrativeSentence(
-    NarrativeRole.UNKNOWN,
+_DOUBT = Statement(
+    kinds.QUESTION,
     "The clocks may have changed for daylight saving time, so the order and the durations are ambiguous by one hour "
     "unless `--timezone` is set.",
-)
+).finish()
 
 
 def warn_about_hours(case: Case, hours: Sequence[tuple[int, int]]) -> Case:

@@ -18,7 +18,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact, NarrativeRole
+from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -26,6 +26,7 @@ from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.plot import with_equals
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time
@@ -77,10 +78,12 @@ def tell_cause(logs: LogContext, incident: AssessedIncident, *, is_reason_said: 
         return
     lines = lines_of([cause.finding])
     is_likely = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) >= LIKELY
+    is_in_doubt = (cause.confidence or 0) < CONFIRMED
     if (cause.basis is CauseBasis.STATED or is_likely) and not is_reason_said:
-        yield Statement(NarrativeRole.MECHANISM, _own_reason(incident).brief, lines)
-    if not told_trigger(incident) and not name_revealed_cause(logs, incident) and incident.common_part:
-        yield Statement(NarrativeRole.MECHANISM, _COMMON_PARTS[incident.common_part], lines_of(incident.view.group))
+        yield Statement(kinds.CAUSE, _own_reason(incident).brief, lines).hedged(is_in_doubt=is_in_doubt)
+    is_origin_at_top = bool(name_revealed_cause(logs, incident)) and not incident.view.failures_under_repair
+    if not (told_trigger(incident) or is_origin_at_top) and (origin := _name_origin(logs, incident)):
+        yield Statement(kinds.CAUSE, origin, lines).hedged()
 
 
 def name_change(logs: LogContext, incident: AssessedIncident) -> str:

@@ -26,6 +26,8 @@ from pveforensics.model import (
 )
 from pveforensics.model.evidence import is_unfinished_query
 from pveforensics.model.wording import count_words, list_nodes
+from pveforensics.summary.stories import kinds
+from pveforensics.summary.stories.statements import Statement
 
 _STORAGE_COMMANDS = ("storage", "pvesm", "df", "zpool", "zfs", "lvs", "pvs", "lsblk", "ceph", "iscsi", "multipath")
 _CLUSTER_COMMANDS = ("pvecm", "corosync", "ip-")
@@ -169,4 +171,4 @@ def add_gaps(
     if not names_an_unknown and _missing_logs(index):
         has_failed = any(map(is_failure, index.case.findings))
         gaps.insert(0, "Whether anything else failed at that time." if has_failed else "Whether anything has failed.")
-    return (*narrative, *(NarrativeSentence(NarrativeRole.UNKNOWN, gap) for gap in gaps))
+    return (*narrative, *(Statement(kinds.QUESTION, gap).finish() for gap in gaps))

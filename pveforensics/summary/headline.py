@@ -53,6 +53,7 @@ from pveforensics.summary.remarks import (
     urgent_remarks,
 )
 from pveforensics.summary.rounding import round_durations
+from pveforensics.summary.stories.kinds import CONSEQUENCE
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.total_words import date_past_failure, describe_guests
 from pveforensics.summary.triggers import deed_as_reason, suspected_deed
@@ -230,7 +231,7 @@ def write_opening(
     downtimes = list(_remarks_on_downtime(incident, headline))
     is_only_word_on_guests = Said.GUESTS in headline.said and not _has_downtime(incident, headline)
     abridged = 0 if is_only_word_on_guests else headline.abridged
-    if Said.CONSEQUENCE in headline.said and any(sentence.kind == "consequence" for sentence in story):
+    if Said.CONSEQUENCE in headline.said and any(sentence.kind == CONSEQUENCE for sentence in story):
         abridged = 1
     if not (downtimes or abridged):
         return ""

@@ -14,6 +14,7 @@ sentences:
     when: is_first
     unless: has_other_suspect
     replaces: [unknown]
+    basis: likely
 examples:
   - name: the link has the same interface on all nodes
     base: three-nodes

@@ -18,6 +18,7 @@ sentences:
     replaces: consequence
   - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
     link: failed too
+    basis: likely
 examples:
   - name: the backup does not end
     lines:

@@ -25,6 +25,7 @@ sentences:
   - text: "Ceph is only {low_usage}% used, so the full ratio was likely lowered from its default of 95%."
     when: [health.fields.cause=osds_filled|osd_is_full, is_ongoing]
     link: used
+    basis: likely
   - role: effect
     text: "{guests} {guests:has|have} disks on Ceph."
     unless: health.fields.cause=osds_filled|osd_is_full

@@ -14,6 +14,7 @@ sentences:
     topic: failure
   - text: "The request came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
     topic: explanation
+    basis: likely
   - text: "HA does not restart a guest that was stopped on request."
     when: stop.fields.managed=yes
   - role: recovery

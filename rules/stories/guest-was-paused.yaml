@@ -8,6 +8,7 @@ sentences:
     link: filled up
     replaces: guests
     topic: failure
+    basis: likely
   - text: "When a write fails, QEMU pauses the VM instead of losing the data. It logs nothing, and a resume lasts only if there is free space again."
     cite: pause
 examples:

@@ -21,6 +21,7 @@ sentences:
     covers: iscsi-session-down
   - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
     link: failed too
+    basis: likely
 examples:
   - name: an NFS server that comes back
     lines:

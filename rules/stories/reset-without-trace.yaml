@@ -11,6 +11,7 @@ sentences:
   - text: "The node may have been reset manually, because somebody had logged in during the failure. The logs do not confirm that."
     when: responder
     link: logged in
+    basis: likely
 examples:
   - name: the log stops in ordinary traffic
     lines:

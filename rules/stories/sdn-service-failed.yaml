@@ -17,6 +17,7 @@ sentences:
     text:
       - {text: "Without it, {svc.fields.sdn_users} cannot obtain or renew an address by DHCP.", when: svc.fields.sdn_service=dhcp}
       - "Without it, {svc.fields.sdn_users} may be unreachable from other nodes."
+    basis: likely
 examples:
   - name: FRR reaches its start limit
     files:

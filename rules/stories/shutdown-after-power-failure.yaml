@@ -12,6 +12,7 @@ sentences:
       - {text: "{asked.at}, {nodes} began to shut down, likely at the request of its UPS monitor.", when: battery.fields.low}
       - "{asked.at}, {nodes} began to shut down."
     link: shut down
+    basis: likely
 examples:
   - name: the battery is low
     lines:

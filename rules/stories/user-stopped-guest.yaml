@@ -13,6 +13,7 @@ sentences:
     link: [shut down, stopped, hibernated]
   - text: "The request came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
     topic: explanation
+    basis: likely
   - text: "Unlike Shutdown, the Stop action ends a guest at once, as a power cut would."
     when: request=stop
   - role: effect

@@ -83,7 +83,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
     table = write_table(view)
     clock = _choose_clock(view.report, view.id, at, shows_seconds=table.shows_seconds)
     alerts = list(tell_alerts(view))
-    narration = narrate(view, alerts)
+    narration = narrate(view)
     has_question = any(statement.part == StoryPart.QUESTIONS for statement in narration)
     follow_ups = choose_follow_ups(view, has_question=has_question)
     must_save_data = any(goal.is_next and goal.protects_data for goal in follow_ups)

@@ -138,7 +138,7 @@ def _find_reasons(report: ReportContent, incident: schema.IncidentSummary, shown
 
 def _lines_of(
     report: ReportContent,
-    claims: Iterable[schema.NarrativeSentence | schema.OutageRow | schema.Finding | schema.Reason],
+    claims: Iterable[schema.NarrativeSentence | schema.StoryRow | schema.OutageRow | schema.Finding | schema.Reason],
 ) -> _Lines:
     return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
 
@@ -151,7 +151,8 @@ def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, rec
     """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
     sentences = (sentence for sentence in incident.narrative if sentence.role == NarrativeRole.RECOVERY)
     ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == recovery.us)
-    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, sentences))
+    of_timeline = _lines_of(report, report.timelines[incident.incident])
+    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, sentences), *of_timeline)
     return [line for line in lines if _is_at(line, recovery.us, report)]
 
 

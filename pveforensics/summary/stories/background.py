@@ -20,7 +20,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import LIKELY, Event, Finding, NarrativeRole, NarrativeTopic
+from pveforensics.model import LIKELY, Event, Finding, NarrativeTopic
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.changes import ChangeRole
@@ -30,6 +30,7 @@ from pveforensics.summary.accepted_findings import mark_if_accepted
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, title_of, write_clause
 from pveforensics.summary.gaps import describe_deciding_evidence
 from pveforensics.summary.last_messages import describe_repetition
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import find_earlier_fault, with_equals
 from pveforensics.summary.stories.statements import Statement
@@ -47,21 +48,21 @@ def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Col
     if not incident.is_outage:
         return
     if earlier_fault := describe_earlier_fault(incident.fence.lost_votes):
-        yield Statement(NarrativeRole.CONTRIBUTING, earlier_fault, lines_of(view.group))
+        yield Statement(kinds.CONTRIBUTING_FAULT, earlier_fault, lines_of(view.group))
     # Failed replication explains a loss of data, not the outage.
     lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
     untold = [finding for finding in lead_up if finding.id not in covered]
-    yield from _tell_lead_up(logs, view, untold, NarrativeRole.CONTRIBUTING)
+    yield from _tell_lead_up(logs, view, untold, kinds.CONTRIBUTING_FAULT)
     root = incident.cause.finding
     is_uplink_told = root.rule == "card-lost-link" and bool(root.headline.lead)
     if incident.lost_uplinks and not is_uplink_told:
         uplink = incident.lost_uplinks[0]
         text = f"NIC {uplink.nic} is {uplink.description}."
-        yield Statement(NarrativeRole.CONTRIBUTING, text, uplink.evidence)
+        yield Statement(kinds.CONTRIBUTING_FAULT, text, uplink.evidence)
     for risk in incident.risks[:1]:
         if risk.id not in covered and incident.has_contributed(risk):
             text = mark_if_accepted(_describe_risk(logs, view, risk), risk)
-            yield Statement(NarrativeRole.CONTRIBUTING, text, lines_of([risk]))
+            yield Statement(kinds.CONTRIBUTING_FAULT, text, lines_of([risk]))
 
 
 def _describe_risk(logs: LogContext, view: IncidentView, risk: Finding) -> str:
@@ -77,13 +78,13 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
     """Yield the failed replication or the manual move because of which a guest was restarted with old data."""
     lead_up = (finding for finding in find_lead_up(incident.view) if finding.id not in covered)
     jobs = [finding for finding in lead_up if finding.class_ == "replication_failure"]
-    yield from _tell_lead_up(logs, incident.view, jobs, NarrativeRole.EFFECT, "The replica was out of date because ")
+    yield from _tell_lead_up(logs, incident.view, jobs, kinds.OLD_DATA, "The replica was out of date because ")
     yield from _tell_manual_moves(incident)
     for failover in incident.view.findings:
         for match in failover.facts[:1]:
             if match.first.fields.get("diverged_at"):
                 text = _describe_diverged_replica(failover, match.first.fields)
-                yield Statement(NarrativeRole.EFFECT, text, lines_of([failover]), topic=NarrativeTopic.EXPLANATION)
+                yield Statement(kinds.OLD_DATA, text, lines_of([failover]))
 
 
 def _tell_manual_moves(incident: AssessedIncident) -> Iterator[Statement]:
@@ -92,8 +93,7 @@ def _tell_manual_moves(incident: AssessedIncident) -> Iterator[Statement]:
         is_on_replica = bool(down.data_age_s) and "on_own_disks" not in down.interval.fields
         if is_on_replica and down.was_moved_by_hand and down.node_after:
             text = f"{list_guests([down.guest])} was moved manually to {down.node_after}, which had its replica."
-            lines, topic = down.interval.evidence, NarrativeTopic.EXPLANATION
-            yield Statement(NarrativeRole.EFFECT, text, lines, "moved manually", down.down_from, topic=topic)
+            yield Statement(kinds.OLD_DATA, text, down.interval.evidence, "moved manually", down.down_from)
 
 
 def _describe_diverged_replica(failover: Finding, fields: Mapping[str, str]) -> str:
@@ -114,7 +114,7 @@ def tell_ended_instance(incident: AssessedIncident) -> Iterator[Statement]:
     fields, end = instances[0].fields, instances[0].end
     node = fields.get("surplus") or fields["other"]
     text = f"The instance of {list_guests([fields['guest']])} on {node} ended {sentence_time(end)}."
-    yield Statement(NarrativeRole.EFFECT, text, lines_of(doubled))
+    yield Statement(kinds.RELATED_EVENT, text, lines_of(doubled))
 
 
 def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
@@ -129,11 +129,11 @@ def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
             text = f"Replication has since overwritten what {guests} wrote while running on {nodes}."
         if migrated := {recovery["guest"] for recovery in recoveries if recovery.get("migrated_at")}:
             text += f" A migration of {list_guests(migrated)} back to the old node triggered that replication."
-        yield Statement(NarrativeRole.EFFECT, text, lines_of(losses))
+        yield Statement(kinds.OLD_DATA, text, lines_of(losses))
 
 
 def _tell_lead_up(
-    logs: LogContext, view: IncidentView, lead_up: Sequence[Finding], role: NarrativeRole, opening: str = ""
+    logs: LogContext, view: IncidentView, lead_up: Sequence[Finding], kind: kinds.SentenceKind, opening: str = ""
 ) -> Iterator[Statement]:
     """Yield the earlier failure that made the consequences worse, and how long before the main one it began."""
     failed = failure_time(view.head)
@@ -146,7 +146,7 @@ def _tell_lead_up(
             lead = duration_words(failed.seconds_since(finding.start))
             first = "first " if finding.intermittent or len(group) > 1 else ""
             text = as_sentence(f"{clause}, {first}{sentence_time(finding.start)}, {lead} before the outage")
-            yield Statement(role, text, lines_of(group))
+            yield Statement(kind, text, lines_of(group))
 
 
 def tell_trigger(incident: AssessedIncident, *, is_at_top: bool) -> Iterator[Statement]:
@@ -154,7 +154,7 @@ def tell_trigger(incident: AssessedIncident, *, is_at_top: bool) -> Iterator[Sta
     if action := told_trigger(incident):
         text = f"{opening_time(action.at)}, {describe_trigger(action)}."
         topic = NarrativeTopic.CHANGE if is_at_top else NarrativeTopic.BY_ROLE
-        yield Statement(NarrativeRole.TRIGGER, text, action.evidence, action.author, action.at, topic=topic)
+        yield Statement(kinds.TRIGGER, text, action.evidence, action.author, action.at).with_topic(topic)
 
 
 def tell_opening_stop(incident: AssessedIncident) -> Iterator[Statement]:
@@ -162,14 +162,14 @@ def tell_opening_stop(incident: AssessedIncident) -> Iterator[Statement]:
     stop = incident.response.opening_stop if incident.response else None
     if stop and stop != told_trigger(incident):
         text = f"{opening_time(stop.at)}, {describe_deed(stop, names_node=False)}."
-        yield Statement(NarrativeRole.MECHANISM, text, stop.evidence, stop.author, stop.at)
+        yield Statement(kinds.STOP, text, stop.evidence, stop.author, stop.at)
 
 
 def tell_aggravations(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield the earlier actions that made the outage worse, or that explain a loss of data."""
     for aggravation in incident.aggravations[:_MOST_AGGRAVATIONS]:
-        role = NarrativeRole.EFFECT if aggravation.harm.is_about_data else NarrativeRole.CONTRIBUTING
-        yield Statement(role, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
+        kind = kinds.OLD_DATA if aggravation.harm.is_about_data else kinds.AGGRAVATION
+        yield Statement(kind, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
 
 
 def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collection[str]) -> Iterator[Statement]:
@@ -188,7 +188,7 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collect
     wait = f"{list_guests(holdup.guests)} stayed down"
     text = f"Although {holdup.node} had booted {sentence_time(holdup.booted)}, {wait}{reason}."
     lines = lines_of([obstacle])
-    yield Statement(NarrativeRole.MECHANISM, text, lines, "stayed down", holdup.until, topic=NarrativeTopic.EXPLANATION)
+    yield Statement(kinds.HOLDUP, text, lines, "stayed down", holdup.until)
 
 
 def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:
@@ -198,14 +198,14 @@ def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:
     pronoun = "it" if len(removals) == 1 else "them"
     text = f"{list_guests(removals)} had been removed from HA earlier, so HA did not restart {pronoun}."
     lines = [line for removal in removals.values() for line in removal.evidence[:1]]
-    yield Statement(NarrativeRole.MECHANISM, text, lines, "removed from HA", topic=NarrativeTopic.EXPLANATION)
+    yield Statement(kinds.STAYED_DOWN, text, lines, "removed from HA")
 
 
 def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
     """Yield who asked for the planned shutdowns that the previous sentence reports."""
     if requests:
         lines = [line for request in requests for line in request.evidence[:1]]
-        yield Statement(NarrativeRole.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by")
+        yield Statement(kinds.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by")
 
 
 def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -214,9 +214,9 @@ def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[State
         if at := failure_time(task):
             clause = describe([task], logs)
             text = as_sentence(f"{clause} with the same error {sentence_time(at)}")
-            yield Statement(NarrativeRole.EFFECT, text, lines_of([task]), "the same error", at)
+            yield Statement(kinds.RELATED_EVENT, text, lines_of([task]), "the same error", at)
     if finding := incident.recurrence:
-        yield Statement(NarrativeRole.EFFECT, describe_repetition(logs, finding), lines_of([finding]))
+        yield Statement(kinds.RELAPSE, describe_repetition(logs, finding), lines_of([finding]))
 
 
 def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -226,10 +226,10 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
         return
     if (earlier := find_earlier_fault(incident)) and not earlier.headline.because:
         clause = in_mid_sentence(describe(with_equals(incident.view, earlier), logs), logs.nodes)
-        yield Statement(NarrativeRole.UNKNOWN, f"Why {clause}.")
+        yield Statement(kinds.QUESTION, f"Why {clause}.")
         # After a guest ran twice, a test would displace the check of its data from the brief.
         tests = [] if runs_twice(root) else describe_deciding_evidence(earlier, earlier)
-        yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in tests)
+        yield from (Statement(kinds.NEXT_TEST, text) for text in tests)
         return
     texts = list(_describe_open_reason(logs, incident))
     deciding = describe_deciding_evidence(incident.view.head, root)
@@ -238,19 +238,19 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     # The sentences follow the label "Still unknown", so the first one has to name what is unknown.
     if deciding and not texts:
         texts.append(_name_open_question(logs, incident))
-    yield from (Statement(NarrativeRole.UNKNOWN, text) for text in texts)
+    yield from (Statement(kinds.QUESTION, text) for text in texts)
     # The failure that was under way leads the headline, so its test comes first.
     yield from _tell_open_interrupted_fault(logs, incident.interrupted_fault)
-    yield from (Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST) for text in deciding)
+    yield from (Statement(kinds.NEXT_TEST, text) for text in deciding)
 
 
 def _tell_open_interrupted_fault(logs: LogContext, fault: Finding | None) -> Iterator[Statement]:
     if fault is None or fault.headline.because:
         return
     clause = in_mid_sentence(describe([fault], logs), logs.nodes)
-    yield Statement(NarrativeRole.UNKNOWN, f"The logs do not show why {clause}.")
+    yield Statement(kinds.QUESTION, f"The logs do not show why {clause}.")
     for text in describe_deciding_evidence(fault, fault, question=f"why {clause}"):
-        yield Statement(NarrativeRole.UNKNOWN, text, topic=NarrativeTopic.NEXT_TEST)
+        yield Statement(kinds.NEXT_TEST, text)
 
 
 def tell_open_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -261,7 +261,7 @@ def tell_open_failure_under_repair(logs: LogContext, incident: AssessedIncident)
         return  # `tell_open_cause` asks about that fault.
     has_reason = any(each.headline.because or quoted_reason(each) or claimed_causes(each) for each in group)
     if group and not has_reason and not any(view.causes_of.get(each.id) for each in group):
-        yield Statement(NarrativeRole.UNKNOWN, f"Why {in_mid_sentence(describe(group, logs), logs.nodes)}.")
+        yield Statement(kinds.QUESTION, f"Why {in_mid_sentence(describe(group, logs), logs.nodes)}.")
 
 
 def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
@@ -269,7 +269,7 @@ def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
     if loss is not None:
         question = f"The logs do not show whether NIC {loss.nic} on {loss.node} lost its link then."
         text = f"{question} Its counter shows a loss, but not when. Such a loss can cut off the guests that use it."
-        yield Statement(NarrativeRole.UNKNOWN, text, loss.evidence)
+        yield Statement(kinds.QUESTION, text, loss.evidence)
 
 
 def _is_answered(incident: AssessedIncident) -> bool:
@@ -284,7 +284,7 @@ def tell_open_end(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield that a failed replication job is neither known to persist nor known to work again."""
     if incident.is_unconfirmed and not (incident.ongoing or incident.is_main_failure_over):
         state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(incident.view.head.nodes)}"
-        yield Statement(NarrativeRole.UNKNOWN, f"Whether the job has recovered. The file {state} would show it.")
+        yield Statement(kinds.QUESTION, f"Whether the job has recovered. The file {state} would show it.")
 
 
 def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:

@@ -5,9 +5,9 @@ from collections.abc import Iterator
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.blocked_starts import find_blocked_starts
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NarrativeRole, NarrativeTopic
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import list_guests
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 
 
@@ -22,7 +22,7 @@ def tell_blocked_starts(index: CaseIndex, incident: AssessedIncident) -> Iterato
             reason = _describe(outage.capability, is_over=True)
             text = f"{guests} could not have been started{until}, because {reason}."
         at = max(min(stop.start for stop in stops), outage.failures[0].at)
-        yield Statement(NarrativeRole.MECHANISM, text, outage.evidence, at=at, topic=NarrativeTopic.EXPLANATION)
+        yield Statement(kinds.HOLDUP, text, outage.evidence, at=at)
 
 
 def _describe(need: Capability, *, is_over: bool) -> str:

@@ -13,8 +13,9 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.metrics.samples import Quantity
-from pveforensics.model import NarrativeRole, NarrativeTopic, cite_sample
+from pveforensics.model import cite_sample
 from pveforensics.model.wording import list_guests, list_nodes
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time
 
@@ -26,12 +27,10 @@ def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
     if incident.cause.reason or len(hooks) != 1 or not (hook := hooks.pop()):
         return
     if quoted_reason(root):
-        yield Statement(
-            NarrativeRole.MECHANISM, f"This error came from a {hook} hook of the container.", lines_of([root])
-        )
+        yield Statement(kinds.FAILED_HOOK, f"This error came from a {hook} hook of the container.", lines_of([root]))
     elif lacks_path_in_hook(root) and not incident.trigger:
         text = "The exit status of that hook points to a missing path, such as the source of a bind mount."
-        yield Statement(NarrativeRole.MECHANISM, text, lines_of([root]))
+        yield Statement(kinds.HINT, text, lines_of([root]))
 
 
 def tell_full_storages(storages: Iterable[FullStorage]) -> Iterator[Statement]:
@@ -39,7 +38,7 @@ def tell_full_storages(storages: Iterable[FullStorage]) -> Iterator[Statement]:
     for storage, sample, guest in storages:
         remark = f" It held a disk of {list_guests([guest])}." if guest else ""
         text = f"By {sample.at.utc_words()}, storage {storage.name} on {storage.node} had filled up.{remark}"
-        yield Statement(NarrativeRole.MECHANISM, text, [cite_sample(sample, Quantity.DISK_USED)], at=sample.at)
+        yield Statement(kinds.FULL_STORAGE, text, [cite_sample(sample, Quantity.DISK_USED)], at=sample.at)
 
 
 def tell_unaffected_clients(clients: UnaffectedClients | None) -> Iterator[Statement]:
@@ -49,9 +48,9 @@ def tell_unaffected_clients(clients: UnaffectedClients | None) -> Iterator[State
     name, node, peers, samples = clients
     lines = [cite_sample(sample, Quantity.DISK_USED) for sample in samples]
     text = f"{list_nodes(peers)} also had storage {name} active, and logged no storage error during the outage."
-    yield Statement(NarrativeRole.MECHANISM, text, lines, topic=NarrativeTopic.EXPLANATION)
+    yield Statement(kinds.UNAFFECTED_PEERS, text, lines)
     test = f"To determine the cause, check the network path from {node} to the storage server, and whether the server blocked {node}."
-    yield Statement(NarrativeRole.UNKNOWN, test, topic=NarrativeTopic.NEXT_TEST)
+    yield Statement(kinds.NEXT_TEST, test)
 
 
 def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
@@ -59,7 +58,7 @@ def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[S
     if sign := find_stale_mount(index, incident):
         at, first = sign
         text = f"{opening_time(at)}, the server responded again, but the mount stayed unusable, likely because it was stale."
-        yield Statement(NarrativeRole.MECHANISM, text, first.evidence, "stale", at, topic=NarrativeTopic.EXPLANATION)
+        yield Statement(kinds.HINT, text, first.evidence, "stale", at)
 
 
 def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
@@ -72,4 +71,4 @@ def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Stat
         return
     text = f"{list_guests(guests)} had to be started manually, because “Start at boot” was not enabled."
     lines = [line for down in late if down.guest in guests for line in down.interval.evidence[-1:]]
-    yield Statement(NarrativeRole.MECHANISM, text, lines, "started manually", topic=NarrativeTopic.EXPLANATION)
+    yield Statement(kinds.STAYED_DOWN, text, lines, "started manually")

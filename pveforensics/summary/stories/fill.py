@@ -7,10 +7,11 @@ from typing import NamedTuple
 
 from pveforensics.findings.matched_facts import conditions_hold, fill_placeholders, resolve_optional, write_names
 from pveforensics.incidents.circumstances.story_context import StoryFact
-from pveforensics.model import Evidence, NarrativeRole
+from pveforensics.model import Evidence, NarrativeRole, SentenceBasis
 from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
-from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
+from pveforensics.rulepack.stories import SentenceTemplate, SharedPart, StoryTemplate
 from pveforensics.summary.clauses import as_sentence
+from pveforensics.summary.stories.kinds import CONSEQUENCE, SentenceKind
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.stories.values import word_value
 from pveforensics.summary.times import sentence_time
@@ -28,20 +29,34 @@ class FilledSentence(NamedTuple):
     facts: Sequence[StoryFact]
 
 
-def fill_story(story: StoryTemplate, facts: KnownFacts, lines: Sequence[Evidence]) -> Iterator[FilledSentence]:
+class Doubts(NamedTuple):
+    """What is less than certain about the failure of a story."""
+
+    is_about_failure: bool = False
+    is_about_reason: bool = False
+
+
+def fill_story(
+    story: StoryTemplate, facts: KnownFacts, lines: Sequence[Evidence], doubts: Doubts = Doubts()
+) -> Iterator[FilledSentence]:
     """Yield the sentences whose facts are known. One whose facts have no lines cites `lines`."""
     if not _applies(story, facts):
         return
     for template in story.sentences:
         if not _applies(template, facts):
             continue
-        sentences = (_fill_sentence(template, alternative, facts, lines) for alternative in template.alternatives)
+        sentences = (_fill_sentence(story, template, each, facts, lines, doubts) for each in template.alternatives)
         if sentence := next(filter(None, sentences), None):
             yield sentence
 
 
 def _fill_sentence(
-    template: SentenceTemplate, alternative: ConditionalText, facts: KnownFacts, lines: Sequence[Evidence]
+    story: StoryTemplate,
+    template: SentenceTemplate,
+    alternative: ConditionalText,
+    facts: KnownFacts,
+    lines: Sequence[Evidence],
+    doubts: Doubts,
 ) -> FilledSentence | None:
     if not _applies(alternative, facts):
         return None
@@ -60,17 +75,20 @@ def _fill_sentence(
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
-    statement = Statement(
-        template.role,
-        text,
-        evidence,
-        link,
-        at,
-        template.paragraph,
-        template.topic,
-        "consequence" if "consequence" in template.replaces else "",
-    )
-    return FilledSentence(statement, template, used)
+    is_in_doubt = doubts.is_about_failure or (doubts.is_about_reason and "reason" in named)
+    name = CONSEQUENCE if SharedPart.CONSEQUENCE in template.replaces else f"story.{story.id}"
+    basis = _basis_of(template, is_dated=bool(dated), is_in_doubt=is_in_doubt)
+    kind = SentenceKind(name, template.role, basis, template.topic)
+    return FilledSentence(Statement(kind, text, evidence, link, at, template.paragraph), template, used)
+
+
+def _basis_of(template: SentenceTemplate, *, is_dated: bool, is_in_doubt: bool) -> SentenceBasis:
+    """Return how a sentence is known. One that gives a time tells a logged event, and any other explains events."""
+    if template.role is NarrativeRole.UNKNOWN:
+        return SentenceBasis.UNKNOWN
+    if is_in_doubt:
+        return SentenceBasis.LIKELY
+    return template.basis or (SentenceBasis.LOGGED if is_dated else SentenceBasis.DERIVED)
 
 
 def _look_up(names_or_conditions: Sequence[str], facts: KnownFacts) -> list[StoryFact]:

@@ -23,12 +23,12 @@ from pveforensics.model import (
     Ending,
     Finding,
     NarrativeRole,
-    NarrativeTopic,
 )
 from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline_parts import Said
 from pveforensics.summary.quotes import quote_error
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
@@ -58,13 +58,13 @@ class GeneralForm:
         if self._root in group and not is_main and self._root.earlier and self._root.rule == REQUIREMENT_RULE:
             # The main failure says what the unmet requirement prevented.
             text = f"The earlier bundle shows that {name_guests(self._root.headline.reason)}."
-            yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), link="earlier bundle")
+            yield Statement(kinds.EARLIER_FAULT, text, lines_of(group), link="earlier bundle")
         elif self._root in group:
             first = head if is_main else self._root
             yield self._state(group, NarrativeRole.TRIGGER, reason)
             yield from self._quote(first)
             yield from self.tell_hints([first])
-            yield from _tell_lasting_loss(group, NarrativeRole.TRIGGER)
+            yield from _tell_lasting_loss(group)
             yield from lost_locks
         elif is_main:
             yield from lost_locks
@@ -72,7 +72,7 @@ class GeneralForm:
             yield from self.tell_hints([head])
         elif group[0].id in self._cause_ids:
             yield self._state(group, NarrativeRole.MECHANISM, reason)
-            yield from _tell_lasting_loss(group, NarrativeRole.MECHANISM)
+            yield from _tell_lasting_loss(group)
         else:
             yield self._state(group, NarrativeRole.EFFECT, reason if self._has_own_reason(group) else "")
 
@@ -89,14 +89,14 @@ class GeneralForm:
         """Yield a fault that was in progress when the first step of the chain was taken."""
         if at := first_seen_in(self._logs, self._view, group):
             clause = in_mid_sentence(describe(group, self._logs), self._logs.nodes)
-            yield Statement(NarrativeRole.TRIGGER, as_sentence(f"{opening_time(at)}, {clause}"), lines_of(group), at=at)
+            yield Statement(kinds.EARLIER_FAULT, as_sentence(f"{opening_time(at)}, {clause}"), lines_of(group), at=at)
 
     def tell_hints(self, findings: _Group) -> Iterator[Statement]:
         """Yield the known bugs that match these findings, and what else points to the cause of the first fault."""
         for finding in findings:
             lead = finding.headline.lead if finding.rule == self._root.rule else ""
             for text in filter(None, (lead, finding.headline.known)):
-                yield Statement(NarrativeRole.MECHANISM, as_sentence(text), lines_of([finding]))
+                yield Statement(kinds.HINT, as_sentence(text), lines_of([finding]))
 
     def _state(self, group: _Group, role: NarrativeRole, reason: str = "") -> Statement:
         """Return the sentence about a group of equal findings, which opens with their time if that is known."""
@@ -111,7 +111,8 @@ class GeneralForm:
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
         link = next((phrase for phrase in phrases if phrase and phrase in text), "")
-        return Statement(role, text, lines, link, at, topic=NarrativeTopic.FAILURE)
+        is_in_doubt = bool(doubt_about(group[0])) or (bool(reason) and has_uncertain_reason(self._incident, group))
+        return Statement(kinds.FAILURE, text, lines, link, at).in_role(role).hedged(is_in_doubt=is_in_doubt)
 
     def _time_of(self, group: _Group) -> Instant | None:
         """Return when the first of equal findings showed, or None if that time would confuse the order.
@@ -145,13 +146,13 @@ class GeneralForm:
         is_said = Said.QUOTE in self._in_headline and finding is self._view.head
         if headline.detail and not (headline.because or is_repetition or is_said):
             text = f"The log states: {quote_error(headline.detail)}."
-            yield Statement(NarrativeRole.TRIGGER, text, lines, link="The log states")
+            yield Statement(kinds.QUOTE, text, lines, link="The log states")
 
     def _tell_lost_locks(self) -> Iterator[Statement]:
         """Yield how the watchdogs expired in the last minute before the fences of the main failure."""
         minutes = self._incident.fence.last_minutes
         lines = [line for minute in minutes for line in minute.evidence] or lines_of(self._view.group)
-        yield from (Statement(NarrativeRole.MECHANISM, text, lines) for text in describe_lost_locks(minutes))
+        yield from (Statement(kinds.LOST_LOCK, text, lines) for text in describe_lost_locks(minutes))
 
 
 def _period_of_stops(group: _Group) -> str:
@@ -193,6 +194,13 @@ def describe_reason(incident: AssessedIncident, group: _Group) -> str:
     return ", likely as a result" if certainty >= LIKELY else ", possibly as a result"
 
 
+def has_uncertain_reason(incident: AssessedIncident, group: _Group) -> bool:
+    """Return whether the reason that a sentence gives for these findings is less than confirmed."""
+    if incident.view.head not in group:
+        return group[0].headline.inferred
+    return (incident.cause.confidence or 0) < CONFIRMED
+
+
 def stated_reason(finding: Finding) -> str:
     """Return the reason that the lines of a finding state, beginning with ` because`, or nothing."""
     return f" because {name_guests(finding.headline.because)}" if finding.headline.because else ""
@@ -215,7 +223,7 @@ def describe_end(logs: LogContext, group: Sequence[Finding]) -> Statement | None
     clause = write_clause(group, "recovered", logs) or "The problem had ended"
     lines = last.recovery_proof or logs.lines_at(at, reversed(lines_of([last]))) or last.evidence[-1:]
     text = as_sentence(f"{clause} {sentence_time(at)}")
-    return Statement(NarrativeRole.RECOVERY, text, lines, last.headline.recovered, at)
+    return Statement(kinds.END, text, lines, last.headline.recovered, at)
 
 
 def _has_several_subjects(finding: Finding) -> bool:
@@ -234,7 +242,7 @@ def _time_of_recovery(finding: Finding) -> Instant | None:
     return finding.end if is_lasting and finding.ending is Ending.RECOVERY else None
 
 
-def _tell_lasting_loss(group: _Group, role: NarrativeRole) -> Iterator[Statement]:
+def _tell_lasting_loss(group: _Group) -> Iterator[Statement]:
     """Yield from when a connection that had flapped stayed down, if it did."""
     latest = max(group, key=start_us)
     match = latest.facts[-1].first if latest.facts else None
@@ -245,4 +253,4 @@ def _tell_lasting_loss(group: _Group, role: NarrativeRole) -> Iterator[Statement
         text = f"The connection then stayed down from {lost.utc_words()} until {latest.end.utc_words()}."
     else:
         text = f"The connection then stayed down from {lost.utc_words()}."
-    yield Statement(role, text, lines_of([latest]), "stayed down")
+    yield Statement(kinds.LASTING_LOSS, text, lines_of([latest]), "stayed down")

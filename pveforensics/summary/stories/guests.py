@@ -5,10 +5,11 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failures import failure_time, lines_of, quoted_reason
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, Finding, ImpactRow, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import Evidence, Finding, ImpactRow, join_names
 from pveforensics.model.wording import guest_label, list_guests, sort_names
 from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.impact import REASONS_TO_STAY_DOWN
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.preludes import is_failed_reboot_after
 from pveforensics.summary.stories.statements import Statement
@@ -79,7 +80,7 @@ class GuestPart:
             failure = self.failed_starts[row.guest][0]
             reason = stated_reason(failure) or _describe_error(quoted_reason(failure))
             text = f"{_label([row])} first failed to start{reason}."
-            yield Statement(NarrativeRole.EFFECT, text, lines_of([failure])[:2], "first failed to start", row.end)
+            yield Statement(kinds.FAILED_START, text, lines_of([failure])[:2], "first failed to start", row.end)
 
     def tell_still_down(self, described: Collection[str]) -> Iterator[Statement]:
         """Yield why guests were not restarted, unless they have been `described`."""
@@ -92,7 +93,7 @@ class GuestPart:
             if wording is not None:
                 singular, plural = wording
                 text = (singular if len(rows) == 1 else plural).format(_label(rows))
-                yield Statement(NarrativeRole.EFFECT, text, _last_lines(rows), _label(rows))
+                yield Statement(kinds.STAYED_DOWN, text, _last_lines(rows), _label(rows))
 
     def _find_refused_starts(self, rows: _Rows) -> list[tuple[Finding, _Rows]]:
         """Return the first few failed starts that have a reason and are not yet shown, with the guests they left down."""
@@ -147,7 +148,7 @@ def _tell_refused_start(failure: Finding, rows: _Rows) -> Statement:
     reason = stated_reason(failure) or f" with the error “{quoted_reason(failure)}”"
     text = f"{_label(rows)} failed to start{reason}."
     lines = lines_of([failure])[:2]
-    return Statement(NarrativeRole.EFFECT, text, lines, "failed to start", topic=NarrativeTopic.EXPLANATION)
+    return Statement(kinds.FAILED_START, text, lines, "failed to start")
 
 
 def _list_failed_starts(incident: AssessedIncident) -> list[Finding]:

@@ -5,10 +5,12 @@ from collections.abc import Collection, Iterator, Sequence
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.later_stops import LaterStop, find_later_stops
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import GuestOutage, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import GuestOutage, NarrativeSentence
 from pveforensics.model.actions import HA
 from pveforensics.model.wording import count_words, list_guests
 from pveforensics.summary.planned_stops import describe_downtime, is_script
+from pveforensics.summary.stories import kinds
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 
 _MOST_NAMES = 4
@@ -27,9 +29,7 @@ def tell_later_stops(index: CaseIndex, incident: AssessedIncident) -> Iterator[N
         return
     text = _describe_one(stops[0]) if len(stops) == 1 else _describe_several(stops)
     lines = tuple(line for stop in stops[:_MOST_NAMES] for line in stop.outage.interval.evidence[:1])
-    yield NarrativeSentence(
-        NarrativeRole.RECOVERY, text, lines, starts_paragraph=True, topic=NarrativeTopic.EXPLANATION
-    )
+    yield Statement(kinds.LATER_STOP, text, lines, starts_paragraph=True).finish()
 
 
 def _has_moved(outage: GuestOutage) -> bool:

@@ -8,8 +8,9 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Finding, GuestOutage, NarrativeRole
+from pveforensics.model import Finding, GuestOutage
 from pveforensics.model.wording import list_guests
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import sentence_time
 from pveforensics.summary.total_words import times_words
@@ -33,7 +34,7 @@ def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statem
         lines = {stop.guest: line for stop in by_request[request] for line in stop.interval.evidence[:1]}
         if lines:
             verb = "was" if len(lines) == 1 else "were"
-            yield Statement(NarrativeRole.MECHANISM, f"{list_guests(lines)} {verb} {deed}.", list(lines.values()))
+            yield Statement(kinds.STOP, f"{list_guests(lines)} {verb} {deed}.", list(lines.values()))
 
 
 def _tell_repeated_shutdowns(shutdowns: Sequence[Finding]) -> Iterator[Statement]:
@@ -42,7 +43,7 @@ def _tell_repeated_shutdowns(shutdowns: Sequence[Finding]) -> Iterator[Statement
         first = min(own, key=time_order)
         if len(own) > 1 and first.start:
             text = f"{node} was shut down {times_words(len(own))}, first {sentence_time(first.start)}."
-            yield Statement(NarrativeRole.MECHANISM, text, lines_of(own))
+            yield Statement(kinds.STOP, text, lines_of(own))
 
 
 def _purpose_of(stop: GuestOutage) -> str:

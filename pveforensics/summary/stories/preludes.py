@@ -16,10 +16,11 @@ from pveforensics.incidents.failures import (
     lines_of,
 )
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Finding, GuestOutage, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import Finding, GuestOutage, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.timebase import Instant
@@ -54,21 +55,21 @@ def tell_first_stop(incident: AssessedIncident) -> Iterator[Statement]:
         opening = opening_time(at) if len(alike) == 1 else f"Starting {sentence_time(at)}"
         lines = [line for stop in alike for line in stop.interval.evidence[:2]]
         text = f"{opening}, {_describe_stop(incident, guests, request, actor)}."
-        yield Statement(NarrativeRole.MECHANISM, text, lines, "stopped", at, topic=NarrativeTopic.EXPLANATION)
+        yield Statement(kinds.STOP, text, lines, "stopped", at)
 
 
 def tell_opening_action(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield the restart, upgrade or edit that came just before the first sign."""
     if action := find_opening_action(index, incident):
         text = f"{opening_time(action.at)}, {_describe_bare_deed(action)}."
-        yield Statement(NarrativeRole.MECHANISM, text, action.evidence, action.author, action.at)
+        yield Statement(kinds.EARLIER_ACTION, text, action.evidence, action.author, action.at)
 
 
 def tell_repetition(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
     """Yield what was done again before the first relapse. Without it, the failure would seem to return by itself."""
     if action := next(find_repetitions(index, incident), None):
         text = f"{opening_time(action.at)}, {_describe_bare_deed(action)} again, and the failure then returned."
-        yield Statement(NarrativeRole.MECHANISM, text, action.evidence, action.author, action.at)
+        yield Statement(kinds.EARLIER_ACTION, text, action.evidence, action.author, action.at)
 
 
 def _describe_bare_deed(action: Action) -> str:
@@ -88,7 +89,7 @@ def tell_unrequested_stops(incident: AssessedIncident, covered: Collection[str])
             text = (
                 f"{opening_time(stop.down_from)}, {list_guests([stop.guest])} stopped without a stop or shutdown task."
             )
-            yield Statement(NarrativeRole.MECHANISM, text, stop.interval.evidence[:1], "stopped", stop.down_from)
+            yield Statement(kinds.UNREQUESTED_STOP, text, stop.interval.evidence[:1], "stopped", stop.down_from)
 
 
 def tell_failed_moves(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
@@ -98,7 +99,7 @@ def tell_failed_moves(incident: AssessedIncident, covered: Collection[str]) -> I
         move = moves.get(stop.caused_by or "")
         if move and move.id not in covered and stop.down_from and stop.state == "stopped" and not stop.unplanned_from:
             text = f"{opening_time(stop.down_from)}, {list_guests([stop.guest])} was stopped, and its migration then failed."
-            yield Statement(NarrativeRole.EFFECT, text, lines_of([move]), "migration", stop.down_from)
+            yield Statement(kinds.RELATED_EVENT, text, lines_of([move]), "migration", stop.down_from)
 
 
 def tell_opening_shutdowns(
@@ -112,7 +113,7 @@ def tell_opening_shutdowns(
         if not times:
             continue
         text = _describe_shutdowns({shutdown.nodes[0] for shutdown in alike}, deed, times)
-        yield Statement(NarrativeRole.MECHANISM, text, lines_of(alike), deed, times[0], topic=NarrativeTopic.PRELUDE)
+        yield Statement(kinds.EARLIER_REBOOT, text, lines_of(alike), deed, times[0])
 
 
 def _describe_shutdowns(nodes: Collection[str], deed: str, times: Sequence[Instant]) -> str:
@@ -175,7 +176,7 @@ def tell_earlier_disk_errors(
         f"Before this failure, {head.nodes[0]} had logged disk errors{where}, starting {sentence_time(errors[0].at)}."
     )
     lines = (errors[0].line, errors[-1].line)
-    yield Statement(NarrativeRole.MECHANISM, text, lines, "disk errors", topic=NarrativeTopic.EXPLANATION)
+    yield Statement(kinds.DISK_ERRORS, text, lines, "disk errors")
 
 
 def _devices_of(fault: Finding) -> list[str]:

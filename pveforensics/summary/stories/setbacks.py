@@ -6,9 +6,10 @@ from pveforensics.incidents.circumstances.relapses import find_nodes_down_again,
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import join_names
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 
@@ -20,9 +21,9 @@ def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> I
     group = incident.view.failures_under_repair
     if group and (at := group[0].start):
         clause = in_mid_sentence(describe(group, logs), logs.nodes)
-        topic = NarrativeTopic.EXPLANATION if incident.ongoing else NarrativeTopic.FAILURE
+        kind = kinds.EARLIER_FAULT if incident.ongoing else kinds.FAILURE
         text = as_sentence(f"{opening_time(at)}, {clause}")
-        yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), at=at, topic=topic)
+        yield Statement(kind, text, lines_of(group), at=at)
 
 
 def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -38,7 +39,7 @@ def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Stat
         when = f"{len(later):,} more times, last {sentence_time(later[-1])}"
     lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
     text = f"{list_nodes(find_nodes_down_again(incident))} went down again {when}."
-    yield Statement(NarrativeRole.EFFECT, text, lines, at=later[0])
+    yield Statement(kinds.RELAPSE, text, lines, at=later[0])
 
 
 def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -49,4 +50,4 @@ def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     nodes, start, end, lines = power_off
     subject = f"{list_nodes(nodes, logs.count_nodes())} {'was' if len(nodes) == 1 else 'were'}"
     text = f"From {start.utc_words()} to {end.utc_words()}, {subject} shut down on request."
-    yield Statement(NarrativeRole.EFFECT, text, lines, at=start)
+    yield Statement(kinds.RELATED_EVENT, text, lines, at=start)

@@ -5,7 +5,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, SentenceBasis
+from pveforensics.summary.stories.kinds import SentenceKind
 from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
@@ -17,20 +18,50 @@ _SAME_TIME = {"At": "At the same time", "At about": "At about the same time", "B
 class Statement(Struct, frozen=True):
     """A sentence that has no position yet. Without a time, it stays behind the one before it in its passage."""
 
-    role: NarrativeRole
+    kind: SentenceKind
     text: str
     evidence: Sequence[Evidence] = ()
     link: str = ""
     at: Instant | None = None
     starts_paragraph: bool = False
-    topic: NarrativeTopic = NarrativeTopic.BY_ROLE
-    kind: str = ""
+
+    @property
+    def role(self) -> NarrativeRole:
+        """The part that it plays in the narrative."""
+        return self.kind.role
+
+    @property
+    def topic(self) -> NarrativeTopic:
+        """What it adds to the top of the story."""
+        return self.kind.topic
+
+    def in_role(self, role: NarrativeRole) -> "Statement":
+        """Return the statement in another role than that of its kind."""
+        return replace(self, kind=self.kind._replace(role=role))
+
+    def with_topic(self, topic: NarrativeTopic) -> "Statement":
+        """Return the statement with another topic than that of its kind."""
+        return replace(self, kind=self.kind._replace(topic=topic))
+
+    def hedged(self, *, is_in_doubt: bool = True) -> "Statement":
+        """Return the statement as one that is only likely, if it is in doubt."""
+        return replace(self, kind=self.kind._replace(basis=SentenceBasis.LIKELY)) if is_in_doubt else self
 
     def finish(self) -> NarrativeSentence:
         """Return the sentence as the report stores it."""
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         link = self.link if self.link in self.text else ""
-        return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph, self.topic, self.kind)
+        name, role, basis, topic = self.kind
+        return NarrativeSentence(
+            kind=name,
+            basis=basis,
+            role=role,
+            topic=topic,
+            text=self.text,
+            evidence=lines,
+            link=link,
+            starts_paragraph=self.starts_paragraph,
+        )
 
 
 def merge_by_time(passages: Iterable[Sequence[Statement]]) -> list[Statement]:

@@ -21,8 +21,8 @@ from pveforensics.summary.headline_parts import HeadlinePart, Said
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
-from pveforensics.summary.stories.fill import FilledSentence, fill_story
-from pveforensics.summary.stories.general import GeneralForm
+from pveforensics.summary.stories.fill import Doubts, FilledSentence, fill_story
+from pveforensics.summary.stories.general import GeneralForm, has_uncertain_reason
 from pveforensics.summary.stories.guests import GuestPart
 from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.maintenance import tell_chores
@@ -79,7 +79,8 @@ class Storyteller:
                 continue
             loss = f"the story {story.id} was left out"
             facts = attempt(self.notes, None, gather_facts, story.facts, context, loss=loss)
-            sentences = list(fill_story(story, facts, lines_of(group))) if facts else []
+            doubts = Doubts(bool(doubt_about(group[0])), has_uncertain_reason(incident, group))
+            sentences = list(fill_story(story, facts, lines_of(group), doubts)) if facts else []
             if any(sentence.statement.role not in (*_LABELED_ROLES, NarrativeRole.RECOVERY) for sentence in sentences):
                 return sentences
         return []
@@ -87,7 +88,7 @@ class Storyteller:
 
 def _with_topic(passage: Iterable[Statement], topic: NarrativeTopic) -> list[Statement]:
     """Return a passage with another topic for its statements on the failure itself."""
-    return [replace(each, topic=topic) if each.topic is NarrativeTopic.FAILURE else each for each in passage]
+    return [each.with_topic(topic) if each.topic is NarrativeTopic.FAILURE else each for each in passage]
 
 
 def _is_stopped_by_trigger(incident: AssessedIncident) -> bool:
@@ -133,7 +134,7 @@ class _Narration:
         """Yield what happened, why it became an outage, and what is unknown. A claim without a line is left out."""
         events = [statement for statement in self._tell_events() if statement.evidence]
         if events:
-            events[0] = replace(events[0], role=NarrativeRole.TRIGGER, starts_paragraph=False)
+            events[0] = replace(events[0].in_role(NarrativeRole.TRIGGER), starts_paragraph=False)
         yield from without_repeated_times(events)
         yield from tell_chores(self._index, self._incident)
         yield from particulars.tell_new_kernels(self._incident)

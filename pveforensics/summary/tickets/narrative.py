@@ -21,9 +21,7 @@ from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import (
     Evidence,
-    NarrativeRole,
     NarrativeSentence,
-    NarrativeTopic,
     OutageRow,
     cite_sample,
     join_names,
@@ -36,6 +34,8 @@ from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.model.wording import guest_label, name_guests
 from pveforensics.summary.clauses import describe
+from pveforensics.summary.stories import kinds
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.tickets.headline import label_ticket
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import MINUTE
@@ -81,11 +81,11 @@ def _order(action: Action) -> tuple[int, bool, str]:
 
 
 def _fact(text: str, evidence: Sequence[Evidence]) -> NarrativeSentence:
-    return NarrativeSentence(NarrativeRole.EFFECT, text, tuple(evidence[:1]), topic=NarrativeTopic.EXPLANATION)
+    return Statement(kinds.OBSERVATION, text, evidence[:1]).finish()
 
 
 def _unknown(text: str, evidence: Sequence[Evidence] = ()) -> NarrativeSentence:
-    return NarrativeSentence(NarrativeRole.UNKNOWN, text, tuple(evidence[:1]))
+    return Statement(kinds.QUESTION, text, evidence[:1]).finish()
 
 
 def _tell_extent_of_logs(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
@@ -156,7 +156,9 @@ def _tell_detached_guest(
         exposed = guests_running_through(index, restart.node, restart.at, match.start or restart.at)
         if restart.is_stop_logged and guest in exposed:
             effect = "A restart of the network detaches running guests from their bridges"
-            yield _fact(f"{effect}, so {guest_label(guest)} was likely cut off.", restart.evidence)
+            yield Statement(
+                kinds.HINT, f"{effect}, so {guest_label(guest)} was likely cut off.", restart.evidence[:1]
+            ).finish()
 
 
 def _without_login(action: Action) -> Action:
