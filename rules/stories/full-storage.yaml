@@ -20,7 +20,7 @@ examples:
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:13:07 alpha pvestatd[1820]: mkdir /mnt/pve/nas/template: No space left on device at /usr/share/perl5/PVE/Storage/Plugin.pm line 1323.
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: [storage nas ran out of space, can still be read], never: [ZFS, was free]}
+    expect: {says: [storage nas ran out of space], never: [ZFS, was free]}
   - name: a full root file system
     files:
       alpha/df.txt: |

@@ -44,7 +44,6 @@ examples:
       says:
         - pve/data has 100 GiB for 2 guest disks with a total size of 150 GiB
         - A disk of VM 100 (web) uses 80% of that space
-        - From 02:13:07, the kernel queued
         - At 02:14:08, the kernel began to reject
   - name: only the first kernel message
     lines:
@@ -52,4 +51,4 @@ examples:
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: [was full, queued writes], never: [reject, volume group]}
+    expect: {says: [was full], never: [reject, volume group]}

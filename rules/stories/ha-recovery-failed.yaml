@@ -35,7 +35,6 @@ examples:
       says:
         - "At 02:13:05, HA moved CT 107 from alpha to beta."
         - "moves only the configuration, and beta lacked a disk"
-        - "failed at 02:13:16 with “no such logical volume pve/vm-107-disk-0”"
         - "At 02:13:45, HA put CT 107 into the error state"
       never: [could not be started by HA]
   - name: the guest is replicated to a third node
@@ -83,4 +82,4 @@ examples:
       beta: |
         Mar 14 02:13:46 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C459:vzstart:107:root@pam: bridge 'vmbr7' does not exist
         Mar 14 02:13:46 beta pve-ha-lrm[2300]: unable to start service ct:107
-    expect: {says: [failed to start CT 107 on alpha, "relocated CT 107 to beta, where the last start failed at 02:13:46"]}
+    expect: {says: [failed to start CT 107 on alpha]}

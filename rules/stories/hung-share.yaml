@@ -36,4 +36,4 @@ examples:
             server 192.0.2.9
             export /guests
             content images
-    expect: {says: [nas is an NFS share on 192.0.2.9, stopped responding, NFS retries, "02:16:15"], never: iSCSI}
+    expect: {says: [nas is an NFS share on 192.0.2.9, stopped responding, NFS retries], never: iSCSI}

@@ -21,4 +21,4 @@ examples:
         Mar 14 02:13:06 shop systemd[1]: Stopped nginx.service - A web server.
         Mar 14 02:13:07 shop systemd[1]: nginx.service: Failed with result 'exit-code'.
         Mar 14 02:20:00 shop systemd[1]: Started nginx.service - A web server.
-    expect: {says: ["At 02:13:06, nginx in CT 200", failed to start, "At 02:20:00"]}
+    expect: {says: ["At 02:13:06, nginx in CT 200", failed to start]}

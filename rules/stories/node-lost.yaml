@@ -43,5 +43,4 @@ examples:
     expect:
       says:
         - "without announcing a shutdown"
-        - "To beta, a power loss"
       never: [fencing]

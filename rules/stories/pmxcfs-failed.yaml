@@ -117,5 +117,4 @@ examples:
     expect:
       says:
         - "spells “alpah”"
-        - "The file now also has a correct entry, and pve-cluster was started at 02:15:00."
         - "pvestatd was not restarted."

@@ -63,5 +63,5 @@ examples:
         onboot: 1
     expect:
       says:
-        - "logs a task for every stop"
+        - "the QEMU process of VM 103"
       never: [HA does not manage]

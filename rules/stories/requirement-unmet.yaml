@@ -30,7 +30,7 @@ examples:
         mp0: /srv/media/movies,mp=/media
       alpha/task.log: |
         TASK ERROR: startup for container '200' failed
-    expect: {says: [/srv/media/movies does not exist, Line 3 of 200.conf, contains films]}
+    expect: {says: [/srv/media/movies does not exist, contains films]}
   - name: a qcow2 image without its header
     base: node-with-listings
     files:

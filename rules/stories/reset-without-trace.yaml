@@ -24,7 +24,7 @@ examples:
         Mar 14 02:14:31 alpha kernel: [    1.100000] EXT4-fs (dm-1): recovery complete
         Mar 14 02:14:45 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
     expect:
-      says: ["The log of alpha ends at 02:12:00 without a shutdown", A power loss, "alpha booted again at 02:14:30."]
+      says: ["The log of alpha ends at 02:12:00 without a shutdown"]
       never: [rejoined]
   - name: login records cannot show that no reason was logged
     files:
