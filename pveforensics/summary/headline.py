@@ -196,15 +196,18 @@ def _reasons(incident: AssessedIncident, qualifier: str) -> Iterator[HeadlinePar
         yield HeadlinePart((Phrase(f"{conjunction} {name_guests(deed)}."),))
     else:
         full = HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.clause)}."),), said=Said.REASON)
-        yield full.telling(reason.finding) if reason.finding and _is_whole_as_reason(reason.finding) else full
+        root = incident.cause.finding
+        # The error of a failure names an unmet requirement in its own words.
+        told = reason.finding or (root if root.rule == REQUIREMENT_RULE else None)
+        yield full.telling(told) if told and _is_whole_as_reason(told) else full
     if reason.brief:
         yield HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.brief)}."),))
 
 
 def _is_whole_as_reason(cause: Finding) -> bool:
     """Return whether a reason says all about its finding. Those of networks and nodes leave out who and how often."""
-    is_about_resource = cause.class_ in _FAULTS_OF_RESOURCES and not cause.headline.because
-    return is_about_resource or cause.rule == REQUIREMENT_RULE
+    is_about_resource = cause.class_ in _FAULTS_OF_RESOURCES or bool(cause.storages)
+    return (is_about_resource and not cause.headline.because) or cause.rule == REQUIREMENT_RULE
 
 
 def _conjunction(explanation: Explanation, qualifier: str) -> str:
@@ -226,14 +229,15 @@ def write_opening(
 ) -> str:
     """Return the top of the story: the headline, which there has room to say who was out and for how long.
 
-    The result is empty if the headline is that already.
+    The result is empty if nobody was out and the headline needs no change.
     """
     downtimes = list(_remarks_on_downtime(incident, headline))
-    is_only_word_on_guests = Said.GUESTS in headline.said and not _has_downtime(incident, headline)
+    has_downtime = _has_downtime(incident, headline)
+    is_only_word_on_guests = Said.GUESTS in headline.said and not has_downtime
     abridged = 0 if is_only_word_on_guests else headline.abridged
     if Said.CONSEQUENCE in headline.said and any(sentence.kind == CONSEQUENCE for sentence in story):
         abridged = 1
-    if not (downtimes or abridged):
+    if not (has_downtime or downtimes or abridged):
         return ""
     own = headline.sentence[: len(headline.sentence) - abridged]
     return plain_text(_insert_names(logs, incident, (*own, *downtimes)))

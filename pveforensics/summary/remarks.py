@@ -13,6 +13,7 @@ from pveforensics.incidents.failures import (
 )
 from pveforensics.incidents.impact.impact_level import find_threats_to_data
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.linking.grouping import daemon_family
 from pveforensics.incidents.linking.links import HA_CLASSES
 from pveforensics.incidents.log_context import LogContext
@@ -116,7 +117,8 @@ def _forms_of_downtime(incident: AssessedIncident) -> Iterator[str]:
     yield f"{describe_downtime(incident, guests)}."
     yield f"{describe_downtime(incident, guests, most_names=1)}."
     if not incident.has_only_rebooted_guests:
-        yield f"{describe_guests(guests, 1)}."
+        # The exact rows may give no duration, which leaves more room for the failure.
+        yield f"{describe_guests(guests if describe_length(incident.totals.guests) else incident.totals.guests, 1)}."
 
 
 def _name_reboot(incident: AssessedIncident) -> str:
@@ -149,7 +151,8 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     # A consequence that names one node would be read as that of the whole group.
     if consequence and all(other.headline.consequence == consequence for other in view.group):
         part = remark(as_sentence(consequence), strong=False).saying(Said.CONSEQUENCE)
-        yield part.as_abridgment() if any(row.data_age_s for row in incident.impact) else part
+        is_hint_too = view.head.rule == "guest-deleted-and-restored"
+        yield part.as_abridgment() if is_hint_too else part
     yield from _failed_operation(logs, incident)
     yield from _guests_on_storage(incident)
 

@@ -5,7 +5,7 @@ from enum import StrEnum
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import LIKELY, NarrativeRole, NarrativeTopic, Status
+from pveforensics.model import LIKELY, NarrativeTopic, Status
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.viewpoint import Viewpoint
@@ -27,6 +27,7 @@ TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
 
 
 _Lines = Sequence[schema.Evidence]
+_Step = schema.StoryRow | schema.ResponseStep
 
 
 class ProvenClaim(StrEnum):
@@ -138,7 +139,7 @@ def _find_reasons(report: ReportContent, incident: schema.IncidentSummary, shown
 
 def _lines_of(
     report: ReportContent,
-    claims: Iterable[schema.NarrativeSentence | schema.StoryRow | schema.OutageRow | schema.Finding | schema.Reason],
+    claims: Iterable[schema.NarrativeSentence | _Step | schema.OutageRow | schema.Finding | schema.Reason],
 ) -> _Lines:
     return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
 
@@ -149,10 +150,10 @@ def _proof_of(report: ReportContent, finding_id: str) -> _Lines:
 
 def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant) -> _Lines:
     """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
-    sentences = (sentence for sentence in incident.narrative if sentence.role == NarrativeRole.RECOVERY)
     ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == recovery.us)
-    of_timeline = _lines_of(report, report.timelines[incident.incident])
-    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, sentences), *of_timeline)
+    steps: list[_Step] = [*report.timelines[incident.incident], *incident.response]
+    at_recovery = (step for step in steps if time_us(step.at) == recovery.us)
+    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, at_recovery))
     return [line for line in lines if _is_at(line, recovery.us, report)]
 
 
