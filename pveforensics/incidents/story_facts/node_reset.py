@@ -8,6 +8,7 @@ from pveforensics.timebase import SECOND
 FACTS = {
     "log_end": "The last line of the only node, if a complete system log ends there without any part of a shutdown.",
     "has_hint": "The logs have a message or a known bug that may explain the reset.",
+    "has_long_silence": "The log was so idle that the narrative says how little its last line dates the reset.",
     "responder": "The account that logged in during an earlier failure which lasted until the node went down.",
     "has_later_fault": "A second fault kept the node from returning to service.",
 }
@@ -20,6 +21,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     return {
         "log_end": _find_log_end(context, context.finding) if is_single else None,
         "has_hint": bool(headline.lead or headline.known or headline.detail),
+        "has_long_silence": context.incident.particulars.silence is not None,
         "responder": _find_responder(context),
         "has_later_fault": context.incident.later_fault is not None,
     }

@@ -7,23 +7,19 @@ from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.circumstances.particulars import NewKernel
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import join_names
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.summary.response import describe_delivery
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.timebase import Instant
-
-
-def _explanation(text: str, lines: Sequence[Evidence], link: str, at: Instant | None = None) -> Statement:
-    return Statement(NarrativeRole.MECHANISM, text, lines, link, at, topic=NarrativeTopic.EXPLANATION)
 
 
 def tell_cron_run(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield what cron started before the stops. Only the order is stated, because a script shows no details."""
     if run := incident.particulars.cron_run:
         text = f"{opening_time(run.at)}, cron ran `{run.command}` on {run.node}."
-        yield _explanation(text, run.evidence, "cron ran", run.at)
+        yield Statement(kinds.EARLIER_ACTION, text, run.evidence, "cron ran", run.at)
 
 
 def tell_new_kernels(incident: AssessedIncident) -> Iterator[Statement]:
@@ -32,7 +28,7 @@ def tell_new_kernels(incident: AssessedIncident) -> Iterator[Statement]:
     for alike in by_versions.values():
         changes = (change for new in alike for change in (new.boot, new.installation) if change)
         lines = [line for change in changes for line in change.evidence[:1]]
-        yield _explanation(_describe_new_kernel(alike), lines, "booted", alike[0].boot.at)
+        yield Statement(kinds.NEW_KERNEL, _describe_new_kernel(alike), lines, "booted", alike[0].boot.at)
 
 
 def _describe_new_kernel(alike: Sequence[NewKernel]) -> str:
@@ -52,7 +48,9 @@ def tell_server(incident: AssessedIncident) -> Iterator[Statement]:
         return
     names = join_names(sort_names(server.storages))
     subject = f"Storage {names} is" if len(server.storages) == 1 else f"Storages {names} are"
-    yield _explanation(f"{subject} on the server at {server.address}.", lines_of([incident.cause.finding]), "")
+    yield Statement(
+        kinds.SERVER, f"{subject} on the server at {server.address}.", lines_of([incident.cause.finding]), ""
+    )
 
 
 def tell_suspect_server(incident: AssessedIncident) -> Iterator[Statement]:
@@ -61,11 +59,11 @@ def tell_suspect_server(incident: AssessedIncident) -> Iterator[Statement]:
         return
     server = incident.particulars.server
     at_address = f" at {server.address}" if server else ""
-    yield Statement(NarrativeRole.UNKNOWN, "What happened on the storage server or on its connection.")
+    yield Statement(kinds.QUESTION, "What happened on the storage server or on its connection.")
     test = (
         f"To determine the cause, check the uptime and log of the storage server{at_address}, and then its switch port."
     )
-    yield Statement(NarrativeRole.UNKNOWN, test, topic=NarrativeTopic.NEXT_TEST)
+    yield Statement(kinds.NEXT_TEST, test)
 
 
 def tell_lost_qdevice(incident: AssessedIncident) -> Iterator[Statement]:
@@ -73,7 +71,7 @@ def tell_lost_qdevice(incident: AssessedIncident) -> Iterator[Statement]:
     loss, holdup = incident.particulars.lost_qdevice, incident.holdup
     if loss and holdup:
         text = f"While {holdup.node} had no quorum, it could not reach the QDevice either."
-        yield _explanation(text, lines_of([loss]), "could not reach", holdup.until)
+        yield Statement(kinds.HOLDUP, text, lines_of([loss]), "could not reach", holdup.until)
 
 
 def tell_unmanaged_guests(incident: AssessedIncident) -> Iterator[Statement]:
@@ -86,13 +84,13 @@ def tell_unmanaged_guests(incident: AssessedIncident) -> Iterator[Statement]:
     pronoun = "it" if len(guests) == 1 else "they"
     text = f"HA did not manage {list_guests(guests)}, so {pronoun} stayed down until after the return of {nodes}."
     lines = [line for down in waiting for line in down.evidence]
-    yield _explanation(text, lines, "did not manage")
+    yield Statement(kinds.STAYED_DOWN, text, lines, "did not manage")
 
 
 def tell_lost_alert(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield that the notification about an outage was not delivered."""
     if alert := incident.lost_alert:
-        yield _explanation(describe_delivery(alert), alert.evidence, "", alert.at)
+        yield Statement(kinds.LOST_ALERT, describe_delivery(alert), alert.evidence, "", alert.at)
 
 
 def tell_silence(incident: AssessedIncident) -> Iterator[Statement]:
@@ -100,4 +98,4 @@ def tell_silence(incident: AssessedIncident) -> Iterator[Statement]:
     if silence := incident.particulars.silence:
         period = f"between {silence.last_line.utc_words()} and its boot {sentence_time(silence.booted)}"
         text = f"The log of {silence.crash.nodes[0]} has no line {period}, so it can have gone down at any time in between."
-        yield _explanation(text, lines_of([silence.crash]), "no line", silence.last_line)
+        yield Statement(kinds.SILENCE, text, lines_of([silence.crash]), "no line", silence.last_line)
