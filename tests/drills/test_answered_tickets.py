@@ -6,7 +6,7 @@ from support.checks.case_facts import leading_incident, leading_rows, missing_fr
 from support.recordings.index import names_with_check, recording_file
 from support.shared_cases import recording_case, ticket_case
 
-from pveforensics.model import ImpactLevel, NarrativeTopic, Status
+from pveforensics.model import ImpactLevel, Status
 from pveforensics.model.actions import Verb
 from pveforensics.timebase import SECOND
 
@@ -59,7 +59,7 @@ def test_a_restored_guest_gets_a_check_for_missing_data_unless_its_finding_has_o
 
 def test_the_story_has_the_reason_only_of_the_guest_that_a_power_loss_left_down():
     narrative = leading_incident(ticket_case("nas-boots-after-node-with-clients")).narrative
-    (explanation,) = (sentence.text for sentence in narrative if sentence.topic is NarrativeTopic.EXPLANATION)
+    (explanation,) = (sentence.text for sentence in narrative if sentence.kind == "failed_start")
     assert missing_from(explanation, "VM 3002", "truenas") == []
 
 

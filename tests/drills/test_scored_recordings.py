@@ -169,8 +169,8 @@ def test_a_proxy_that_had_to_be_killed_had_hung():
 
 
 def test_nodes_that_lose_one_server_together_point_to_it():
-    assert "server" in leading_incident(recording_case("nas-dies")).cause.conclusion
-    assert leading_incident(recording_case("interface-taken-down")).cause.conclusion == ""
+    assert "server" in leading_incident(recording_case("nas-dies")).cause.origin
+    assert leading_incident(recording_case("interface-taken-down")).cause.origin == ""
 
 
 def test_the_stop_of_a_needed_service_just_before_a_failure_is_its_cause():

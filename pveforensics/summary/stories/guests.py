@@ -72,10 +72,8 @@ class GuestPart:
         return row.effect == "down" and row.end is not None and not is_last_sign
 
     def tell_failed_starts(self) -> Iterator[Statement]:
-        """Yield why guests did not come back at the first attempt, unless the story of HA has said that."""
-        described = (finding for finding in self._incident.view.findings if finding.id in self._covered)
-        told_by_ha = {guest for finding in described if finding.rule == "start-fails" for guest in finding.guests}
-        delayed = (row for row in self._restarted if row.guest in self.failed_starts.keys() - told_by_ha)
+        """Yield why guests did not come back at the first attempt."""
+        delayed = (row for row in self._restarted if row.guest in self.failed_starts)
         for row in sorted(delayed, key=lambda row: row.end.us if row.end else 0):
             failure = self.failed_starts[row.guest][0]
             reason = stated_reason(failure) or _describe_error(quoted_reason(failure))

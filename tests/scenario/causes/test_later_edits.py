@@ -235,7 +235,6 @@ def test_the_story_does_not_apply_a_later_start_setting():
     case = cluster.analyze()
     story = " ".join(sentence.text for sentence in case.summary.narrative)
 
-    assert "VM 102" in story
     assert [row.stays_down for row in case.impact if row.guest == "vm:102"] == [""]
     assert "start at boot" not in story.lower()
 

@@ -11,11 +11,12 @@ from pveforensics.model import NarrativeTopic
 
 OLD_KERNEL, NEW_KERNEL = "6.8.12-4-pve", "6.14.8-2-pve"
 PVE = "alpha/etc/pve"
+PARTICULARS = ("earlier_action", "new_kernel", "server", "holdup", "stayed_down", "lost_alert", "silence")
 
 
 def explanations(report, *names):
     """Return the sentences for the brief that have all of these names. Each must cite a line."""
-    own = [each for each in leading_incident(report).narrative if each.topic is NarrativeTopic.EXPLANATION]
+    own = [each for each in leading_incident(report).narrative if each.kind in PARTICULARS]
     assert all(each.evidence for each in own)
     return [each for each in own if all(name in each.text for name in names)]
 

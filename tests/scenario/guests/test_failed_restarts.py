@@ -205,7 +205,9 @@ def test_a_guest_that_somebody_stopped_after_a_reboot_is_not_put_down_to_it(case
 
 def test_the_story_has_the_reboot_of_a_guest_that_outlasted_its_storage():
     case = recording_case("export-removed-before-reboot")
-    told = cited_by(sentence for sentence in leading_incident(case).narrative if sentence.topic == "explanation")
+    told = cited_by(
+        sentence for sentence in leading_incident(case).narrative if sentence.kind in ("stop", "failed_start")
+    )
     assert ":qmreboot:601:" in told
     assert ":qmstart:601:" in told
     procedures = [repair.procedure for repair in case.repairs]

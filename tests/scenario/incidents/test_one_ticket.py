@@ -112,7 +112,7 @@ def test_a_reboot_is_part_of_the_repair_only_during_the_outage():
     assert {row.subject for row in rows if row.during_repair} == {"node:torre", "quorum:nuc", "ct:161", "vm:151"}
     assert [row.subject for row in rows if row.planned] == []
     assert main_failure(case).guests == ("ct:162",)
-    assert "reboot" in [sentence.link for sentence in case.summary.narrative]
+    assert any("reboot" in step.text for step in leading_incident(case).response)
     maintenance = [row for row in case.outages if row.start.iso().startswith("2026-12-30T22:39")]
     assert {(row.subject, row.planned) for row in maintenance} == {
         (subject, True) for subject in ("node:nuc", "quorum:torre", "vm:150", "ct:160")

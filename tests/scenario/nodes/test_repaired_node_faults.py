@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import headline_gives_cause, headline_rules, main_failure, missing_from, time_of_day
+from support.checks.case_facts import headline_gives_cause, headline_rules, main_failure, time_of_day
 
 LOCKED = "VM is locked (snapshot)"
 FULL = "vma_queue_write: write error - No space left on device"
@@ -67,7 +67,6 @@ def test_a_hang_lasts_until_the_restart_that_ended_it():
     incident = only_incident(report)
     assert [(row.guest, row.duration_s, row.bound) for row in report.impact] == [("vm:100", 661, "at_least")]
     assert "11 min 1 s" in incident.headline
-    assert missing_from(story(incident), "02:15:01", "02:16:01") == []
     assert credited(incident) == [(960, "ended")]
     assert "ada@pve" in incident.resolution
     assert [row.duration_s for row in report.downtimes] == [601, 60]

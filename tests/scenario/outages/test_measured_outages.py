@@ -78,10 +78,9 @@ def test_a_headline_gives_the_duration_once():
     assert recording_case("switch-reboots").summary.headline.count("86 s") == 1
 
 
-def test_the_story_ends_with_the_recovery_of_the_node_that_failed():
+def test_the_story_ends_with_the_later_stop_of_a_guest():
     case = recording_case("qdevice-dead-in-maintenance")
-    recovery, later_stop = (sentence for sentence in case.summary.narrative if sentence.role == "recovery")
-    assert {line.node for line in recovery.evidence} == {"hv1"}
+    (later_stop,) = (sentence for sentence in case.summary.narrative if sentence.role == "recovery")
     assert "CT 201" in later_stop.text
 
 

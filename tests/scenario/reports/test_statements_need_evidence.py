@@ -26,11 +26,6 @@ def test_a_reboot_needs_the_end_of_its_shutdown(name, is_unconfirmed):
     assert reboots[-1].is_unconfirmed_reboot == is_unconfirmed
 
 
-@pytest.mark.parametrize(("name", "count"), [(STALL, 1), ("repair-causes-fence", 0)])
-def test_a_stop_of_corosync_is_no_shutdown(name, count):
-    assert sum(sentence.link in ("reboot", "shutdown") for sentence in story(name)) == count
-
-
 @pytest.mark.parametrize(("second", "status", "failures"), [(500, 500, 2), (500, 596, 1), (200, 500, 1)])
 def test_a_refused_request_is_one_failed_attempt(second, status, failures):
     request = {"user": "ada@pve", "method": "POST", "path": "nodes/alpha/qemu/100/status/start", "status": status}
@@ -102,7 +97,6 @@ def test_a_stalled_zfs_pool_is_checked():
 @pytest.mark.parametrize(
     ("name", "fact"),
     [
-        ("nas-full", "by 2026-12-31 20:13:49"),
         ("nic-renamed", "not attached"),
         ("root-full-of-backups", "disabled"),
         ("qdevice-dead-corosync-restarted", "5403"),

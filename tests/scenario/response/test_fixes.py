@@ -24,8 +24,9 @@ def seconds(step):
 
 def fixes(report):
     """Return the time of each marked edit, and whether it is only the likely fix."""
-    steps = leading_incident(report).response
-    return {seconds(step): LIKELY in step.text for step in steps if step.result == "prepared"}
+    incident = leading_incident(report)
+    edits = (step for step in incident.response if step.result == "prepared")
+    return {seconds(step): "likely" in incident.fix or LIKELY in step.text for step in edits}
 
 
 def refused_start(error, vmid=100):

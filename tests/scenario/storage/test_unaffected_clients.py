@@ -16,7 +16,7 @@ def names_peers(folder, change=None, line=""):
         with (folder / "node01/var/log/syslog").open("a") as log:
             log.write(f"2027-01-03T07:12:00.000000+0000 node01 {line}\n")
     narrative = leading_incident(shared_case(folder)).narrative
-    return any(statement.topic == "explanation" and "node03" in statement.text for statement in narrative)
+    return any(statement.kind == "unaffected_peers" and "node03" in statement.text for statement in narrative)
 
 
 def remove_samples(folder):

@@ -4,7 +4,6 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
-from pveforensics.report.brief.story import RepeatFilter
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case import schema
@@ -149,11 +148,6 @@ def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced)
     summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new was found.")
     brief = brief_of(replace(fenced, summary=summary))
     assert (brief.headline, brief.status, brief.rows, brief.story) == ([summary.headline], "no_failure", [], [])
-
-
-def test_one_new_word_keeps_a_sentence():
-    texts = ["At 2026-03-14 02:00:00 UTC, NIC eno1 lost its link.", "NIC eno2 lost its link."]
-    assert RepeatFilter("oak was reset because NIC eno1 lost its link.").add_new(texts) == texts[1:]
 
 
 def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenced):

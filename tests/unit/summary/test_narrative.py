@@ -1,9 +1,9 @@
 """The sentences of "What happened": their order, their times, and what they hedge."""
 
 from msgspec.structs import replace
-from small_cases import NIC_HANG, NO_QUORUM, account, at, chain, downtime, finding, line, meant, node, rebooted, reset
+from small_cases import NIC_HANG, NO_QUORUM, account, chain, downtime, finding, line, meant, node, rebooted, reset
 
-from pveforensics.model import Cause, Course, Criticality, Ending, GuestEffect, Headline, Interval, Reason
+from pveforensics.model import Cause, Course, Criticality, GuestEffect, Headline, Interval, Reason
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.summary.clauses import in_mid_sentence
 from pveforensics.timebase import Meaning
@@ -36,12 +36,11 @@ def told(case, *roles):
     return [sentence.text for sentence in case.summary.narrative if not roles or sentence.role in roles]
 
 
-def test_the_chain_runs_from_the_first_fault_to_the_recovery():
+def test_the_chain_runs_from_the_first_fault_to_the_failure():
     case = account(nic_hang(), finding(start=560, end=700))
     assert [(sentence.role, sentence.text) for sentence in case.summary.narrative] == [
         ("trigger", f"At {DAY} 02:09:00 UTC, NIC eno1 hung."),
         ("effect", f"At {DAY} 02:09:20 UTC, alpha lost quorum, likely as a result."),
-        ("recovery", f"alpha regained quorum at {DAY} 02:11:40 UTC."),
     ]
 
 
@@ -51,7 +50,6 @@ def test_each_sentence_leads_to_the_line_of_its_own_time():
     assert links == [
         ("hung", line("alpha", 540)),
         ("lost quorum", line("alpha", 560)),
-        ("regained quorum", line("alpha", 700)),
     ]
 
 
@@ -62,51 +60,31 @@ def test_a_time_that_is_only_a_bound_says_so():
     assert told(timeout, "trigger") == [f"By {DAY} 02:10:00 UTC, alpha lost quorum."]
 
 
-def test_a_long_lead_up_has_its_last_time():
-    hangs = replace(nic_hang(start=10), end=at(540), intermittent=True, ending=Ending.LAST_MESSAGE)
-    assert told(account(hangs), "trigger")[1] == f"This was logged repeatedly until {DAY} 02:09:00 UTC."
-
-
 def after_reset(*downtimes):
     intervals = [interval for pair in downtimes for interval in pair]
     return told(account(reset(), intervals=intervals, nodes=[rebooted("alpha")]), "effect", "recovery")
 
 
-def test_the_guests_follow_the_failure():
-    assert after_reset(downtime("vm:105", 600, 680)) == [
-        f"VM 105 was restarted on beta at {DAY} 02:11:20 UTC, after 80 s of downtime."
+def test_the_restart_of_a_guest_is_left_to_the_table():
+    assert after_reset(downtime("vm:105", 600, 680)) == []
+
+
+def test_a_hedged_sentence_is_only_likely():
+    case = account(nic_hang(), finding(start=560, end=700))
+    assert [(sentence.kind, sentence.basis) for sentence in case.summary.narrative] == [
+        ("failure", "logged"),
+        ("failure", "likely"),
     ]
 
 
-def test_a_start_is_claimed_only_as_far_as_it_is_logged():
-    (recovered,) = after_reset(downtime("vm:105", 600, 680, recovered_to="beta"))
-    (ordered,) = after_reset(downtime("vm:105", 600, 680, recovered_to="beta", end_basis="handed_to_lrm"))
-    (seen,) = after_reset(downtime("vm:105", 600, 680, recovered_to="beta", end_basis="seen_running"))
-    assert recovered.startswith("HA restarted VM 105 on beta at ")
-    assert ordered.startswith("HA ordered the start of VM 105 on beta at ")
-    assert seen.startswith("VM 105 was running again on beta by ")
-
-
-def test_many_guests_are_counted_and_a_late_one_is_named():
-    prompt = [downtime(f"vm:{100 + number}", 600, 666 + number) for number in range(9)]
-    first, second = after_reset(downtime("vm:200", 600, 1200), *prompt)
-    assert first == f"9 guests were restarted on beta by {DAY} 02:11:14 UTC, after about 74 s of downtime."
-    assert second.startswith(f"VM 200 was restarted on beta at {DAY} 02:20:00 UTC")
-
-
-def test_a_failed_first_start_is_told_with_the_restart():
+def test_a_failed_first_start_is_told_with_its_reason():
     headline = Headline(about="guests", says="could not be started", because="bridge vmbr1 did not exist")
     keys = {"rule": "start-fails", "class_": "ha_failure", "course": Course.EVENT, "guests": ("vm:105",)}
     findings = (reset(), finding("gamma", 650, 650, headline=headline, **keys))
     case = account(
         *findings, incidents=chain(*findings), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")]
     )
-    assert told(case, "effect", "recovery") == [
-        (
-            f"VM 105 first failed to start because bridge vmbr1 did not exist. "
-            f"It came up on beta at {DAY} 02:11:20 UTC, after 80 s of downtime."
-        )
-    ]
+    assert told(case, "effect", "recovery") == ["VM 105 first failed to start because bridge vmbr1 did not exist."]
 
 
 def test_a_time_is_not_repeated():
@@ -137,11 +115,6 @@ def test_advice_on_a_likely_cause_follows_the_name_of_what_is_unknown():
     link_errors = Reason("the NIC had errors", 3.0, (line("alpha", 590),))
     case = account(finding(causes=(Cause("network", 0.8, (link_errors,), decided_by="the switch log"),)))
     assert told(case, "unknown") == ["The exact cause.", "To determine the cause, check the switch log."]
-
-
-def test_messages_that_merely_stop_are_no_recovery():
-    case = account(finding(ending=Ending.LAST_MESSAGE))
-    assert told(case, "recovery", "unknown") == ["It was not determined whether the problem is over."]
 
 
 def test_a_missing_log_is_among_the_unknowns():
@@ -207,10 +180,3 @@ def test_only_a_catastrophic_risk_is_named_next_to_an_unrelated_incident():
 
     assert risks(Criticality.CATASTROPHIC) == ["Corosync has only one link."]
     assert risks(Criticality.HIGH) == []
-
-
-def test_the_last_failed_run_of_a_job_is_not_the_time_of_its_recovery():
-    for end in (560, 700):
-        keys = {"start": 560, "end": end, "class_": "replication_failure", "course": Course.FAULT}
-        assert told(account(finding(**keys)), "recovery")
-        assert not told(account(finding(jobs=("101-0",), **keys)), "recovery")

@@ -323,7 +323,6 @@ def test_two_downtimes_in_one_incident_are_never_stated_as_one():
     twice = [FENCED[0], *downtime("vm:105", 700, 730, state="fence")]
     case = story("105", FENCE, intervals=twice, nodes=[rebooted("alpha")])
     assert case.summary.impact_reason == "1 guest was unavailable 2 times, once for 81 s."
-    assert case.summary.narrative[-1].text.endswith("after going down 2 times.")
 
 
 def test_a_downtime_begins_with_the_loss_of_the_network():

@@ -13,11 +13,12 @@ from pveforensics.errors import RulePackError
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.index.timeline_index import index_timeline
-from pveforensics.model import Cause, Cluster, Course, NarrativeRole, Timeline
+from pveforensics.model import Cause, Cluster, Course, Timeline
 from pveforensics.rulepack.stories import StoryExample
 from pveforensics.rulepack.story_files import load_stories
 from pveforensics.sources.identity import name_nodes
 from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.fill import fill_story
 from pveforensics.summary.stories.statements import Statement, merge_by_time
 from pveforensics.summary.stories.teller import Storyteller
@@ -79,7 +80,7 @@ def test_a_sentence_cites_the_line_of_its_time_first_and_else_the_failure(story)
 
 def test_passages_are_merged_by_time_and_an_undated_sentence_keeps_its_predecessor():
     def passage(**times):
-        return [Statement(NarrativeRole.EFFECT, text, at=time) for text, time in times.items()]
+        return [Statement(kinds.FAILURE, text, at=time) for text, time in times.items()]
 
     last_line = at(25).meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
     merged = merge_by_time([passage(a=at(10), b=None, d=at(30)), passage(c=at(20)), passage(e=None, f=last_line)])
@@ -90,7 +91,6 @@ def test_what_a_story_leaves_out_gets_the_general_form(story):
     assert texts_of(narrate(story(OUTVOTED), HANG, finding())) == [
         "At 02:09:00, NIC eno1 hung.",
         "At 02:10:00, alpha was outvoted.",
-        "alpha regained quorum at 02:11:00.",
     ]
 
 
@@ -120,7 +120,7 @@ def test_failing_facts_cost_only_the_story(story, monkeypatch):
 
 def test_an_example_fails_on_a_wrong_order_or_an_unwanted_phrase():
     case = account(finding())
-    example = StoryExample(name="test", fires=True, says=("At 02:10:00, alpha", "regained"))
+    example = StoryExample(name="test", fires=True, says=("At 02:10:00, alpha", "quorum"))
     assert compare_narrative(example, case) == ""
     assert "in this order" in compare_narrative(replace(example, says=example.says[::-1]), case)
     assert "expected no 'lost'" in compare_narrative(replace(example, never=("lost",)), case)

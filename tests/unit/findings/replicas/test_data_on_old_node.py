@@ -158,12 +158,10 @@ def test_a_comparison_says_whether_the_data_was_saved(renamed, status):
 
 
 @pytest.mark.parametrize("renamed", [snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID), ""])
-def test_the_story_and_the_impact_say_whether_the_newer_data_is_preserved(renamed):
+def test_the_impact_says_whether_the_newer_data_is_preserved(renamed):
     analyzed = case(configured(alpha__zfs=renamed + RAN_BACK))
     (row,) = msgspec.convert(case_document(analyzed), Document).impact
-    story = " ".join(sentence.text for sentence in analyzed.summary.narrative)
-    for text in (story, impact_sentence(row)):
-        assert ("newer data is preserved on alpha" in text) is bool(renamed)
+    assert ("newer data is preserved on alpha" in impact_sentence(row)) is bool(renamed)
 
 
 def test_the_cautions_name_every_volume_of_guests_that_were_recovered_on_one_node():

@@ -1,0 +1,63 @@
+"""The writers mark by facts what the top of a story has, so that no output needs to compare sentences."""
+
+import pytest
+from support.checks.case_facts import leading_incident
+from support.shared_cases import recording_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.story.compose import tell_report
+
+
+def told(name, *parts):
+    statements = tell_report(make_document(recording_case(name))).story.statements
+    return [statement for statement in statements if statement.part in parts]
+
+
+@pytest.mark.parametrize(
+    ("name", "fact"),
+    [
+        ("iso-deleted", "does not exist"),
+        ("disk-io-errors", "had I/O errors."),
+        ("bridge-does-not-exist", "moved the NIC"),
+        ("timer-starts-corrected-vm", "to 48"),
+        ("oom-in-container", "terminated celery"),
+        ("wrong-guest-destroyed", "are lost"),
+        ("snapshot-gone-from-pool", "could not find any snapshots"),
+        ("backup-killed", "could not be started"),
+    ],
+)
+def test_a_fact_is_told_once(name, fact):
+    assert sum(fact in statement.text for statement in told(name, "title", "lead", "events")) == 1
+
+
+def test_a_cause_that_the_headline_only_sums_up_keeps_its_sentence():
+    assert "flapped at least 3 times" in told("link-flaps-then-stays-down", "events")[0].text
+
+
+def test_a_reason_without_room_in_the_headline_is_told_below_it():
+    (cause,) = (statement for statement in told("damaged-inode", "events") if statement.kind == "cause")
+    assert "damaged metadata" in cause.text
+    assert cause.evidence
+
+
+def test_what_several_nodes_point_to_is_only_likely():
+    assert [each.basis for each in told("rack-loses-power", "events") if each.kind == "cause"] == ["likely"]
+
+
+def test_the_story_says_how_a_crash_is_known():
+    first = told("power-cut", "events")[0]
+    assert ("without a shutdown" in first.text, first.basis) == (True, "logged")
+
+
+def test_an_unknown_cause_names_all_nodes_of_the_failure():
+    assert "douro and tejo" in leading_incident(recording_case("nas-dies")).cause.text
+
+
+def test_the_boot_of_a_node_ends_its_outage_and_not_the_last_guest_that_it_started():
+    assert "the boot of pve1" in leading_incident(recording_case("power-cut")).resolution
+
+
+def test_a_reading_of_load_is_a_finding_but_no_incident_beside_an_outage():
+    case = recording_case("qdevice-dead-in-maintenance")
+    assert "pressure-high" in {finding.rule for finding in case.findings}
+    assert "pressure-high" not in {incident.kind for incident in case.summary.incidents}
