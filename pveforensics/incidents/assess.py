@@ -121,12 +121,16 @@ def assess_case(case: Case) -> Assessment:
     elif any(incident.has_failed for incident in incidents):
         incidents += (assess_incident(index, view, table) for view in view_undated_errors(index, views))
     incidents += (assess_incident(index, view, table) for view in (*irregular, *view_planned_round(index)))
-    # A reading of the load stays a finding. It is an incident only if the report has nothing else to tell.
-    ranked = rank_incidents(index, [each for each in incidents if not _is_reading_of_load(each.view)] or incidents)
+    ranked = rank_incidents(index, _without_readings_of_load(incidents))
     if any(incident.view not in impacts for incident in ranked):
         table = _with_rows_of_work(index, table, ranked)
     table = _mark_planned(table, ranked)
     return Assessment(index, ranked, mark_rows_of_steps(index, table, ranked))
+
+
+def _without_readings_of_load(incidents: Sequence[AssessedIncident]) -> Sequence[AssessedIncident]:
+    """Return the incidents without those of one reading, which stays a finding, unless there are no others."""
+    return [incident for incident in incidents if not _is_reading_of_load(incident.view)] or incidents
 
 
 def _is_reading_of_load(view: IncidentView) -> bool:

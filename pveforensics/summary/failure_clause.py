@@ -10,7 +10,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, sum_periods
 from pveforensics.model import Finding, Phrase
 from pveforensics.summary.clauses import describe, write_clause
-from pveforensics.summary.headline_parts import HeadlinePart, Said, stated_by_failures
+from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart, stated_by_failures
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.total_words import date_lasting_failure, date_past_failure, has_stated_duration
 
@@ -53,8 +53,8 @@ def _state(
     is_one_moment = total.first.start is not None and total.first.start_us == total.last.end_us
     if is_one_moment and all(map(logs.has_rejoined_at_once, group)):
         when += (Phrase(" and rejoined within a second", strong=True),)
-    said = Said.DURATION if with_duration and has_stated_duration(total) else Said.NOTHING
-    return HeadlinePart((Phrase(describe(group, logs), strong=True), *when), said=said)
+    facts = HeadlineFact.DURATION if with_duration and has_stated_duration(total) else HeadlineFact.NOTHING
+    return HeadlinePart((Phrase(describe(group, logs), strong=True), *when), facts=facts)
 
 
 def _is_exit_of_daemon(group: Sequence[Finding], total: SubjectTotal) -> bool:

@@ -31,9 +31,9 @@ from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.headline_parts import (
     MOST_WORDS,
+    HeadlineFact,
     HeadlinePart,
     Pairing,
-    Said,
     count_headline_words,
     first_that_fits,
     fit_headline,
@@ -195,11 +195,11 @@ def _reasons(incident: AssessedIncident, qualifier: str) -> Iterator[HeadlinePar
     if deed := deed_as_reason(incident):
         yield HeadlinePart((Phrase(f"{conjunction} {name_guests(deed)}."),))
     else:
-        full = HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.clause)}."),), said=Said.REASON)
+        full = HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.clause)}."),), facts=HeadlineFact.REASON)
         root = incident.cause.finding
         # The error of a failure names an unmet requirement in its own words.
-        told = reason.finding or (root if root.rule == REQUIREMENT_RULE else None)
-        yield full.telling(told) if told and _is_whole_as_reason(told) else full
+        named = reason.finding or (root if root.rule == REQUIREMENT_RULE else None)
+        yield full.telling(named) if named and _is_whole_as_reason(named) else full
     if reason.brief:
         yield HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.brief)}."),))
 
@@ -233,9 +233,9 @@ def write_opening(
     """
     downtimes = list(_remarks_on_downtime(incident, headline))
     has_downtime = _has_downtime(incident, headline)
-    is_only_word_on_guests = Said.GUESTS in headline.said and not has_downtime
+    is_only_word_on_guests = HeadlineFact.GUESTS in headline.facts and not has_downtime
     abridged = 0 if is_only_word_on_guests else headline.abridged
-    if Said.CONSEQUENCE in headline.said and any(sentence.kind == CONSEQUENCE for sentence in story):
+    if HeadlineFact.CONSEQUENCE in headline.facts and any(sentence.kind == CONSEQUENCE for sentence in story):
         abridged = 1
     if not (has_downtime or downtimes or abridged):
         return ""
@@ -250,7 +250,9 @@ def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart) -> 
         yield from _remarks_on_forced_shutdown(incident, headline)
     if not _has_downtime(incident, headline):
         return
-    stated = frozenset() if Said.GUESTS in headline.said else headline.stated.guests | incident.guests_of_main_rows
+    stated = (
+        frozenset() if HeadlineFact.GUESTS in headline.facts else headline.stated.guests | incident.guests_of_main_rows
+    )
     lasting = [guest for guest in guests if guest.last.ongoing]
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
@@ -267,14 +269,14 @@ def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal],
     if head.headline.about != "guests" or named != {guest.first.subject for guest in guests}:
         return False
     if describe_length(guests):
-        return _do_guests_give_duration(incident) and Said.DURATION in headline.said
+        return _do_guests_give_duration(incident) and HeadlineFact.DURATION in headline.facts
     return head.impact.effect == "unreachable" and guests[0].last.ongoing
 
 
 def _remarks_on_forced_shutdown(incident: AssessedIncident, headline: HeadlinePart) -> Iterator[Phrase]:
     """Yield the downtime for a shutdown that a fault has prompted. Its stops were requested, but nobody planned them."""
     is_forced = incident.has_failed and incident.view.head.class_ == "planned_shutdown"
-    if not is_forced or Said.GUESTS in headline.said:
+    if not is_forced or HeadlineFact.GUESTS in headline.facts:
         return
     guests = sum_by_subject(as_estimate(row) for row in incident.rows if row.kind == "guest")
     if guests and all(guest.last.end for guest in guests):
@@ -285,7 +287,7 @@ def _has_downtime(incident: AssessedIncident, headline: HeadlinePart) -> bool:
     """Return whether guests were out. If the headline says that they run on a failing disk, that would claim more."""
     can_still_read = all(row.ongoing and row.disk_access in ("unwritable", "failing") for row in incident.impact)
     is_outage = incident.is_outage and bool(estimate_downtimes(incident))
-    return is_outage and not (Said.GUESTS in headline.said and can_still_read)
+    return is_outage and not (HeadlineFact.GUESTS in headline.facts and can_still_read)
 
 
 def _doubt_about_end(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

@@ -33,7 +33,7 @@ class StatedFacts(Struct, frozen=True):
         )
 
 
-class Said(enum.Flag):
+class HeadlineFact(enum.Flag):
     """What a headline says about its incident, so that the rest of the story need not repeat it."""
 
     NOTHING = 0
@@ -49,7 +49,7 @@ class HeadlinePart(Struct, frozen=True):
 
     sentence: Sentence = ()
     stated: StatedFacts = StatedFacts()
-    said: Said = Said.NOTHING
+    facts: HeadlineFact = HeadlineFact.NOTHING
     other_failures: frozenset[str] = frozenset()
     """The IDs of the findings that it tells in addition to the main failure."""
     abridged: int = 0
@@ -59,7 +59,7 @@ class HeadlinePart(Struct, frozen=True):
         return HeadlinePart(
             (*self.sentence, *other.sentence),
             self.stated | other.stated,
-            self.said | other.said,
+            self.facts | other.facts,
             self.other_failures | other.other_failures,
             other.abridged,
         )
@@ -68,9 +68,9 @@ class HeadlinePart(Struct, frozen=True):
         """Return the statement with more words that state no further fact."""
         return replace(self, sentence=(*self.sentence, Phrase(text)))
 
-    def saying(self, said: Said) -> "HeadlinePart":
+    def saying(self, facts: HeadlineFact) -> "HeadlinePart":
         """Return the same words with the note that they say this."""
-        return replace(self, said=self.said | said)
+        return replace(self, facts=self.facts | facts)
 
     def telling(self, failure: Finding) -> "HeadlinePart":
         """Return the same words with the note that they tell this failure."""
@@ -106,7 +106,7 @@ def remark(sentence: str, stated: StatedFacts | None = None, *, strong: bool = T
 
 def remark_on_guests(sentence: str, stated: StatedFacts | None = None) -> HeadlinePart:
     """Return a second sentence that only sums up the table of the guests."""
-    return remark(sentence, stated).saying(Said.GUESTS).as_abridgment()
+    return remark(sentence, stated).saying(HeadlineFact.GUESTS).as_abridgment()
 
 
 def stated_by_failures(failures: Iterable[Finding]) -> StatedFacts:

@@ -78,6 +78,17 @@ def _is_main_cause(incident: AssessedIncident, candidate: CandidateChange) -> bo
     return candidate.role is ChangeRole.CAUSE and is_of_main_failure
 
 
+def _describe_candidate(incident: AssessedIncident, candidate: CandidateChange, clause: str) -> Iterator[str]:
+    """Yield what a change may have caused. One that only touches the same guest does not compete with a stated reason."""
+    root = incident.cause.finding
+    if candidate.change.has_unknown_content:
+        yield "Which option was changed is not in the logs."
+    elif not candidate.need and candidate.failure.id != root.id:
+        yield f"This change is a candidate cause of a later failure: {clause}."
+    elif candidate.need or not root.headline.because:
+        yield "This change is a candidate cause."
+
+
 def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
     """Yield sentences on what the first change has to do with the failure, and on how it is known."""
     candidate = incident.changes[0]
@@ -91,14 +102,8 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
         yield from _describe_correction(incident)
     elif candidate.role is ChangeRole.CAUSE:
         yield f"This change is the reason why {clause}."
-    elif change.has_unknown_content:
-        yield "Which option was changed is not in the logs."
-    elif candidate.need or candidate.failure.id == incident.cause.finding.id:
-        # A change that only touches the same guest has nothing to do with a reason that the failure states.
-        if candidate.need or not incident.cause.finding.headline.because:
-            yield "This change is a candidate cause."
     else:
-        yield f"This change is a candidate cause of a later failure: {clause}."
+        yield from _describe_candidate(incident, candidate, clause)
     if change.is_pending:
         yield _PENDING
     if candidate.boot:

@@ -28,8 +28,8 @@ from pveforensics.model.wording import (
 )
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline_parts import (
+    HeadlineFact,
     HeadlinePart,
-    Said,
     StatedFacts,
     remark,
     remark_on_guests,
@@ -150,7 +150,7 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     consequence = view.head.headline.consequence
     # A consequence that names one node would be read as that of the whole group.
     if consequence and all(other.headline.consequence == consequence for other in view.group):
-        part = remark(as_sentence(consequence), strong=False).saying(Said.CONSEQUENCE)
+        part = remark(as_sentence(consequence), strong=False).saying(HeadlineFact.CONSEQUENCE)
         is_hint_too = view.head.rule == "guest-deleted-and-restored"
         yield part.as_abridgment() if is_hint_too else part
     yield from _failed_operation(logs, incident)
@@ -381,6 +381,6 @@ def _explanations(view: IncidentView, explanation: Explanation | None, spare: in
     is_named = cause is not None and cause.rule == REQUIREMENT_RULE
     may_quote = bool(headline.detail) and len(view.group) == 1 and not is_named
     if may_quote and (quote := quote_log(headline.detail, spare, has_reason=bool(headline.because))):
-        yield remark(quote, strong=False).saying(Said.QUOTE)
+        yield remark(quote, strong=False).saying(HeadlineFact.QUOTE)
     if explanation is not None and not headline.detail:
         yield from _why_service_failed(explanation, spare)

@@ -1,6 +1,6 @@
 """Divides the sentences of an incident between the top of its story and "What happened"."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.case import schema
 from pveforensics.model import CONFIRMED, IncidentCategory, NarrativeRole, NarrativeTopic
@@ -20,8 +20,6 @@ def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
     narrative = _select_narrative(view)
     title, *remarks = _split_headline(view)
     change = _select_change(view)
-    told = [sentence for sentence in narrative if _is_event(view, sentence, has_change=bool(change))]
-    asides = filter(None, (*_planned_stops(view), incident.earlier))
     questions = filter(view.concerns_reader, select_questions(narrative) if view.is_failure else ())
 
     of_failure = view.proof_of([incident.head] if view.head else view.report.summary.findings[:1])
@@ -36,10 +34,17 @@ def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
         *(state(StoryPart.LEAD, StatementKind.REMARK, StoryBasis.DERIVED, text, of_guests) for text in remarks),
         *(state(StoryPart.LEAD, change_kind, basis_of_cause, text, of_change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
-        *map(_state_event, told),
-        *(state(StoryPart.EVENTS, StatementKind.EVENT, StoryBasis.DERIVED, text) for text in asides),
+        *_tell_events(view, narrative, has_change=bool(change)),
         *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
     ]
+
+
+def _tell_events(
+    view: Viewpoint, narrative: Sequence[schema.NarrativeSentence], *, has_change: bool
+) -> Iterator[schema.StoryStatement]:
+    yield from (_state_event(each) for each in narrative if _is_event(view, each, has_change=has_change))
+    for text in filter(None, (*_planned_stops(view), view.incident.earlier)):
+        yield state(StoryPart.EVENTS, StatementKind.EVENT, StoryBasis.DERIVED, text)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:

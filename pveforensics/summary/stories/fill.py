@@ -75,19 +75,24 @@ def _fill_sentence(
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
-    is_in_doubt = doubts.is_about_failure or (doubts.is_about_reason and "reason" in named)
-    name = CONSEQUENCE if SharedPart.CONSEQUENCE in template.replaces else f"story.{story.id}"
-    basis = _basis_of(template, is_dated=bool(dated), is_in_doubt=is_in_doubt)
-    kind = SentenceKind(name, template.role, basis, template.topic)
+    kind = SentenceKind(
+        _name_kind(story, template), template.role, _basis_of(template, placeholders, doubts), template.topic
+    )
     return FilledSentence(Statement(kind, text, evidence, link, at, template.paragraph), template, used)
 
 
-def _basis_of(template: SentenceTemplate, *, is_dated: bool, is_in_doubt: bool) -> SentenceBasis:
+def _name_kind(story: StoryTemplate, template: SentenceTemplate) -> str:
+    return CONSEQUENCE if SharedPart.CONSEQUENCE in template.replaces else f"story.{story.id}"
+
+
+def _basis_of(template: SentenceTemplate, placeholders: Sequence[re.Match[str]], doubts: Doubts) -> SentenceBasis:
     """Return how a sentence is known. One that gives a time tells a logged event, and any other explains events."""
     if template.role is NarrativeRole.UNKNOWN:
         return SentenceBasis.UNKNOWN
-    if is_in_doubt:
+    gives_reason = any(placeholder["name"] == "reason" for placeholder in placeholders)
+    if doubts.is_about_failure or (doubts.is_about_reason and gives_reason):
         return SentenceBasis.LIKELY
+    is_dated = any(placeholder["form"] for placeholder in placeholders)
     return template.basis or (SentenceBasis.LOGGED if is_dated else SentenceBasis.DERIVED)
 
 

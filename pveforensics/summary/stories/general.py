@@ -26,7 +26,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.headline_parts import Said
+from pveforensics.summary.headline_parts import HeadlineFact
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
@@ -41,7 +41,7 @@ _Group = Sequence[Finding]
 class GeneralForm:
     """Writes the passages of one incident from the headlines of its rules."""
 
-    def __init__(self, logs: LogContext, incident: AssessedIncident, in_headline: Said) -> None:
+    def __init__(self, logs: LogContext, incident: AssessedIncident, in_headline: HeadlineFact) -> None:
         self._in_headline = in_headline
         self._logs = logs
         self._incident = incident
@@ -143,7 +143,7 @@ class GeneralForm:
         """Yield the words of the log, if they add something to the failure and no reason explains them."""
         headline, lines = finding.headline, lines_of([finding])
         is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
-        is_said = Said.QUOTE in self._in_headline and finding is self._view.head
+        is_said = HeadlineFact.QUOTE in self._in_headline and finding is self._view.head
         if headline.detail and not (headline.because or is_repetition or is_said):
             text = f"The log states: {quote_error(headline.detail)}."
             yield Statement(kinds.QUOTE, text, lines, link="The log states")

@@ -17,7 +17,7 @@ from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, Narrat
 from pveforensics.model.actions import Verb
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.summary.cause import name_change, tell_cause
-from pveforensics.summary.headline_parts import HeadlinePart, Said
+from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
@@ -122,7 +122,7 @@ class _Narration:
         self._index = index
         self._incident = incident
         self._found = found
-        self._general = GeneralForm(index, incident, headline.said)
+        self._general = GeneralForm(index, incident, headline.facts)
         self._covered: dict[str, Finding] = {}
         self._described_guests: set[str] = set()
         self._replaced: set[str] = set()
@@ -156,7 +156,7 @@ class _Narration:
     def _is_reason_said(self) -> bool:
         """Whether the headline has the reason for the main failure, or an event of the story has it."""
         is_in_story = SharedPart.CAUSE in self._replaced or self._incident.late_ticket is not None
-        return is_in_story or Said.REASON in self._headline.said
+        return is_in_story or HeadlineFact.REASON in self._headline.facts
 
     def _tell_open_cause(self) -> list[Statement]:
         """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""

@@ -8,7 +8,7 @@ from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import tell_report
 
 
-def told(name, *parts):
+def statements_of(name, *parts):
     statements = tell_report(make_document(recording_case(name))).story.statements
     return [statement for statement in statements if statement.part in parts]
 
@@ -18,7 +18,7 @@ def told(name, *parts):
     [
         ("iso-deleted", "does not exist"),
         ("disk-io-errors", "had I/O errors."),
-        ("bridge-does-not-exist", "moved the NIC"),
+        ("bridge-does-not-exist", "to bridge vmbr10"),
         ("timer-starts-corrected-vm", "to 48"),
         ("oom-in-container", "terminated celery"),
         ("wrong-guest-destroyed", "are lost"),
@@ -27,25 +27,25 @@ def told(name, *parts):
     ],
 )
 def test_a_fact_is_told_once(name, fact):
-    assert sum(fact in statement.text for statement in told(name, "title", "lead", "events")) == 1
+    assert sum(fact in statement.text for statement in statements_of(name, "title", "lead", "events")) == 1
 
 
 def test_a_cause_that_the_headline_only_sums_up_keeps_its_sentence():
-    assert "flapped at least 3 times" in told("link-flaps-then-stays-down", "events")[0].text
+    assert "flapped at least 3 times" in statements_of("link-flaps-then-stays-down", "events")[0].text
 
 
 def test_a_reason_without_room_in_the_headline_is_told_below_it():
-    (cause,) = (statement for statement in told("damaged-inode", "events") if statement.kind == "cause")
+    (cause,) = (statement for statement in statements_of("damaged-inode", "events") if statement.kind == "cause")
     assert "damaged metadata" in cause.text
     assert cause.evidence
 
 
 def test_what_several_nodes_point_to_is_only_likely():
-    assert [each.basis for each in told("rack-loses-power", "events") if each.kind == "cause"] == ["likely"]
+    assert [each.basis for each in statements_of("rack-loses-power", "events") if each.kind == "cause"] == ["likely"]
 
 
 def test_the_story_says_how_a_crash_is_known():
-    first = told("power-cut", "events")[0]
+    first = statements_of("power-cut", "events")[0]
     assert ("without a shutdown" in first.text, first.basis) == (True, "logged")
 
 
