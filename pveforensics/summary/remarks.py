@@ -223,6 +223,11 @@ def _remarks_on_guests_down(incident: AssessedIncident, down: set[str]) -> Itera
         for ending in (f", and {others} lost recent writes", f", and {others} lost writes", ""):
             yield remark(f"{subject} still down{ending}.", stated)
         return
+    yield from _with_reasons_to_stay_down(incident, down, subject)
+
+
+def _with_reasons_to_stay_down(incident: AssessedIncident, down: set[str], subject: str) -> Iterator[HeadlinePart]:
+    stated = stated_by_rows(incident.impact)
     if all(row.stays_down == "no_onboot" for row in incident.impact if row.guest in down):
         singular, plural = REASONS_TO_STAY_DOWN["no_onboot"]
         yield remark(f"{subject} still down because {singular if len(down) == 1 else plural}.", stated)
