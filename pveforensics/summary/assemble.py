@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from functools import partial
 from itertools import zip_longest
 
 from msgspec.structs import replace
@@ -136,7 +137,8 @@ def describe_incidents(
     earlier = dict(count_earlier_incidents(index, incidents))
     summaries = []
     for incident in incidents:
-        summary = summarize_incident(index, incident, times, teller if incident.id in narrated else None)
+        narrate = partial(teller.write_narrative, index, incident) if incident.id in narrated else None
+        summary = summarize_incident(index, incident, times, narrate)
         summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
     known = {incident.id for incident in incidents if incident.long_standing}
     return replace(

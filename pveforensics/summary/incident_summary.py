@@ -1,10 +1,9 @@
 """One incident in brief: its record in the words and keys of the JSON report."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
     interrupts_web_interface,
     is_failure,
@@ -22,6 +21,7 @@ from pveforensics.model import (
     ImpactLevel,
     IncidentCause,
     IncidentSummary,
+    NarrativeSentence,
     Status,
 )
 from pveforensics.model.wording import list_nodes, sort_names
@@ -29,7 +29,7 @@ from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.fix import word_fix
 from pveforensics.summary.headline import finish_headline, write_opening
-from pveforensics.summary.headline_parts import plain_text
+from pveforensics.summary.headline_parts import HeadlinePart, plain_text
 from pveforensics.summary.impact import (
     describe_backup_coverage,
     describe_impact,
@@ -39,8 +39,10 @@ from pveforensics.summary.impact import (
 )
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
-from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
+
+Narrate = Callable[[HeadlinePart], tuple[NarrativeSentence, ...]]
+"""Returns the narrative that goes with the headline of an incident."""
 
 NO_DOWNTIME = "No guest was down in that time."
 
@@ -58,14 +60,14 @@ _LABELS = {
 
 
 def summarize_incident(
-    logs: CaseIndex, incident: AssessedIncident, times: TimePhrases, teller: Storyteller | None
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, narrate: Narrate | None
 ) -> IncidentSummary:
-    """Return the summary of one incident, which is the same whether or not it leads. A `teller` adds its story."""
+    """Return the summary of one incident, which is the same whether or not it leads. `narrate` adds its story."""
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     headline = write_own_headline(logs, incident, times)
-    narrative = teller.write_narrative(logs, incident, headline) if teller else ()
+    narrative = narrate(headline) if narrate else ()
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),

@@ -3,6 +3,7 @@
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -128,7 +129,8 @@ def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident) -> Cas
     entries = list(case.summary.incidents)
     for position, entry in enumerate(entries):
         if entry.incident == lead.id and not entry.narrative:
-            derived = summarize_incident(index, lead, TimePhrases(index.clock, index.start, index.end), Storyteller())
+            times = TimePhrases(index.clock, index.start, index.end)
+            derived = summarize_incident(index, lead, times, partial(Storyteller().write_narrative, index, lead))
             entries[position] = replace(entry, narrative=derived.narrative)
     return replace(case, summary=replace(case.summary, incidents=tuple(entries)))
 
@@ -356,7 +358,7 @@ def extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     missing = _DECISIONS if has_impact_levels else (*_DECISIONS, *_DESCRIPTIONS)
     entries = {stored.incident: stored for stored in case.summary.incidents}
     for incident in incidents:
-        derived = summarize_incident(index, incident, times, Storyteller())
+        derived = summarize_incident(index, incident, times, partial(Storyteller().write_narrative, index, incident))
         entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:
