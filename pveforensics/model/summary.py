@@ -171,14 +171,28 @@ class NarrativeTopic(enum.StrEnum):
     BY_ROLE = "by_role"  # A recovery is a detail, and any other sentence an explanation.
     EXPLANATION = "explanation"
     FAILURE = "failure"  # It only restates the main failure.
+    HEADLINE = "headline"  # The headline has it too, as the reason or as a remark.
+    CHANGE = "change"  # It is the full form of the sentence on the change that caused the failure.
     PRELUDE = "prelude"  # It came before the failure, but its lines do not show the cause.
     DETAIL = "detail"
     NEXT_TEST = "next_test"  # What would settle an open cause.
 
 
-class NarrativeSentence(Struct, frozen=True, gc=False):
+class SentenceBasis(enum.StrEnum):
+    """How a sentence is known."""
+
+    UNKNOWN = "unknown"  # It says what the bundle does not show.
+    LOGGED = "logged"  # A line states it.
+    DERIVED = "derived"  # It follows from several lines, or from how Proxmox VE works.
+    LIKELY = "likely"  # The lines only point to it.
+
+
+class NarrativeSentence(Struct, frozen=True, gc=False, kw_only=True):
     """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
 
+    kind: str
+    """Its kind of statement. It is empty in the reports of releases up to 0.10.0, whose basis is not known either."""
+    basis: SentenceBasis
     role: NarrativeRole
     text: str
     evidence: tuple[Evidence, ...] = ()
@@ -227,7 +241,7 @@ class IncidentCause(Struct, frozen=True, gc=False):
     confidence: float | None = None
     finding: str = ""
     conclusion: str = ""
-    """The cause for a reader who already has the narrative. It is empty if nothing is known."""
+    """The same as `text`. Earlier releases worded the cause a second time here."""
     origin: str | None = None
     """The change or the shared part behind the first fault, unless the narrative names it. Older reports have None."""
     change: str = ""

@@ -2,19 +2,24 @@
 
 import enum
 
-from pveforensics.model import NarrativeRole, NarrativeTopic
+from pveforensics.model import NarrativeRole, NarrativeTopic, SentenceBasis
 from pveforensics.rulepack.clauses import Example
 from pveforensics.rulepack.procedures import Conditional, ConditionalText
 
 
 class SharedPart(enum.StrEnum):
-    """What every narrative gets, unless a sentence of its story replaces it."""
+    """What every narrative gets, unless a sentence of its story replaces it.
+
+    No narrative has the survivors or the recovery any longer, but the stories of users may still name them.
+    """
 
     GUESTS = "guests"
     SURVIVORS = "survivors"
     RECOVERY = "recovery"
     CONTRIBUTING = "contributing"
     UNKNOWN = "unknown"
+    CAUSE = "cause"
+    CONSEQUENCE = "consequence"
 
 
 class SentenceTemplate(Conditional, frozen=True, kw_only=True):
@@ -29,6 +34,7 @@ class SentenceTemplate(Conditional, frozen=True, kw_only=True):
     replaces: tuple[str, ...] = ()
     paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
+    basis: SentenceBasis | None = None
     line: int = 0
 
 

@@ -1,6 +1,6 @@
 """One incident in brief: its record in the words and keys of the JSON report."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -29,7 +29,7 @@ from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.fix import word_fix
 from pveforensics.summary.headline import finish_headline, write_opening
-from pveforensics.summary.headline_parts import plain_text
+from pveforensics.summary.headline_parts import HeadlinePart, plain_text
 from pveforensics.summary.impact import (
     describe_backup_coverage,
     describe_impact,
@@ -40,6 +40,9 @@ from pveforensics.summary.impact import (
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
+
+Narrate = Callable[[HeadlinePart], tuple[NarrativeSentence, ...]]
+"""Returns the narrative that goes with the headline of an incident."""
 
 NO_DOWNTIME = "No guest was down in that time."
 
@@ -57,13 +60,14 @@ _LABELS = {
 
 
 def summarize_incident(
-    logs: LogContext, incident: AssessedIncident, times: TimePhrases, narrative: tuple[NarrativeSentence, ...]
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, narrate: Narrate | None
 ) -> IncidentSummary:
-    """Return the summary of one incident, which is the same whether or not it leads the report."""
+    """Return the summary of one incident, which is the same whether or not it leads. `narrate` adds its story."""
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     headline = write_own_headline(logs, incident, times)
+    narrative = narrate(headline) if narrate else ()
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -82,7 +86,7 @@ def summarize_incident(
         chart_label=_chart_label(incident),
         narrative=narrative,
         headline=plain_text(finish_headline(logs, incident, headline.sentence)),
-        opening=write_opening(logs, incident, headline),
+        opening=write_opening(logs, incident, headline, narrative),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,

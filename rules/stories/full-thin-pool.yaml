@@ -14,17 +14,9 @@ sentences:
       - "A disk of {largest} uses {largest_share} of that space."
       - "{writer} wrote nearly all of the data in the hour before the pool filled up."
   - text: "LVM had logged warnings since {warning.time}, when the pool was {warning}% full."
-  - text:
-      - {text: "From {queued.time}, the kernel queued writes that needed new blocks.", when: provisioned}
-      - {text: "The kernel then queued writes that needed new blocks.", when: queued}
-      - "A thin pool allocates space only when a guest writes, so a full pool stops all writes that need new blocks."
-    link: queued writes
-    topic: detail
   - role: effect
     text: "{rejected.at}, the kernel began to reject writes that needed new blocks, so the file systems of running guests need a check."
     link: reject
-  - text: "The volume group has {group_free} free to extend the pool."
-    topic: detail
 examples:
   - name: one guest filled an overcommitted pool
     lines:
@@ -52,7 +44,6 @@ examples:
       says:
         - pve/data has 100 GiB for 2 guest disks with a total size of 150 GiB
         - A disk of VM 100 (web) uses 80% of that space
-        - From 02:13:07, the kernel queued
         - At 02:14:08, the kernel began to reject
   - name: only the first kernel message
     lines:
@@ -60,4 +51,4 @@ examples:
         Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
         Mar 14 02:13:07 alpha kernel: device-mapper: thin: 253:4: switching pool to out-of-data-space (queue IO) mode
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: [was full, queued writes], never: [reject, volume group]}
+    expect: {says: [was full], never: [reject, volume group]}

@@ -8,24 +8,17 @@ sentences:
     link: HA moved
   - text: "A recovery moves only the configuration, and {target} lacked a disk of {guests}[[ on storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
+    cite: [moved, start_failed]
   - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
   - text: "{guests} is replicated only to {replicated_to}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
     unless: replica_nodes
   - role: effect
-    text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]]."
-    when: [rule=started-without-its-disk, moved]
-    link: failed
-    topic: detail
-  - role: effect
     text:
       - {text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved, unless: rule=started-without-its-disk}
       - {text: "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]].", unless: moved}
     link: failed
-  - role: effect
-    text: "HA then relocated {guests} to {retry_failed}, where the last start failed {retry_failed.at}."
-    topic: detail
   - role: effect
     text: "{gave_up.at}, HA put {guests} into the error state, in which it makes no further attempt."
     link: error state
@@ -42,7 +35,6 @@ examples:
       says:
         - "At 02:13:05, HA moved CT 107 from alpha to beta."
         - "moves only the configuration, and beta lacked a disk"
-        - "failed at 02:13:16 with “no such logical volume pve/vm-107-disk-0”"
         - "At 02:13:45, HA put CT 107 into the error state"
       never: [could not be started by HA]
   - name: the guest is replicated to a third node
@@ -90,4 +82,4 @@ examples:
       beta: |
         Mar 14 02:13:46 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C459:vzstart:107:root@pam: bridge 'vmbr7' does not exist
         Mar 14 02:13:46 beta pve-ha-lrm[2300]: unable to start service ct:107
-    expect: {says: [failed to start CT 107 on alpha, "relocated CT 107 to beta, where the last start failed at 02:13:46"]}
+    expect: {says: [failed to start CT 107 on alpha]}

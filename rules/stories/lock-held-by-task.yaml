@@ -3,11 +3,6 @@ title: A task kept its guest locked
 rules: lock-held-by-task
 facts: stale_lock
 sentences:
-  - role: trigger
-    text: "{lock.fields.user} had started a {lock.fields.task} task for {guests} at {lock.fields.began}."
-    cite: lock
-    link: had started
-    topic: detail
   - text:
       - {text: "The {lock.fields.task} task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
       - "{holder_failed.at}, the {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind."
@@ -24,6 +19,7 @@ sentences:
       - "Between {lock.fields.period}, {guests} could not be {lock.fields.refused} because of the lock."
       - "{failure.at}, {guests} could not be {lock.fields.refused} because of the lock."
     at: lock
+    replaces: consequence
     link: because of the lock
     covers: [lock-file-timeout, guest-locked, guest-start-failed, task-failed]
   - role: recovery
@@ -44,4 +40,4 @@ examples:
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:qmshutdown:100:ops@pve: 0
         UPID:alpha:00001100:00008000:69B3D010:qmstop:100:root@pam: 1 69B3D01A can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
-    expect: {says: [ops@pve had started a shutdown task for VM 100, held the lock, could not be stopped]}
+    expect: {says: [held the lock, could not be stopped]}

@@ -9,19 +9,8 @@ sentences:
       - {text: "The pre-start hook did not find a path. It is likely that {because}, since the container has no other bind mount that could be missing.", when: [need.fields.basis=suspected, need.fields.problem=missing]}
       - {text: "It is likely that {because}.", when: need.fields.basis=suspected}
       - "{because}."
+    topic: failure
     cite: need
-  - text:
-      - {text: "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) refers to {need.fields.refers_to}, which depends on it.", when: need.fields.indirect}
-      - {text: "It is in line {need.fields.file_line} of {need.fields.file}, and the error was “{need.fields.actual}”.", when: need.fields.defect=rejected}
-      - {text: "It is on the disk in line {need.fields.file_line} of {need.fields.file} ({need.fields.option}).", when: need.fields.thing=guest_file}
-      - {text: "It is in line {need.fields.file_line} of {need.fields.file}.", when: need.fields.thing=setting}
-      - {text: "The value is in line {need.fields.file_line} of {need.fields.file} ({need.fields.option}).", when: need.fields.thing=cpu|memory}
-      - "Line {need.fields.file_line} of {need.fields.file} ({need.fields.option}) requires it."
-      - {text: "{guests} {guests:depends|depend} on it, because the kvm option is enabled by default.", when: need.fields.thing=kvm}
-      - "{guests} {guests:depends|depend} on it."
-    cite: need
-    link: [refers to, requires it]
-    topic: detail
   - text:
       - {text: "The bridge is only in the pending network configuration (/etc/network/interfaces.new), which has not been applied.", when: need.fields.unapplied}
       - "{need.fields.emptied_at_boot} is emptied at every boot."
@@ -41,7 +30,7 @@ examples:
         mp0: /srv/media/movies,mp=/media
       alpha/task.log: |
         TASK ERROR: startup for container '200' failed
-    expect: {says: [/srv/media/movies does not exist, Line 3 of 200.conf, contains films]}
+    expect: {says: [/srv/media/movies does not exist, contains films]}
   - name: a qcow2 image without its header
     base: node-with-listings
     files:

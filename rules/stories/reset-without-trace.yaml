@@ -7,18 +7,12 @@ unless: [cause, reason, has_hint]
 sentences:
   - role: trigger
     text: "The log of {nodes} ends at {log_end.time} without a shutdown or a reason for stopping."
+    unless: has_long_silence
     link: without a shutdown
-    topic: failure
-  - text: "A power loss, a hardware reset or a sudden kernel crash can stop a node before it logs anything."
-    unless: [has_later_fault, responder]
-    topic: detail
   - text: "The node may have been reset manually, because somebody had logged in during the failure. The logs do not confirm that."
     when: responder
     link: logged in
-  - role: recovery
-    text: "{nodes} booted again {booted.at}[[ and rejoined the cluster {rejoined.at}]]."
-    link: booted again
-    unless: has_later_fault
+    basis: likely
 examples:
   - name: the log stops in ordinary traffic
     lines:
@@ -31,7 +25,7 @@ examples:
         Mar 14 02:14:31 alpha kernel: [    1.100000] EXT4-fs (dm-1): recovery complete
         Mar 14 02:14:45 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
     expect:
-      says: ["The log of alpha ends at 02:12:00 without a shutdown", A power loss, "alpha booted again at 02:14:30."]
+      says: ["The log of alpha ends at 02:12:00 without a shutdown"]
       never: [rejoined]
   - name: login records cannot show that no reason was logged
     files:

@@ -1,20 +1,19 @@
 """Tells what went wrong after the first failure: it came back, or its repair broke more."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 
 from pveforensics.incidents.circumstances.relapses import find_nodes_down_again, find_power_off
-from pveforensics.incidents.failures import is_reboot, lines_of
+from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import NarrativeRole, NarrativeTopic, join_names
+from pveforensics.model import join_names
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
 
 _MOST_LISTED = 3
-_DEPARTURES = ("corosync-stopped", "left-cleanly", "removed-while-running", "stop-announced")
-"""These rules show that a node left the cluster, which it can do without a shutdown."""
 
 
 def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -22,44 +21,25 @@ def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> I
     group = incident.view.failures_under_repair
     if group and (at := group[0].start):
         clause = in_mid_sentence(describe(group, logs), logs.nodes)
-        topic = NarrativeTopic.EXPLANATION if incident.ongoing else NarrativeTopic.FAILURE
+        kind = kinds.EARLIER_FAULT if incident.ongoing else kinds.FAILURE
         text = as_sentence(f"{opening_time(at)}, {clause}")
-        yield Statement(NarrativeRole.TRIGGER, text, lines_of(group), at=at, topic=topic)
-
-
-def tell_shutdowns(incident: AssessedIncident, covered: Collection[str]) -> Iterator[Statement]:
-    """Yield the shutdowns of the repair that took guests down. Without them, the failure would seem to have done that."""
-    causes = {key for outage in incident.guests for key in outage.ended_by}.difference(covered)
-    stops = (stop for stop in incident.view.shutdowns_during_repair if stop.id in causes)
-    shutdowns = [stop for stop in stops if stop.rule not in _DEPARTURES]
-    for shutdown in shutdowns[:_MOST_LISTED]:
-        if at := shutdown.start:
-            deed = "reboot" if is_reboot(shutdown) else "shutdown"
-            node = shutdown.nodes[0]
-            text = (
-                f"{opening_time(at)}, a {deed} of {node} began during the outage. Its guests went down with the node."
-            )
-            yield Statement(NarrativeRole.EFFECT, text, lines_of([shutdown]), deed, at).as_detail()
+        yield Statement(kind, text, lines_of(group), at=at)
 
 
 def tell_relapses(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield when the main failure came back."""
+    """Yield when a node went down again. Its story dates only the first time, and the table joins them all."""
     later = incident.relapses
     if not later or incident.long_standing:
+        return
+    yield from _tell_power_off(logs, incident)
+    if not incident.view.head.is_node_end:
         return
     when = join_names([sentence_time(relapse) for relapse in later[:_MOST_LISTED]], _MOST_LISTED)
     if len(later) > _MOST_LISTED:
         when = f"{len(later):,} more times, last {sentence_time(later[-1])}"
-    yield from _tell_power_off(logs, incident)
     lines = [line for row in reversed(incident.main.rows[1:]) for line in row.evidence[:1]]
-    if incident.view.head.is_node_end:
-        # The story of a node's end dates only the first one, and the table of the brief joins them all.
-        text = f"{list_nodes(find_nodes_down_again(incident))} went down again {when}."
-        yield Statement(NarrativeRole.EFFECT, text, lines, at=later[0])
-    else:
-        yield Statement(
-            NarrativeRole.EFFECT, f"The same failure occurred again {when}.", lines, at=later[0]
-        ).as_detail()
+    text = f"{list_nodes(find_nodes_down_again(incident))} went down again {when}."
+    yield Statement(kinds.RELAPSE, text, lines, at=later[0])
 
 
 def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -70,4 +50,4 @@ def _tell_power_off(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     nodes, start, end, lines = power_off
     subject = f"{list_nodes(nodes, logs.count_nodes())} {'was' if len(nodes) == 1 else 'were'}"
     text = f"From {start.utc_words()} to {end.utc_words()}, {subject} shut down on request."
-    yield Statement(NarrativeRole.EFFECT, text, lines, at=start)
+    yield Statement(kinds.RELATED_EVENT, text, lines, at=start)

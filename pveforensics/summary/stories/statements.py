@@ -5,45 +5,73 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, SentenceBasis
+from pveforensics.summary.stories.kinds import SentenceKind
 from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
 _OUTLIVES_LAST_LINE_S = 90
+_OMITTED = (NarrativeTopic.DETAIL, NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE, NarrativeTopic.CHANGE)
 _SAME_TIME = {"At": "At the same time", "At about": "At about the same time", "By": "By then"}
 
 
 class Statement(Struct, frozen=True):
     """A sentence that has no position yet. Without a time, it stays behind the one before it in its passage."""
 
-    role: NarrativeRole
+    kind: SentenceKind
     text: str
     evidence: Sequence[Evidence] = ()
     link: str = ""
     at: Instant | None = None
     starts_paragraph: bool = False
-    topic: NarrativeTopic = NarrativeTopic.BY_ROLE
 
-    def as_detail(self) -> "Statement":
-        """Return the statement as one that the brief leaves out."""
-        return replace(self, topic=NarrativeTopic.DETAIL)
+    @property
+    def role(self) -> NarrativeRole:
+        """The part that it plays in the narrative."""
+        return self.kind.role
+
+    @property
+    def topic(self) -> NarrativeTopic:
+        """What it adds to the top of the story."""
+        return self.kind.topic
+
+    def in_role(self, role: NarrativeRole) -> "Statement":
+        """Return the statement in another role than that of its kind."""
+        return replace(self, kind=self.kind._replace(role=role))
+
+    def with_topic(self, topic: NarrativeTopic) -> "Statement":
+        """Return the statement with another topic than that of its kind."""
+        return replace(self, kind=self.kind._replace(topic=topic))
+
+    def hedged(self, *, is_in_doubt: bool = True) -> "Statement":
+        """Return the statement as one that is only likely, if it is in doubt."""
+        return replace(self, kind=self.kind._replace(basis=SentenceBasis.LIKELY)) if is_in_doubt else self
 
     def finish(self) -> NarrativeSentence:
         """Return the sentence as the report stores it."""
         lines = tuple(dict.fromkeys(self.evidence))[:_MOST_LINES]
         link = self.link if self.link in self.text else ""
-        return NarrativeSentence(self.role, self.text, lines, link, self.starts_paragraph, self.topic)
+        name, role, basis, topic = self.kind
+        return NarrativeSentence(
+            kind=name,
+            basis=basis,
+            role=role,
+            topic=topic,
+            text=self.text,
+            evidence=lines,
+            link=link,
+            starts_paragraph=self.starts_paragraph,
+        )
 
 
 def merge_by_time(passages: Iterable[Sequence[Statement]]) -> list[Statement]:
     """Return the statements in order of time. Within one second, the given order decides, so causes must come first."""
     keyed: list[tuple[int, Statement]] = []
-    latest_fault_s = 0
+    latest_s = 0
     for passage in passages:
-        for second, statement in _assign_seconds(passage, latest_fault_s):
+        for second, statement in _assign_seconds(passage, latest_s):
             keyed.append((second, statement))
-            if not _is_recovery(statement):
-                latest_fault_s = max(latest_fault_s, second)
+            latest_s = max(latest_s, second)
     return [statement for _, statement in sorted(keyed, key=lambda entry: entry[0])]
 
 
@@ -77,6 +105,6 @@ def without_repeated_times(statements: Iterable[Statement]) -> Iterator[Statemen
         preposition = opening.removesuffix(f" {statement.at.utc_words()}") if statement.at else ""
         is_repeated = opening == previous and preposition in _SAME_TIME
         yield replace(statement, text=f"{_SAME_TIME[preposition]}, {rest}") if is_repeated else statement
-        # The brief omits some statements, so no other one can refer to their time.
-        may_be_omitted = _is_recovery(statement) or statement.topic in (NarrativeTopic.DETAIL, NarrativeTopic.FAILURE)
+        # A page omits what its top has, so no other statement can refer to that time.
+        may_be_omitted = _is_recovery(statement) or statement.topic in _OMITTED
         previous = "" if may_be_omitted else opening

@@ -1,6 +1,6 @@
 """Assembles the narrative of an incident: a passage for each failure that matters, and the shared parts."""
 
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -11,16 +11,18 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
-from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, role_of_requirement
-from pveforensics.incidents.milestones import Milestone
+from pveforensics.incidents.failures import lines_of, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model.actions import Verb
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
+from pveforensics.summary.cause import name_change, tell_cause
+from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
-from pveforensics.summary.stories.fill import FilledSentence, fill_story
-from pveforensics.summary.stories.general import GeneralForm, describe_end, describe_return
+from pveforensics.summary.stories.fill import Doubts, FilledSentence, fill_story
+from pveforensics.summary.stories.general import GeneralForm, has_uncertain_reason
 from pveforensics.summary.stories.guests import GuestPart
 from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.maintenance import tell_chores
@@ -33,10 +35,10 @@ from pveforensics.summary.stories.preludes import (
     tell_repetition,
     tell_unrequested_stops,
 )
-from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses, tell_shutdowns
+from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
 from pveforensics.summary.stories.statements import Statement, merge_by_time, without_repeated_times
 from pveforensics.summary.tickets.narrative import tell_answers, tell_report
-from pveforensics.summary.triggers import deed_as_reason
+from pveforensics.summary.triggers import deed_as_reason, told_trigger
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
 _MOST_OBSTACLES = 3
@@ -53,18 +55,18 @@ class Storyteller:
         self._finder = finder or CircumstanceFinder()
         self.notes: list[str] = []
 
-    def write_narrative(self, index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
-        """Return the sentences about one incident in reading order, each once."""
+    def write_narrative(
+        self, index: CaseIndex, incident: AssessedIncident, headline: HeadlinePart
+    ) -> tuple[NarrativeSentence, ...]:
+        """Return the sentences about one incident in reading order. Their topics say which the headline has too."""
         if incident.is_only_reported:
             return tell_report(index, incident, self._finder)
-        # A requested stop has a list of steps only with a ticket.
-        is_listed_as_step = incident.is_undone_stop and incident.response is not None
         by_text: dict[str, NarrativeSentence] = {}
-        statements = _Narration(self, index, incident, self._finder.circumstances_of(index, incident)).write()
-        # The headline for a late ticket only dates the outage, so the story has to say what failed.
-        for statement in map(_as_other_failure, statements) if incident.late_ticket else statements:
-            is_step = is_listed_as_step and statement.role is NarrativeRole.RECOVERY
-            by_text.setdefault(statement.text, (statement.as_detail() if is_step else statement).finish())
+        found = self._finder.circumstances_of(index, incident)
+        for statement in _Narration(self, index, incident, found, headline).write():
+            # With a ticket, a requested stop has a list of steps, which has the start of the guest.
+            if not (incident.is_undone_stop and incident.response and statement.role is NarrativeRole.RECOVERY):
+                by_text.setdefault(statement.text, statement.finish())
         return (*by_text.values(), *tell_answers(index, incident), *tell_later_stops(index, incident))
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
@@ -77,15 +79,25 @@ class Storyteller:
                 continue
             loss = f"the story {story.id} was left out"
             facts = attempt(self.notes, None, gather_facts, story.facts, context, loss=loss)
-            sentences = list(fill_story(story, facts, lines_of(group))) if facts else []
+            doubts = Doubts(bool(doubt_about(group[0])), has_uncertain_reason(incident, group))
+            sentences = list(fill_story(story, facts, lines_of(group), doubts)) if facts else []
             if any(sentence.statement.role not in (*_LABELED_ROLES, NarrativeRole.RECOVERY) for sentence in sentences):
                 return sentences
         return []
 
 
-def _as_other_failure(statement: Statement) -> Statement:
-    """Return a statement about a failure that the headline does not report, and that it therefore cannot repeat."""
-    return replace(statement, topic=NarrativeTopic.BY_ROLE) if statement.topic is NarrativeTopic.FAILURE else statement
+def _with_topic(passage: Iterable[Statement], topic: NarrativeTopic) -> list[Statement]:
+    """Return a passage with another topic for its statements on the failure itself."""
+    return [each.with_topic(topic) if each.topic is NarrativeTopic.FAILURE else each for each in passage]
+
+
+def _is_stopped_by_trigger(incident: AssessedIncident) -> bool:
+    """Return whether the first fault is only that the trigger has stopped a daemon."""
+    action = told_trigger(incident)
+    is_first = incident.cause.finding not in incident.view.group
+    return (
+        is_first and action is not None and action.verb is Verb.STOP and incident.cause.finding.rule == "pmxcfs-stopped"
+    )
 
 
 def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) -> bool:
@@ -97,14 +109,21 @@ def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) ->
 class _Narration:
     """Writes one narrative, and records what has been said so that nothing is said twice."""
 
-    def __init__(self, teller: Storyteller, index: CaseIndex, incident: AssessedIncident, found: Circumstances) -> None:
+    def __init__(
+        self,
+        teller: Storyteller,
+        index: CaseIndex,
+        incident: AssessedIncident,
+        found: Circumstances,
+        headline: HeadlinePart,
+    ) -> None:
         self._teller = teller
+        self._headline = headline
         self._index = index
         self._incident = incident
         self._found = found
-        self._general = GeneralForm(index, incident)
+        self._general = GeneralForm(index, incident, headline.facts)
         self._covered: dict[str, Finding] = {}
-        self._with_recovery: set[str] = set()
         self._described_guests: set[str] = set()
         self._replaced: set[str] = set()
         self._labeled: list[Statement] = []
@@ -115,7 +134,7 @@ class _Narration:
         """Yield what happened, why it became an outage, and what is unknown. A claim without a line is left out."""
         events = [statement for statement in self._tell_events() if statement.evidence]
         if events:
-            events[0] = replace(events[0], role=NarrativeRole.TRIGGER, starts_paragraph=False)
+            events[0] = replace(events[0].in_role(NarrativeRole.TRIGGER), starts_paragraph=False)
         yield from without_repeated_times(events)
         yield from tell_chores(self._index, self._incident)
         yield from particulars.tell_new_kernels(self._incident)
@@ -128,9 +147,16 @@ class _Narration:
             labeled += self._tell_open_cause()
         labeled += background.tell_open_failure_under_repair(self._index, self._incident)
         labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
-        labeled += background.tell_open_end(self._index, self._incident)
+        labeled += background.tell_open_end(self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
+        yield from tell_cause(self._index, self._incident, is_reason_said=self._is_reason_said)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
+
+    @property
+    def _is_reason_said(self) -> bool:
+        """Whether the headline has the reason for the main failure, or an event of the story has it."""
+        is_in_story = SharedPart.CAUSE in self._replaced or self._incident.late_ticket is not None
+        return is_in_story or HeadlineFact.REASON in self._headline.facts
 
     def _tell_open_cause(self) -> list[Statement]:
         """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""
@@ -145,21 +171,16 @@ class _Narration:
     def _tell_events(self) -> list[Statement]:
         index, incident = self._index, self._incident
         chain = self._tell_chain()
-        guests = GuestPart(incident, self._covered, self._found.start_settings)
+        guests = GuestPart(incident, self._covered, self._found.managed_guests)
         if SharedPart.GUESTS not in self._replaced:
             self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
         consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
-        effects: list[Statement] = []
-        restarts: list[Statement] = []
+        restarts = list(background.tell_holdup(index, incident, guests.failed_starts))
+        restarts += particulars.tell_lost_qdevice(incident)
         still_down: list[Statement] = []
         if SharedPart.GUESTS not in self._replaced:
-            effects += guests.tell_effects(self._described_guests)
-            restarts += guests.tell_restarts()
+            restarts += guests.tell_failed_starts()
             still_down += guests.tell_still_down(self._described_guests)
-        if SharedPart.SURVIVORS not in self._replaced:
-            effects += map(Statement.as_detail, self._general.tell_survivors())
-        restarts[:0] = particulars.tell_lost_qdevice(incident)
-        restarts[:0] = background.tell_holdup(index, incident, guests.failed_starts)
         restarts += particulars.tell_unmanaged_guests(incident)
         restarts += background.tell_removals_from_ha(self._found.removals_from_ha)
         restarts += clues.tell_left_out(index, incident)
@@ -168,8 +189,11 @@ class _Narration:
         restarts += aggravations[NarrativeRole.EFFECT]
         self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
         # A trigger comes first even if its effect is dated by an earlier sign of life.
-        events = [*tell_failure_under_repair(index, incident), *background.tell_trigger(incident)]
-        setbacks = [*tell_relapses(index, incident), *tell_shutdowns(incident, self._covered)]
+        events = list(tell_failure_under_repair(index, incident))
+        if incident.late_ticket:
+            events = _with_topic(events, NarrativeTopic.BY_ROLE)
+        events += background.tell_trigger(incident, is_at_top=bool(name_change(index, incident)))
+        setbacks = list(tell_relapses(index, incident))
         stops = list(tell_first_stop(incident)) or list(background.tell_opening_stop(incident))
         stops = stops or list(tell_failed_moves(incident, self._covered))
         stops += tell_opening_shutdowns(index, incident, self._covered)
@@ -183,12 +207,9 @@ class _Narration:
             [*clues.tell_full_storages(self._found.full_storages)],
             [*particulars.tell_cron_run(incident)],
         ]
-        effects[:0] = particulars.tell_server(incident)
-        effects += clues.tell_stale_mount(index, incident)
+        effects = [*particulars.tell_server(incident), *clues.tell_stale_mount(index, incident)]
         effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)
-        events += merge_by_time(
-            [*circumstances, stops, *chain, effects, *consequences, setbacks, self._tell_recovery(), restarts]
-        )
+        events += merge_by_time([*circumstances, stops, *chain, effects, *consequences, setbacks, restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
@@ -208,9 +229,9 @@ class _Narration:
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)
-        if opening and deed_as_reason(self._incident):
-            opening[0] = opening[0].as_detail()  # The sentence on the trigger has this stop.
-        if opening:
+        if deed_as_reason(self._incident) or _is_stopped_by_trigger(self._incident):
+            opening = opening[1:]  # The sentence on the trigger has this stop.
+        elif opening:
             opening += background.tell_requester(find_stop_requests(self._index, first))
         if self._incident.graver_effects:
             main += self._tell(self._incident.graver_effects)
@@ -226,8 +247,7 @@ class _Narration:
         fault = self._incident.interrupted_fault
         if fault is None:
             return [opening, *between, main]
-        end = describe_end(self._index, [fault])
-        return [self._tell([fault]), opening, *between, main, [end] if end else []]
+        return [self._tell([fault]), opening, *between, main]
 
     def _tell(self, group: _Group) -> list[Statement]:
         """Return the story of equal findings, or else their general form. It is empty if they are already covered."""
@@ -238,11 +258,17 @@ class _Narration:
             passage = self._record(sentences, group)
         else:
             passage = list(self._general.tell(group))
-            self._described_guests.update(plot.guests_described_by(group, self._incident.impact))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
-        is_in_headline = self._incident.view.head in group and not self._incident.is_led_by_later_fault
-        return passage if is_in_headline else list(map(_as_other_failure, passage))
+        return _with_topic(passage, self._topic_of(group))
+
+    def _topic_of(self, group: _Group) -> NarrativeTopic:
+        """Return whether the headline has a failure, as the main one or as another."""
+        incident = self._incident
+        # The headline for a late ticket only dates the outage, so the story has to say what failed.
+        if incident.view.head in group and not (incident.is_led_by_later_fault or incident.late_ticket):
+            return NarrativeTopic.FAILURE
+        return NarrativeTopic.HEADLINE if group[0].id in self._headline.other_failures else NarrativeTopic.BY_ROLE
 
     def _record(self, sentences: Sequence[FilledSentence], group: _Group) -> list[Statement]:
         """Record what the sentences of a story cover, and return its passage with the hints of the rule."""
@@ -258,45 +284,9 @@ class _Narration:
                 self._cover(fact.findings)
                 self._described_guests.update(fact.guests)
         roles = [statement.role for statement in passage]
-        end = len(passage)
-        if NarrativeRole.RECOVERY in roles:
-            end = roles.index(NarrativeRole.RECOVERY)
-            self._with_recovery.update(finding.id for finding in group)
+        end = roles.index(NarrativeRole.RECOVERY) if NarrativeRole.RECOVERY in roles else len(passage)
         hinted = [root, group[0]] if was_root_pending and root.id in self._covered else group[:1]
         return [*passage[:end], *self._general.tell_hints(hinted), *passage[end:]]
-
-    def _tell_recovery(self) -> list[Statement]:
-        """Return when the nodes came back or the main failure ended, unless a story has said so."""
-        if SharedPart.RECOVERY in self._replaced:
-            return []
-        view = self._incident.view
-        pending = self._covered.keys() - self._with_recovery
-        end = describe_end(self._index, view.group, self._incident.main.last) if view.head.id in pending else None
-        returns = self._find_returns(pending)
-        # A node that was shut down as planned may come back long after the outage has ended.
-        are_of_other_work = all(
-            is_orderly_shutdown(step.finding) and step.finding not in view.group for step in returns
-        )
-        if returns and not (end and are_of_other_work):
-            return [describe_return(self._index, returns)]
-        return [end] if end and not self._has_ended_with_restart() else []
-
-    def _find_returns(self, pending: Collection[str]) -> list[Milestone]:
-        """Return the returns of the nodes of the `pending` findings, unless a story has mentioned them."""
-        steps = [step for step in self._incident.milestones if step.is_recovery and not step.guest]
-        back = {step.node for step in steps if step.finding.id in self._with_recovery}
-        return [step for step in steps if step.finding.id in pending and step.node not in back]
-
-    def _has_ended_with_restart(self) -> bool:
-        """Return whether the sentence on the restart of its guests already says that the main failure is over."""
-        head = self._incident.view.head
-        restarted = {row.guest for row in self._incident.impact if row.effect == "down" and row.end}
-        restarted.update(
-            stop.guest for stop in self._incident.guests if stop.is_repair and head.impact.effect == "hung"
-        )
-        is_of_operation = head.class_ in ("task_failure", "stuck_lock") or is_failed_start(head)
-        is_downtime = head.subject.startswith("guest:") and head.impact.effect in ("down", "hung")
-        return (is_of_operation or is_downtime) and bool(restarted) and restarted.issuperset(head.guests)
 
     def _cover(self, findings: Iterable[Finding]) -> None:
         self._covered.update((finding.id, finding) for finding in findings)

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
@@ -20,9 +21,7 @@ from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import (
     Evidence,
-    NarrativeRole,
     NarrativeSentence,
-    NarrativeTopic,
     OutageRow,
     cite_sample,
     join_names,
@@ -35,6 +34,8 @@ from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.model.wording import guest_label, name_guests
 from pveforensics.summary.clauses import describe
+from pveforensics.summary.stories import kinds
+from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.tickets.headline import label_ticket
 from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import MINUTE
@@ -80,11 +81,11 @@ def _order(action: Action) -> tuple[int, bool, str]:
 
 
 def _fact(text: str, evidence: Sequence[Evidence]) -> NarrativeSentence:
-    return NarrativeSentence(NarrativeRole.EFFECT, text, tuple(evidence[:1]), topic=NarrativeTopic.EXPLANATION)
+    return Statement(kinds.OBSERVATION, text, evidence[:1]).finish()
 
 
 def _unknown(text: str, evidence: Sequence[Evidence] = ()) -> NarrativeSentence:
-    return NarrativeSentence(NarrativeRole.UNKNOWN, text, tuple(evidence[:1]))
+    return Statement(kinds.QUESTION, text, evidence[:1]).finish()
 
 
 def _tell_extent_of_logs(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
@@ -140,10 +141,10 @@ def _tell_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
 
 
 def _tell_changes(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
-    for action in changes:
-        # Being logged in does not make somebody the author of a change that is merely close in time.
-        deed = describe_deed(_without_login(action))
-        yield _fact(f"At {action.at.utc_words()}, {deed}.", action.evidence)
+    # Being logged in does not make somebody the author of a change that is merely close in time.
+    by_deed = group_by_key((describe_deed(_without_login(action)), action) for action in changes)
+    for deed, (first, *_) in by_deed.items():
+        yield _fact(f"At {first.at.utc_words()}, {deed}.", first.evidence)
 
 
 def _tell_detached_guest(
@@ -155,7 +156,9 @@ def _tell_detached_guest(
         exposed = guests_running_through(index, restart.node, restart.at, match.start or restart.at)
         if restart.is_stop_logged and guest in exposed:
             effect = "A restart of the network detaches running guests from their bridges"
-            yield _fact(f"{effect}, so {guest_label(guest)} was likely cut off.", restart.evidence)
+            yield Statement(
+                kinds.HINT, f"{effect}, so {guest_label(guest)} was likely cut off.", restart.evidence[:1]
+            ).finish()
 
 
 def _without_login(action: Action) -> Action:
