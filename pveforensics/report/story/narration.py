@@ -12,6 +12,7 @@ from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.summary.stories import kinds
 
 _MOST_PLANNED_STOPS = 3
+_BASES = {basis.value: basis for basis in StoryBasis}
 
 
 def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
@@ -45,6 +46,16 @@ def _tell_events(
     yield from (_state_event(each) for each in narrative if _is_event(view, each, has_change=has_change))
     for text in filter(None, (*_planned_stops(view), view.incident.earlier)):
         yield state(StoryPart.EVENTS, StatementKind.EVENT, StoryBasis.DERIVED, text)
+    yield from _tell_stored_origin(view)
+
+
+def _tell_stored_origin(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield where a fault came from, which an earlier release stored only with the cause and not in the narrative."""
+    cause = view.incident.cause
+    is_open = view.is_failure and view.id not in view.report.stated_causes
+    if view.report.doc.stories is None and is_open and cause.origin and cause.origin != cause.change:
+        lines = view.proof_of([cause.finding])
+        yield state(StoryPart.EVENTS, StatementKind.CAUSE, _basis_of(cause.confidence), cause.origin, lines)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:
@@ -63,7 +74,7 @@ def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change
 def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
     kind = StatementKind.CAUSE if sentence.kind == kinds.CAUSE.name else StatementKind.EVENT
     # An older report has no basis, but cites lines for each of these sentences.
-    basis = StoryBasis(sentence.basis) if sentence.kind else StoryBasis.DERIVED
+    basis = _BASES.get(sentence.basis if sentence.kind else "", StoryBasis.DERIVED)
     return state(StoryPart.EVENTS, kind, basis, sentence.text, sentence.evidence)
 
 
