@@ -62,10 +62,14 @@ def _choose_goals(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
     has_next_step = bool(remaining) and remaining[0].is_repair and (is_lasting or remaining[0].protects_data)
     next_steps = [remaining.pop(0)._replace(is_next=True)] if has_next_step else []
     chosen = _choose_best(remaining, tests[:1], prevention)
-    if next_steps and chosen and chosen[0].is_repair and chosen[0].is_change:
-        # The order of repairs can protect data, and the next step is at the other end of the page.
-        chosen[0] = chosen[0]._replace(text=f"After the next step, {lower_first(chosen[0].text)}")
-    return [*next_steps, *chosen]
+    return [*next_steps, *_after_next_step(chosen)] if next_steps else chosen
+
+
+def _after_next_step(goals: list[FollowUp]) -> list[FollowUp]:
+    """Return the goals with a reminder of the next step, which is far above them. The order can protect data."""
+    if not (goals and goals[0].is_repair and goals[0].is_change):
+        return goals
+    return [goals[0]._replace(text=f"After the next step, {lower_first(goals[0].text)}"), *goals[1:]]
 
 
 def _for_reader(view: Viewpoint, goals: Iterable[FollowUp]) -> list[FollowUp]:

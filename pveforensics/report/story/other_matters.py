@@ -86,19 +86,22 @@ def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySta
 
 def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schema.StoryStatement]:
     """Yield a line for the team about each repair of another problem that saves data or replaces a diverged replica."""
-    report = view.report
-    others = (repair for repair in report.doc.repairs or () if repair.id not in own_repairs)
+    others = (repair for repair in view.report.doc.repairs or () if repair.id not in own_repairs)
     foreign = [repair for repair in others if not repair.alternative_to and view.findings.isdisjoint(repair.findings)]
     saving = [repair for repair in foreign if repair.stage == RepairStage.DATA]
     for repair in saving:
         data = f"the data of {list_guests(repair.guests)}" if repair.guests else "data"
         text = f"A separate problem puts {data} at risk, so its repair comes before any other change."
         yield _about_repair(view, repair, StatementKind.HAZARD, text)
+    yield from _tell_diverged(view, [repair for repair in foreign if repair not in saving])
+
+
+def _tell_diverged(view: Viewpoint, repairs: Sequence[schema.Repair]) -> Iterator[schema.StoryStatement]:
     diverged = (
         (repair, finding)
-        for repair in foreign
-        for finding in report.look_up(repair.findings)[:1]
-        if finding.class_ == "replication_divergence" and repair not in saving
+        for repair in repairs
+        for finding in view.report.look_up(repair.findings)[:1]
+        if finding.class_ == "replication_divergence"
     )
     for repair, finding in list(diverged)[:_MOST_HAZARDS]:
         yield _about_repair(

@@ -30,20 +30,30 @@ def choose_repair(view: Viewpoint) -> StoryRepair:
 
 
 def _choose_procedures(view: Viewpoint) -> list[str]:
-    """Return the IDs of the pressing repairs, with all that the same guests or these repairs need."""
+    """Return the IDs of the pressing repairs, with their alternatives."""
     pressing = [repair for repair in view.report.doc.repairs or () if repair.immediate]
     planned = [repair for repair in pressing if repair.alternative_to is None]
+    chosen = _add_required(_find_own(view, planned), planned)
+    goals = {repair.goal for repair in planned if repair.id in chosen}
+    return [repair.id for repair in pressing if repair.id in chosen or repair.alternative_to in goals]
+
+
+def _find_own(view: Viewpoint, planned: Sequence[schema.Repair]) -> set[str]:
+    """Return the IDs of the repairs of this incident, and of all others that the same guests need."""
     own = [repair for repair in planned if _is_own(view, repair.findings)]
     guests = {guest for repair in own for guest in repair.guests}
-    chosen = {repair.id for repair in planned if repair in own or not guests.isdisjoint(repair.guests)}
+    return {repair.id for repair in planned if repair in own or not guests.isdisjoint(repair.guests)}
+
+
+def _add_required(ids: set[str], planned: Sequence[schema.Repair]) -> set[str]:
+    """Return these IDs and those of all repairs that must precede them."""
+    chosen = set(ids)
     for position, repair in reversed(list(enumerate(planned))):
         if repair.id in chosen:
             # An earlier release did not store what a repair requires, so all that precedes it stays.
-            chosen.update(
-                [earlier.id for earlier in planned[:position]] if repair.requires is None else repair.requires
-            )
-    goals = {repair.goal for repair in planned if repair.id in chosen}
-    return [repair.id for repair in pressing if repair.id in chosen or repair.alternative_to in goals]
+            preceding = [earlier.id for earlier in planned[:position]]
+            chosen.update(preceding if repair.requires is None else repair.requires)
+    return chosen
 
 
 def _is_own(view: Viewpoint, findings: Sequence[str]) -> bool:
