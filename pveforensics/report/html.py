@@ -20,7 +20,7 @@ def report_html(document: AnyDocument | ToldReport) -> str:
     return render_page(
         "report.html.j2",
         report.clock,
-        title=plain_prose(page.told.title.text, page.told.clock, page.told.near),
+        title=plain_prose(page.reading.title.text, page.reading.clock, page.reading.near),
         markdown=markdown_summary(report),
         report=report,
         page=page,

@@ -28,12 +28,6 @@ for (const list of document.querySelectorAll(".guest-list")) {
   search.addEventListener("input", filter);
   outcome.addEventListener("change", filter);
   order.addEventListener("change", () => body.append(...[...rows].sort(comparisons[order.value])));
-  // On paper, the list is an appendix, so that its pages do not separate the summary from the timeline.
-  if (list.matches(".impact > *")) {
-    const groups = list.previousElementSibling;
-    addEventListener("beforeprint", () => document.querySelector("footer").before(list));
-    addEventListener("afterprint", () => groups.after(list));
-  }
   list.querySelector(".guest-tools").hidden = false;
   filter();
 }

@@ -56,11 +56,14 @@ class IncidentPart:
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
-        # The page of a stored report keeps the title that its release showed. That title is not about one guest.
-        shows_title = report.doc.repairs is None and report.doc.guest_story is None
-        self.chain_title = record.title if record and shows_title else ""
+        self.chain_title = _stored_title(report, record) if record else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
         self.has_content = bool(self.background or self.rows or self.cards or self.stored_summary.rows)
+
+
+def _stored_title(report: ToldReport, incident: schema.Incident) -> str:
+    """Return the title that the release of a stored report showed. That title is not about one guest."""
+    return incident.title if report.doc.repairs is None and report.doc.guest_story is None else ""
 
 
 def _notes_of(report: ToldReport, incident: str) -> list[schema.Annotation]:

@@ -32,7 +32,7 @@ class Page:
 
     def __init__(self, report: ToldReport) -> None:
         self._report = report
-        self.told = TeamReading(report)
+        self.reading = TeamReading(report)
         self.panes = LogPanes(report)
         self.lead_pane = self.panes.start(report.story)
         self.has_pane_on_top = self.lead_pane is not None and self.lead_pane.has_focus
@@ -40,10 +40,10 @@ class Page:
         self.proofs = [] if self.has_pane_on_top else _first_lines(report.story.proofs)
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
-        self.charts = draw_incident(report, self.lead.key_rows, self.told.steps)
+        self.charts = draw_incident(report, self.lead.key_rows, self.reading.steps)
         self._in_full = incidents_in_full(report)
         self.lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *self._in_full], report.clock)
-        self.other_repairs = [repair for repair in report.repairs if repair not in self.told.repairs.whole]
+        self.other_repairs = [repair for repair in report.repairs if repair not in self.reading.repairs.whole]
         self.kinds = other_incidents(report)
         self.outages = self._list_outages()
         self.warnings = warnings_by_kind(report)

@@ -31,9 +31,8 @@ def find_focus(report: ReportContent, story: schema.Story, excerpts: Sequence[sc
 
 def _before_crash(report: ReportContent, story: schema.Story, excerpts: Sequence[schema.LogExcerpt]) -> LogFocus | None:
     """Return the last line of a node that went down silently. What proves that crash was logged only afterward."""
-    incident = report.summaries.get(story.incident)
-    crash = report.findings.get(incident.cause.finding or incident.head) if incident else None
-    crash_us = time_us(crash.start) if crash and crash.class_ == "unclean_boot" else None
+    crash = _find_crash(report, story)
+    crash_us = time_us(crash.start) if crash else None
     if crash is None or crash_us is None:
         return None
     for excerpt in excerpts:
@@ -46,15 +45,26 @@ def _before_crash(report: ReportContent, story: schema.Story, excerpts: Sequence
     return None
 
 
+def _find_crash(report: ReportContent, story: schema.Story) -> schema.Finding | None:
+    """Return the unclean boot with which an incident began."""
+    incident = report.summaries.get(story.incident)
+    origin = report.findings.get(incident.cause.finding or incident.head) if incident else None
+    return origin if origin and origin.class_ == "unclean_boot" else None
+
+
 def _cited_lines(
     report: ReportContent, story: schema.Story, excerpts: Sequence[schema.LogExcerpt]
 ) -> Iterator[LogFocus]:
     lines = {(line.path, line.line): line for excerpt in excerpts for line in excerpt.lines}
-    claims = [(_LABELS[proof.claim], proof.evidence[:1]) for proof in story.proofs if proof.claim in _LABELS]
-    claims += [(_LABELS[proof.claim], proof.evidence[1:]) for proof in story.proofs if proof.claim in _LABELS]
-    if not story.proofs:
-        of_title = (key for key in story.statements[0].evidence if key in report.doc.evidence)
-        claims.append((_OF_HEADLINE, [key for key in of_title if is_quotable(report.doc.evidence[key])]))
-    for label, keys in claims:
+    for label, keys in _list_claims(report, story):
         cited = (report.doc.evidence[key] for key in keys if key in report.doc.evidence)
         yield from (LogFocus(lines[each.path, each.line], label) for each in cited if (each.path, each.line) in lines)
+
+
+def _list_claims(report: ReportContent, story: schema.Story) -> list[tuple[str, list[str]]]:
+    """Return the labels with their lines. The best line of each claim comes before the second best of any."""
+    if not story.proofs:
+        of_title = (key for key in story.statements[0].evidence if key in report.doc.evidence)
+        return [(_OF_HEADLINE, [key for key in of_title if is_quotable(report.doc.evidence[key])])]
+    claims = [(_LABELS[proof.claim], proof.evidence) for proof in story.proofs if proof.claim in _LABELS]
+    return [*((label, keys[:1]) for label, keys in claims), *((label, keys[1:]) for label, keys in claims)]

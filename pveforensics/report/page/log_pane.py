@@ -97,7 +97,7 @@ class LogPane:
             utc="Unknown" if us is None else clock.utc.stamp(us),
             node="Unknown" if line.node in ("", UNKNOWN_NODE) else line.node,
             message=shorten(line.text.strip(), _LONGEST_MESSAGE),
-            note=self._label if is_focus else line.note,
+            note=". ".join(filter(None, (self._label, line.note))) if is_focus else line.note,
             is_focus=is_focus,
             is_routine=line.routine and not is_focus,
             is_printed=line in self._printed,
