@@ -59,7 +59,7 @@ def contexts(browser):
 
 @pytest.fixture
 def open_report(contexts, tmp_path):
-    """Open the report of a case, or a JSON report, and return the page.
+    """Open the report of a case, or a JSON report, and return the page. `appendix` opens that fold.
 
     Afterward, check that nothing was fetched, logged to the console or run.
     """
@@ -68,7 +68,7 @@ def open_report(contexts, tmp_path):
 
     opened = []
 
-    def opener(case, *, script=True, width=1280, scheme="light", fragment=""):
+    def opener(case, *, script=True, width=1280, scheme="light", fragment="", appendix=False):
         file = tmp_path / f"report-{len(opened)}.html"
         report = case if isinstance(case, schema.Document) else document.case_document(case)
         file.write_text(report_html(report), encoding="utf-8")
@@ -80,6 +80,8 @@ def open_report(contexts, tmp_path):
         page.on("pageerror", lambda error: messages.append(str(error)))
         page.on("dialog", lambda dialog: (messages.append(f"dialog {dialog.message}"), dialog.dismiss()))
         page.goto(file.as_uri() + fragment)
+        if appendix:
+            page.locator("#appendix > summary").press("Enter")
         opened.append((page, file.as_uri(), requests, messages, script))
         return page
 

@@ -1,7 +1,7 @@
 """Take screenshots of reports.
 
 `screenshots.py DIRECTORY [NAME...]` saves each golden report in light and dark mode, at desktop and phone width.
-`screenshots.py --demo FILE` saves the top of the demo report for the README, and `brief.png` next to it.
+`screenshots.py --demo FILE` saves the demo report for the README, and `brief.png` next to it.
 """
 
 from __future__ import annotations
@@ -26,13 +26,11 @@ DESKTOP_WIDTH, BRIEF_WIDTH, PHONE_WIDTH, HEIGHT = 1280, 840, 390, 900
 
 
 def capture_demo(browser: Browser, image: Path) -> None:
-    """Save the demo report down to the end of its metrics and merged logs, so that no section is cut off."""
+    """Save the demo report with its appendix closed, and its brief."""
     page = browser.new_page(viewport={"width": DESKTOP_WIDTH, "height": HEIGHT}, color_scheme="light")
     case = pveforensics.analyze(DEMO_BUNDLE)
     page.set_content(case.to_html())
-    next_heading = page.get_by_role("heading", name="Findings and evidence").first.bounding_box()
-    clip = {"x": 0, "y": 0, "width": DESKTOP_WIDTH, "height": next_heading["y"]}
-    page.screenshot(path=image, clip=clip, full_page=True)
+    page.screenshot(path=image, full_page=True)
     page = browser.new_page(viewport={"width": BRIEF_WIDTH, "height": HEIGHT}, color_scheme="light")
     page.set_content(case.to_brief())
     page.screenshot(path=image.with_name("brief.png"), full_page=True)

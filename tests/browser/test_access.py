@@ -12,11 +12,17 @@ import golden_cases
 import pytest
 from axe_core import AXE, COLOR_RULES, LAYOUT_RULES, VALIDATE, needed, violations
 from small_cases import several_outages
+from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case import document
 from pveforensics.report.html import report_html
+from pveforensics.resources import demo_bundle
 
 pytestmark = pytest.mark.browser
+
+
+def ongoing_outage():
+    return recording_case("qemu-process-killed")
 
 
 @pytest.mark.parametrize("name", golden_cases.GOLDEN)
@@ -33,7 +39,20 @@ def test_axe_finds_nothing(open_report, name):
 
 def test_axe_finds_nothing_with_several_outages(open_report):
     needed(AXE)
-    assert violations(open_report(several_outages())) == []
+    assert violations(open_report(several_outages(), appendix=True)) == []
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+@pytest.mark.parametrize("width", [1280, 390])
+def test_axe_finds_nothing_in_a_whole_story(open_report, scheme, width):
+    needed(AXE)
+    assert violations(open_report(shared_case(demo_bundle()), scheme=scheme, width=width)) == []
+
+
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_axe_finds_nothing_while_the_outage_lasts(open_report, scheme):
+    needed(AXE)
+    assert violations(open_report(ongoing_outage(), scheme=scheme)) == []
 
 
 def test_axe_finds_nothing_with_everything_folded(open_report):
@@ -56,7 +75,8 @@ def test_axe_finds_nothing_without_script(browser, tmp_path, name):
 
 def test_html_validate_finds_nothing(tmp_path):
     needed(VALIDATE)
-    names = {**cases.ALL, **golden_cases.GOLDEN}
+    names = {**cases.ALL, **golden_cases.GOLDEN, "several": several_outages, "ongoing": ongoing_outage}
+    names["demo"] = lambda: shared_case(demo_bundle())
     for name, case in names.items():
         (tmp_path / f"{name}.html").write_text(report_html(document.case_document(case())), encoding="utf-8")
     config = {
@@ -115,6 +135,7 @@ FOCUS = """() => [...document.querySelectorAll('a[href], button, summary, input,
 def test_the_tab_key_goes_down_the_page_and_never_gets_stuck(open_report):
     """Through all that can be reached, each once and in the order of the page, and only then out of it."""
     page = open_report(cases.many())
+    page.locator("#appendix").evaluate("appendix => { appendix.open = true; }")
     every = page.evaluate(f"({FOCUS})().length")
     assert every > 12
     places = []

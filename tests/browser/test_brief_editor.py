@@ -27,7 +27,7 @@ def report():
 @pytest.fixture
 def editor(open_report, report):
     page = open_report(report)
-    page.get_by_role("button", name="Prepare for ticket").first.press("Enter")
+    page.get_by_role("button", name="Brief", exact=True).first.press("Enter")
     return page
 
 
@@ -111,7 +111,7 @@ def test_the_editor_begins_with_both_questions_and_takes_a_step_as_the_fix_by_ke
 
 def test_a_typed_fix_replaces_the_one_from_the_logs(open_report, tmp_path):
     page = open_report(make_document(failed_start().analyze()))
-    page.get_by_role("button", name="Prepare for ticket").first.click()
+    page.get_by_role("button", name="Brief", exact=True).first.click()
     for answer, count in (("Used fewer cores.", 0), ("", 1)):
         page.get_by_label("What fixed it?").fill(answer)
         assert save(page, tmp_path / "saved.html").count("found-fix") == count
@@ -119,7 +119,7 @@ def test_a_typed_fix_replaces_the_one_from_the_logs(open_report, tmp_path):
 
 def test_a_stored_fix_is_the_first_answer_and_leaves_no_gap_once_it_is_deleted(open_report, report, tmp_path):
     page = open_report(add_annotations(report, [Annotation(None, MARKUP, report.summary.incident, FIX)]))
-    page.get_by_role("button", name="Prepare for ticket").first.click()
+    page.get_by_role("button", name="Brief", exact=True).first.click()
     assert page.get_by_label("What fixed it?").input_value() == MARKUP
     heading = page.locator(".editor section:has(.steps) h2").inner_text()
     for step in page.locator(".editor .steps li").all():
@@ -181,9 +181,9 @@ def test_what_must_be_stated_cannot_be_removed_or_emptied(editor):
 
 
 def test_another_outage_has_its_own_brief_and_edits_outlast_a_look_at_the_report(open_report):
-    page = open_report(several_outages())
+    page = open_report(several_outages(), appendix=True)
     page.locator(".outages").get_by_role("link", name="beta was reset by its watchdog").click()
-    button = page.locator(".incident:has(:target)").get_by_role("button", name="Prepare for ticket")
+    button = page.locator(".incident:has(:target)").get_by_role("button", name="Brief", exact=True)
     button.click()
     assert page.locator(".editor h1").inner_text().startswith("beta was reset")
     page.get_by_label("Note").fill("Kept")

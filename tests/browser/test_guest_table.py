@@ -16,7 +16,7 @@ def visible_names(page):
 
 @pytest.mark.parametrize("width", [1280, 390])
 def test_the_table_can_be_searched_filtered_and_sorted(open_report, width):
-    page = open_report(report_with_guests(320))
+    page = open_report(report_with_guests(320), appendix=True)
     page.set_viewport_size({"width": width, "height": 900})
     table = page.locator(".guest-list")
     table.locator("summary").click()
@@ -33,12 +33,11 @@ def test_the_table_can_be_searched_filtered_and_sorted(open_report, width):
     assert len(visible_names(page)) == 320
 
 
-def test_a_fence_of_the_cluster_prints_on_five_pages_followed_by_its_guests(open_report):
+def test_a_fence_of_the_cluster_prints_its_guests_only_if_their_list_is_open(open_report):
     page = open_report(make_document(fenced_cluster_case()))
     pages = pdf_text(page.pdf(prefer_css_page_size=True))
-    report, _, appendix = "\f".join(pages).partition("Listof80guests")
-    assert report.count("\f") < 5
-    assert "Manymoreguestsfollowed" in report
-    assert "VM405wasstarted" not in report.partition("Metrics")[0]
-    assert "VM405" in appendix
-    assert page.locator(".impact .guest-list").count() == 1
+    assert len(pages) <= 2
+    assert "VM405wasstarted" not in "".join(pages)
+    page.locator("#appendix > summary").click()
+    page.get_by_text("List of 80 guests").click()
+    assert "VM405" in "".join(pdf_text(page.pdf(prefer_css_page_size=True))).partition("Listof80guests")[2]

@@ -36,7 +36,7 @@ def test_the_filter_and_the_switches_select_lines(open_report):
     assert "The filter also matches 30 routine lines." in page.get_by_role("status").inner_text()
 
 
-def test_the_pane_starts_at_the_first_error_and_can_be_paged(open_report):
+def test_the_pane_starts_at_the_cited_line_and_can_be_paged(open_report):
     page = open_report(log_cases.fenced_with_logs())
     assert page.evaluate("scrollY") == 0
     first = page.locator(".pane .first")
@@ -53,7 +53,7 @@ def test_the_pane_starts_at_the_first_error_and_can_be_paged(open_report):
 @pytest.mark.parametrize("width", [1280, 390])
 def test_a_link_shows_its_line_even_if_a_filter_hides_it(open_report, width):
     page = open_report(log_cases.fenced_with_logs(), width=width)
-    link = page.locator(".told a[href^='#logs']").first
+    link = page.locator(".events a[href^='#logs']").first
     row = page.locator(link.get_attribute("href"))
     for _ in range(2):  # The second click does not change the address.
         page.get_by_label("alpha", exact=True).uncheck()
@@ -71,33 +71,29 @@ def test_without_script_all_lines_are_shown_and_links_jump(open_report):
     page = open_report(log_cases.fenced_with_logs(), script=False)
     assert page.locator(ROWS).count() == 94
     assert page.locator("button:visible, input:visible").count() == 0
-    for link in (page.get_by_text("Go to the first error"), page.locator(".told a[href^='#logs']").last):
+    links = page.locator(".events a[href^='#logs']").all()
+    assert links
+    for link in links:
         link.click()
         assert page.locator(link.get_attribute("href")).evaluate(IS_IN_VIEW)
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
-def test_paper_has_all_actions_and_the_main_lines(open_report, script):
+def test_paper_has_the_main_lines_whatever_the_filter_says(open_report, script):
     page = open_report(log_cases.fenced_with_logs(), script=script)
     if script:
         page.get_by_label("Filter the log lines").fill("no such line")
-    step = page.locator("#all-actions li").last
-    assert not step.evaluate("step => step.checkVisibility()")
     page.emulate_media(media="print")
-    assert step.evaluate("step => step.checkVisibility()")
     assert page.locator(ROWS).count() == MOST_PRINTED
-    assert "Excerpt from 03:12:00 to 03:12:20." in page.locator(".pane").inner_text()
+    assert log_cases.LINK_DOWN in page.locator(".pane .first:visible").text_content()
+    assert "Excerpt from 03:08:20 to 03:10:20." in page.locator(".pane").inner_text()
 
 
-def test_other_outages_have_their_own_logs_and_print_only_their_story(open_report):
+def test_the_story_of_another_outage_links_into_its_own_logs(open_report):
     page = open_report(log_cases.many_with_logs())
-    outage = page.locator(".incident.on-paper").first
-    story, pane = outage.locator(".told"), outage.locator(".pane")
-    page.emulate_media(media="print")
-    assert story.evaluate("story => story.checkVisibility()")
-    assert not pane.evaluate("pane => pane.checkVisibility()")
-    page.emulate_media(media="screen")
-    target = story.locator("a[href^='#logs']").first.get_attribute("href")
+    outage = page.locator(".incident").first
+    pane = outage.locator(".pane")
+    target = outage.locator(".headline a[href^='#logs']").get_attribute("href")
     page.evaluate("target => { location.hash = target; }", target)
     pane.locator(".here").wait_for()
     assert pane.locator(target).evaluate(IS_IN_VIEW)

@@ -15,6 +15,7 @@ pytestmark = pytest.mark.browser
 
 
 def open_lookup(page):
+    page.locator("#appendix > summary").press("Enter")
     lookup = page.locator("#outage-lookup")
     lookup.locator("summary").press("Enter")
     return lookup

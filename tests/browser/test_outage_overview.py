@@ -1,17 +1,21 @@
 """The overview of several outages in the browser: it follows the leading incident, and each row opens its incident."""
 
 import pytest
+from msgspec.structs import replace
 from small_cases import several_outages
 from test_labels import faults
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
-@pytest.mark.parametrize("place", ["#next-incidents", ".status-chart", ".outages"])
+@pytest.mark.parametrize("place", [".status-chart", ".outages"])
 def test_one_click_opens_an_incident(open_report, place, script):
-    page = open_report(several_outages(), script=script)
-    story = page.locator(".incident .told", has_text="beta")
+    page = open_report(several_outages(), script=script, appendix=True)
+    story = page.locator(".incident .headline", has_text="beta")
     assert not story.is_visible()
     page.locator(place).get_by_role("link", name="beta was reset by its watchdog").first.click()
     assert story.is_visible()
@@ -19,10 +23,9 @@ def test_one_click_opens_an_incident(open_report, place, script):
 
 
 def test_outages_follow_the_leading_incident_and_warnings_are_folded(open_report):
-    page = open_report(several_outages())
+    page = open_report(several_outages(), appendix=True)
     assert page.locator(".outages .level").all_inner_texts() == ["Major", "Unknown"]
-    actions = page.get_by_role("heading", name="What to do")
-    assert page.locator("#overview").bounding_box()["y"] > actions.bounding_box()["y"]
+    assert page.locator("#overview").bounding_box()["y"] > page.locator("#this-incident").bounding_box()["y"]
     assert not page.locator("#warnings li").is_visible()
     assert page.locator(".status-lane a:not([tabindex]) .down").count() == 4
     assert page.locator(".status-lane .warning").count() == 2
@@ -32,7 +35,7 @@ def test_outages_follow_the_leading_incident_and_warnings_are_folded(open_report
 
 def test_the_tab_key_visits_each_incident_once_and_enter_opens_it(open_report):
     case = several_outages()
-    page = open_report(case)
+    page = open_report(case, appendix=True)
     page.locator(".status-lane a").first.focus()
     visited = []
     while page.locator(".status-lane a:focus").count():
@@ -45,7 +48,7 @@ def test_the_tab_key_visits_each_incident_once_and_enter_opens_it(open_report):
 
 
 def test_a_mark_opens_its_incident_again_after_that_was_closed(open_report):
-    page = open_report(several_outages())
+    page = open_report(several_outages(), appendix=True)
     mark = page.locator(".status-chart").get_by_role("link", name="beta was reset").first
     for _ in range(2):
         mark.click()
@@ -53,8 +56,11 @@ def test_a_mark_opens_its_incident_again_after_that_was_closed(open_report):
 
 
 def test_both_buttons_of_an_incident_open_the_same_brief(open_report):
-    page = open_report(several_outages())
-    line = page.locator("#next-incidents li", has_text="beta")
+    document = make_document(several_outages())
+    (other,) = (each for each in document.summary.incidents if each.nodes == ["beta"])
+    problems = [schema.OtherProblem(text="beta is down.", incident=other.incident)]
+    page = open_report(replace(document, summary=replace(document.summary, other_problems=problems)), appendix=True)
+    line = page.locator(".problems li", has_text="beta")
     line.get_by_role("button").click()
     assert page.locator(".editor h1").inner_text().startswith("beta was reset")
     page.get_by_label("Note").fill("Kept")
@@ -65,7 +71,7 @@ def test_both_buttons_of_an_incident_open_the_same_brief(open_report):
 
 
 def test_no_label_overlaps_and_a_phone_needs_no_scrolling_sideways(open_report):
-    page = open_report(several_outages())
+    page = open_report(several_outages(), appendix=True)
     for width in (1280, 390):
         page.set_viewport_size({"width": width, "height": 900})
         assert faults(page) == []

@@ -11,13 +11,36 @@ import log_cases
 import pytest
 from msgspec.structs import replace
 from printout import pdf_text
-from support.shared_cases import recording_case
+from small_cases import several_outages
+from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case import document, schema
 from pveforensics.report.html import report_html
+from pveforensics.resources import demo_bundle
 from pveforensics.summary.migration import complete_document
 
 pytestmark = pytest.mark.browser
+
+WHOLE_STORIES = {
+    "demo": lambda: shared_case(demo_bundle()),
+    "power-cut": lambda: recording_case("power-cut"),
+    "switch-reboots": lambda: recording_case("switch-reboots"),
+}
+RECOVERED = {**golden_cases.GOLDEN, **WHOLE_STORIES, "weeks": several_outages}
+WITH_EVERY_PART = {**cases.ALL, **WHOLE_STORIES, "ongoing": lambda: recording_case("qemu-process-killed")}
+
+
+def printed_pages(page):
+    return pdf_text(page.pdf(prefer_css_page_size=True))
+
+
+def without_spaces(text):
+    return re.sub(r"\s+", "", unicodedata.normalize("NFKC", text))
+
+
+def bottom_of(part):
+    box = part.bounding_box()
+    return box["y"] + box["height"]
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
@@ -69,7 +92,7 @@ def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_i
     page.locator("#zone").click()
     # The incident is in summer, so Berlin is two hours ahead.
     assert int(time.text_content()[-8:-6]) == (hour - 2) % 24
-    assert "Times in UTC" in page.locator(".where").inner_text()
+    assert "Times in UTC" in page.locator(".top .about").inner_text()
     assert page.locator("h1").inner_text() == headline
     page.locator("#zone").click()
     assert page.locator("main").text_content() == local
@@ -97,49 +120,51 @@ def test_hostile_text_stays_inert(browser, tmp_path):
     context.close()
 
 
-@pytest.mark.parametrize("name", cases.ALL)
+@pytest.mark.parametrize("name", WITH_EVERY_PART)
 def test_the_page_never_scrolls_sideways(open_report, name):
-    page = open_report(cases.ALL[name](), width=1280)
-    for width in (1280, 390, 320):
-        page.set_viewport_size({"width": width, "height": 900})
-        assert page.evaluate("document.documentElement.scrollWidth") <= width
+    page = open_report(WITH_EVERY_PART[name](), width=1280)
+    for is_open in (False, True):
+        page.locator("#appendix").evaluate("(appendix, isOpen) => { appendix.open = isOpen; }", is_open)
+        for width in (1280, 390, 320):
+            page.set_viewport_size({"width": width, "height": 900})
+            assert page.evaluate("document.documentElement.scrollWidth") <= width
 
 
-@pytest.mark.parametrize("name", golden_cases.GOLDEN)
+@pytest.mark.parametrize("name", RECOVERED)
 def test_the_first_screen_answers(open_report, name):
-    """Status, headline, status line and story begin without scrolling. On a phone or after a recovery, the actions follow."""
-    page = open_report(golden_cases.GOLDEN[name](), script=False)
+    """A phone shows what failed and whether it is over. A desktop also shows who was affected, and why."""
+    page = open_report(RECOVERED[name](), script=False)
     assert page.locator("h1").inner_text().endswith(".")
-    story, actions = page.locator(".told h2").first, page.get_by_role("heading", name="What to do")
-    is_past = page.locator(".afterward").count() == 1
-    for width in (1280, 390):
+    for width, parts in ((1280, ".top, .impact h2, .events h2"), (390, ".top")):
         page.set_viewport_size({"width": width, "height": 800})
-        for part in ("h1", ".now", ".told h2"):
-            box = page.locator(part).first.bounding_box()
-            assert box["y"] + box["height"] < 800
-        assert (actions.bounding_box()["y"] > story.bounding_box()["y"]) == (width == 390 or is_past)
-
-
-def test_after_a_recovery_the_report_ends_with_what_is_left(open_report):
-    headings = open_report(document.make_document(recording_case("power-cut"))).locator("h2").all_inner_texts()
-    order = ("What happened", "Impact", "What was done", "What to do")
-    assert [title for heading in headings for title in order if heading.startswith(title)] == list(order)
+        assert max(map(bottom_of, page.locator(parts).filter(visible=True).all())) < 800
 
 
 def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
     report = complete_document(document.make_document(cases.many()))
     problems = [schema.OtherProblem(text="A storage of this cluster is nearly full. " * 4)] * 5
+    incidents = [replace(incident, status="ongoing") for incident in report.summary.incidents]
+    summary = replace(report.summary, status="ongoing", incidents=incidents, other_problems=problems)
     repair = schema.Repair(
         id="start", goal="Start VM 104.", immediate=True, steps=[schema.RepairStep(text="Start it.")]
     )
-    page = open_report(replace(report, repairs=[repair], summary=replace(report.summary, other_problems=problems)))
-    goal = page.locator("header").get_by_role("link", name="Repair: Start VM 104.")
-    assert not goal.is_visible()
-    page.set_viewport_size({"width": 390, "height": 660})
-    box = goal.bounding_box()
-    assert box["y"] + box["height"] < 660
-    goal.click()
-    page.locator("#repair-1 li").wait_for()
+    page = open_report(replace(report, repairs=[repair], summary=summary), width=390)
+    assert bottom_of(page.get_by_role("heading", name="Start VM 104.")) < 660
+
+
+@pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
+def test_the_line_of_a_hazard_to_data_opens_its_repair(open_report, script):
+    report = complete_document(document.make_document(cases.fenced()))
+    other = schema.Finding(id="f-other", title="Pool attic failed")
+    steps = [schema.RepairStep(text="Copy the disk.")]
+    hazard = schema.Repair(
+        id="save", goal="Save it.", stage="data", findings=[other.id], guests=["vm:777"], steps=steps
+    )
+    page = open_report(replace(report, findings=[*report.findings, other], repairs=[hazard]), script=script)
+    step = page.get_by_text("Copy the disk.").first
+    assert not step.is_visible()
+    page.locator(".alert", has_text="VM 777").get_by_role("link").click()
+    step.wait_for(timeout=5000)
 
 
 LINES_OF_NAME = """(part, name) => {
@@ -158,13 +183,14 @@ LINES_OF_NAME = """(part, name) => {
 
 @pytest.mark.parametrize("name", ["erp-db-01", "accountingserver", "mail-gateway-berlin-02"])
 def test_a_name_stays_on_one_line(open_report, name):
-    report = complete_document(document.make_document(cases.fenced()))
-    story = [schema.NarrativeSentence(text=f"Then {name} stopped. " * 12)]
-    impact = [replace(row, name=name, text="Down, and restarted much later. " * 8) for row in report.impact]
-    page = open_report(replace(report, impact=impact, summary=replace(report.summary, narrative=story)))
+    report = document.make_document(shared_case(demo_bundle()))
+    story = [schema.NarrativeSentence(role="contributing", text=f"Then {name} stopped. " * 12)]
+    incidents = [replace(incident, narrative=story) for incident in report.summary.incidents]
+    outages = [replace(row, name=name) if row.name else row for row in report.outages]
+    page = open_report(replace(report, outages=outages, summary=replace(report.summary, incidents=incidents)))
     for width in (1280, 390):
         page.set_viewport_size({"width": width, "height": 900})
-        for part in (".told", ".guests"):
+        for part in (".events", ".guests"):
             assert set(page.locator(part).first.evaluate(LINES_OF_NAME, name)) == {1}
 
 
@@ -174,28 +200,36 @@ def test_the_details_are_five_groups_and_a_link_opens_a_list_within_one(open_rep
     page.locator("#all-actions li").first.wait_for()
 
 
-@pytest.mark.parametrize("name", golden_cases.GOLDEN)
-def test_it_prints_on_four_pages_with_the_answer_on_the_first(open_report, name):
-    page = open_report(golden_cases.GOLDEN[name](), script=False)
-    sentence = re.sub(r"\s+", "", unicodedata.normalize("NFKC", page.locator("h1").inner_text()))
-    pages = pdf_text(page.pdf(prefer_css_page_size=True))
-    assert sentence in pages[0]
-    assert "Whattodo" in pages[0]
-    assert len(pages) <= 4
+@pytest.mark.parametrize("name", RECOVERED)
+def test_a_recovered_outage_prints_on_two_pages_with_the_answer_on_the_first(open_report, name):
+    page = open_report(RECOVERED[name](), script=False)
+    pages = printed_pages(page)
+    for part in ("h1", ".top .status"):
+        assert without_spaces(page.locator(part).inner_text()) in pages[0]
+    assert len(pages) <= 2
 
 
-def test_weeks_of_outages_with_many_guests_print_on_four_pages(open_report):
+@pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
+def test_the_appendix_is_printed_only_if_it_is_open(open_report, script):
+    page = open_report(several_outages(), script=script)
+    titles = ("Appendix", "Incidentsintheselogs")
+    assert [title for title in titles if title in "".join(printed_pages(page))] == []
+    page.locator("#appendix > summary").click()
+    assert [title for title in titles if title not in "".join(printed_pages(page))] == []
+
+
+def test_weeks_of_outages_with_many_guests_print_on_two_pages(open_report):
     report = complete_document(document.make_document(log_cases.many_with_logs()))
     row = complete_document(document.make_document(cases.fenced())).impact[0]
     others = [outage.incident for outage in report.summary.incidents if outage.incident != report.summary.incident]
     impact = [replace(row, incident=key, guest=f"vm:{number}") for key in others for number in range(100, 130)]
     page = open_report(replace(report, impact=impact))
-    assert len(pdf_text(page.pdf(prefer_css_page_size=True))) <= 4
+    assert len(printed_pages(page)) <= 2
 
 
 @pytest.mark.parametrize("has_clipboard_api", [True, False])
 def test_the_button_of_a_command_copies_it_and_is_not_printed(open_report, has_clipboard_api):
-    page = open_report(cases.fenced())
+    page = open_report(cases.fenced(), fragment="#all-actions")
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.evaluate("navigator.clipboard.writeText('')")
     if not has_clipboard_api:

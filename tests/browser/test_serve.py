@@ -174,7 +174,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     page.get_by_role("button", name="Show UTC").click()
     page.get_by_role("button", name="Show local time").wait_for()
     assert HEADLINE in page.locator("h1").inner_text()
-    press(page, page.get_by_role("button", name="Prepare for ticket"))
+    press(page, page.get_by_role("button", name="Brief", exact=True).first)
     page.get_by_label("Ticket number").fill("INC-7")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save").click()

@@ -29,7 +29,9 @@ def test_statements_are_stored_for_the_leading_incident_and_change_nothing_else(
     document = json.loads(stated.to_json())
     expected = {"at": None, "text": CAUSE, "incident": document["summary"]["incident"], "kind": "cause"}
     assert document["annotations"] == [expected, expected | {"text": FIX, "kind": "fix"}]
-    assert document | {"annotations": []} == json.loads(plain.to_json())
+    quoted = [each["text"] for each in document["stories"][0]["statements"] if each["basis"] == "stated"]
+    assert quoted == [f"“{CAUSE}”", f"“{FIX}”"]
+    assert document | {"annotations": [], "stories": []} == json.loads(plain.to_json()) | {"stories": []}
 
 
 def test_the_cause_is_in_every_output_as_a_statement(stated):

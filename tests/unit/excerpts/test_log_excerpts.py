@@ -94,7 +94,7 @@ def test_lines_of_all_nodes_are_merged_and_explained(tmp_path):
     assert (excerpt.omitted, excerpt.incomplete_nodes) == (0, ())
     assert [line.text for line in excerpt.lines if line.routine] == ["watering bed one"]
     assert [line for line in excerpt.lines if line.first_error] == [find(case, "NIC Link is Down")]
-    assert find(case, "NIC Link is Down").note == "First error on any node"
+    assert find(case, "NIC Link is Down").first_error
     assert find(case, "host: 2 link").note == "Host 2 is quince"
     assert find(case, "Members[1]").note == "Members: quince"
     assert not list(logs_are_shown(case))
@@ -159,7 +159,6 @@ def test_a_node_whose_lines_were_not_kept_is_not_silent(tmp_path):
     (excerpt,) = case.log_excerpts
     assert excerpt.incomplete_nodes == ("kiwi",)
     assert excerpt.omitted == pytest.approx((excerpt.end.us - excerpt.start.us) / 1_000_000, rel=0.1)
-    assert find(case, "NIC Link is Down").note == "First error in these lines"
 
 
 def test_secrets_are_masked(tmp_path):

@@ -4,13 +4,13 @@ import random
 import re
 
 import pytest
+from support.documents.anonymized import BriefWriter
 
 from pveforensics.case import schema
 from pveforensics.common.command_lines import shorten_command
 from pveforensics.model import Evidence
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
-from pveforensics.report.brief.privacy import Anonymizer
 
 NODES = [schema.Node(name="alpha", addresses=["10.0.0.1"])]
 REPORT = schema.Document(schema=schema.SCHEMA, nodes=NODES)
@@ -73,7 +73,7 @@ def redact(text):
 @pytest.mark.parametrize("seed", range(3))
 def test_no_separator_or_escape_reveals_an_address(seed):
     chance = random.Random(seed)
-    private = Anonymizer(NOTICE)
+    private = BriefWriter(NOTICE)
     shown = list(filter(PRIVATE.search, (shorten_command(compose(chance)) for _ in range(600))))
     assert len(shown) > 100
     for command in shown:
@@ -93,10 +93,10 @@ def test_a_redacted_edit_stays_readable():
 @pytest.mark.parametrize("address", ["10.77.93.4", "fd00:4711::4", "BC:24:11:77:93:04"])
 def test_a_notice_has_only_the_addresses_of_nodes(address):
     sentence = f"The host 10.0.0.1 did not reach {address}."
-    assert Anonymizer(NOTICE).prose(sentence) == sentence.replace(address, "[address]")
-    assert Anonymizer(REPORT).prose(sentence) == sentence
+    assert BriefWriter(NOTICE).prose(sentence) == sentence.replace(address, "[address]")
+    assert BriefWriter(REPORT).prose(sentence) == sentence
 
 
 def test_a_command_in_any_brief_keeps_only_networks_and_nodes():
     sentence = "It ran `ip route add 10.5.0.0/16 via 10.77.93.4 src 10.0.0.1`."
-    assert Anonymizer(REPORT).prose(sentence) == sentence.replace("10.77.93.4", "[address]")
+    assert BriefWriter(REPORT).prose(sentence) == sentence.replace("10.77.93.4", "[address]")

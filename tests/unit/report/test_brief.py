@@ -8,6 +8,7 @@ import pytest
 from many_guests import report_with_guests
 from msgspec.structs import replace
 from small_cases import several_outages
+from support.documents.anonymized import BriefWriter
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case
 
@@ -17,7 +18,6 @@ from pveforensics.case.document import case_document, make_document
 from pveforensics.model.evidence import TIME_LIMIT, NotRead
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.brief.log_lines import select_lines
-from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.completeness import may_lack_logs
 from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import ToldReport
@@ -62,12 +62,12 @@ def text_of(page):
     ],
 )
 def test_people_are_an_administrator_and_words_stay_words(sentence, expected):
-    assert Anonymizer(REPORT).prose(sentence) == (expected or sentence)
+    assert BriefWriter(REPORT).prose(sentence) == (expected or sentence)
 
 
 def with_accounts(*accounts):
     guests = [schema.GuestBackup(guest="vm:100", name="zabbix"), schema.GuestBackup(guest="vm:101", name="ines-pc")]
-    return Anonymizer(replace(REPORT, backups=guests, changes=[schema.Change(actor=actor) for actor in accounts]))
+    return BriefWriter(replace(REPORT, backups=guests, changes=[schema.Change(actor=actor) for actor in accounts]))
 
 
 @pytest.mark.parametrize(
@@ -129,7 +129,7 @@ def test_an_account_is_a_person_only_where_it_acts_and_is_named_nowhere(account,
     ],
 )
 def test_a_log_line_has_no_account_or_client_that_the_report_does_not_even_list(line):
-    shown = Anonymizer(REPORT).log_line(f"{line} on 10.0.0.1")
+    shown = BriefWriter(REPORT).log_line(f"{line} on 10.0.0.1")
     assert re.findall(r"dana|raj|root|@|!ci|192\.0", shown) == []
     assert "[account]" in shown
     assert shown.endswith("on 10.0.0.1")
@@ -151,13 +151,13 @@ def test_a_log_line_has_no_account_or_client_that_the_report_does_not_even_list(
     ],
 )
 def test_a_notice_names_no_other_guest(sentence, expected):
-    assert Anonymizer(NOTICE).prose(sentence) == expected
-    assert Anonymizer(REPORT).prose(sentence) == sentence
+    assert BriefWriter(NOTICE).prose(sentence) == expected
+    assert BriefWriter(REPORT).prose(sentence) == sentence
 
 
 def test_a_notice_quotes_no_line_about_another_guest():
     lines = ("starting service ct:201", "subvol-201-disk-0 is busy", "name files", "starting service vm:100")
-    assert list(filter(None, map(Anonymizer(NOTICE).log_line, lines))) == ["starting service vm:100"]
+    assert list(filter(None, map(BriefWriter(NOTICE).log_line, lines))) == ["starting service vm:100"]
 
 
 def test_the_brief_of_a_recording_is_static_and_has_no_account_or_client():
@@ -228,7 +228,7 @@ def test_a_long_command_keeps_its_result_and_a_task_loses_its_numbers():
         "hv1 qm[8]: <root@pam> end task UPID:hv1:000004F0:00008A21:6B3447A6:qmstart:100:root@pam: timeout",
     )
     cited = [schema.Evidence(path="syslog", text=text, written="Mar 14 02:00:00") for text in texts]
-    command, task = (line.text for line in select_lines([[line] for line in cited], Anonymizer(REPORT)))
+    command, task = (line.text for line in select_lines([[line] for line in cited], BriefWriter(REPORT)))
     assert command.endswith("failed: exit code 255")
     assert task.endswith("UPID:…:qmstart:100:[account]: timeout")
 

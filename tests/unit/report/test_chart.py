@@ -1,5 +1,7 @@
 """The chart of an incident: its labels, the breaks in its axis, and the dates in lists of times."""
 
+import re
+
 import cases
 import pytest
 from msgspec.structs import replace
@@ -44,15 +46,16 @@ def test_an_incident_between_two_long_waits_keeps_most_of_the_width():
 
 
 def words_of(report, rows):
-    return " ".join(shape.text for shape in draw_incident(report, rows).wide.shapes if shape.text)
+    return " ".join(shape.text for shape in draw_incident(report, rows, ()).wide.shapes if shape.text)
 
 
-def test_the_chart_shows_the_labels_of_the_rows_and_the_downtime_of_a_guest():
+def test_the_chart_shows_the_labels_of_the_rows_and_leaves_durations_to_the_table():
     report = ToldReport(make_document(cases.fenced()))
     first, *middle, last = [replace(row, label="") for row in report.timelines[report.lead_id]]
     words = words_of(report, [replace(first, label="Cable cut", bound="latest"), *middle, replace(last, label="Fixed")])
     assert words.startswith("By 0")
-    assert all(expected in words for expected in ("Cable cut", "Fixed", "Down for "))
+    assert all(expected in words for expected in ("Cable cut", "Fixed", "Down"))
+    assert not re.search(r"\d (?:s|min)\b", words)
 
 
 def test_a_report_without_labels_is_labeled_with_its_rows():
@@ -68,7 +71,7 @@ def chart_of_guests(count, **longest):
     rows = [replace(row, guest=f"vm:{200 + number}") for number in range(count)]
     rows.append(replace(row, guest="vm:999", duration_s=row.duration_s + 1, **longest))
     report = ToldReport(replace(document, impact=rows))
-    return draw_incident(report, report.timelines[report.lead_id]).wide.shapes
+    return draw_incident(report, report.timelines[report.lead_id], ()).wide.shapes
 
 
 def test_the_guest_that_was_down_longest_has_the_first_lane():

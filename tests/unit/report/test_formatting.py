@@ -11,11 +11,12 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.case.document import document_json, load_document, make_document
 from pveforensics.model import FindingRole, Link, Phrase
-from pveforensics.report import details, incidents
+from pveforensics.report import details
 from pveforensics.report.drawing.lanes import find_lanes
 from pveforensics.report.html import report_html
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.page import incident_parts
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_summary
 
@@ -92,11 +93,6 @@ def test_only_a_pressing_step_gets_a_section_with_its_command(fenced, is_immedia
     document = replace(fenced, steps=[schema.AdvisedStep(haste="off", remedy=remedy, immediate=is_immediate)])
     for text in outputs(document)[1:]:
         assert ("what to do" in text.lower(), remedy.command in text) == (is_immediate, is_immediate)
-
-
-@pytest.mark.parametrize("status", ["ongoing", "recovered", "unknown", "no_failure"])
-def test_the_status_line_is_red_only_while_the_failure_is_ongoing(fenced, status):
-    assert ('class="now ongoing"' in report_html(with_summary(fenced, status=status))) is (status == "ongoing")
 
 
 @pytest.mark.parametrize("expect", ["no errors", "Expected: no errors."])
@@ -181,23 +177,24 @@ def test_recent_changes_are_neither_logins_nor_later_than_the_failure(fenced):
         assert fold.result.startswith("Selected ")
 
 
-def test_all_checks_are_named_and_their_reason_is_stated_once(fenced):
+def test_a_missing_source_is_stated_once_with_the_areas_that_it_concerns(fenced):
     checks = [
         schema.Check(rule=f"r{n}", name=f"Thing {n}", class_=class_, outcome="could_not_check", reason="It lacks a log")
         for n, class_ in enumerate(["storage_failure", "fencing"] * 150)
     ]
     text = page_text(replace(fenced, checks=checks))
     assert text.count("It lacks a log") == 1
-    assert all(re.search(rf"{check.name}\b", text) for check in checks)
+    assert re.search(r"It lacks a log\. Affected areas: Fencing and Storage", text)
+    assert "300" not in text
 
 
 def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     document = completed(cases.many(incidents=400))
-    kinds = incidents.other_incidents(ToldReport(document), ())
+    kinds = incident_parts.other_incidents(ToldReport(document))
     listed = [each for kind in kinds for each in kind.incidents]
     assert sum(kind.total for kind in kinds) == 399
-    assert len(listed) == incidents.MOST_LISTED
-    assert sum(each.part is not None for each in listed) == incidents.MOST_IN_FULL
+    assert len(listed) == incident_parts.MOST_LISTED
+    assert sum(each.part is not None for each in listed) == incident_parts.MOST_IN_FULL
     assert all(kind.incidents[0].part.key_rows and kind.incidents[0].part.cards for kind in kinds)
     page = report_html(document)
     assert len(page) < 1_500_000
@@ -262,6 +259,6 @@ def test_a_narrative_that_spans_days_dates_every_time(fenced):
 
 def test_what_left_the_first_screen_is_still_on_the_page(fenced):
     prediction = schema.NextFailure(text="If the moon fails, the tides stop.")
-    text = page_text(with_summary(replace(fenced, next_failure=prediction), severity_reason="nobody noticed"))
+    text = page_text(with_head(replace(fenced, next_failure=prediction), severity_reason="nobody noticed"))
     assert "If the moon fails, the tides stop." in text
     assert "Severity: catastrophic, because nobody noticed." in text

@@ -14,7 +14,6 @@ from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.next_incidents import describe_duration
-from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.story.compose import ToldReport
@@ -41,17 +40,11 @@ def test_every_outage_can_be_read_on_the_page(report, past_outages):
     page = report_html(report)
     for outage in past_outages:
         assert f'href="#{outage.incident}"' in page
-        part = page.partition(f'id="{outage.incident}"')[2].partition("Findings and evidence")[0]
-        cause = outage.cause.brief or "Unknown."
-        assert f"Root cause:</b> {prose_html(report.clock, cause, time_us(outage.start))}" in part
-        for element in (
-            'class="headline"',
-            'class="guests unavailable"',
-            'class="story"',
-            'class="pane',
-            "--at 2026-12-27T",
-        ):
+        part = page.partition(f'id="{outage.incident}"')[2].partition('<details class="incident">')[0]
+        for element in ('class="headline"', 'class="guests unavailable"', 'class="story"', 'class="pane'):
             assert element in part
+        assert "--at 2026-12-27T" in part
+        assert "What happened" in part
 
 
 def test_every_other_outage_has_its_impact_in_the_postmortem(report, past_outages):

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.report.html import report_html
+from pveforensics.report.story.compose import ToldReport
 
 
 def page_of(*charts, **fields):
@@ -35,13 +36,24 @@ def test_a_peak_that_is_narrower_than_a_pixel_is_drawn():
     assert outline(page_of(chart_of({-2: 0, -1: 10, 0: 100, 1: 10, 2: 0}))) == "M298 106l0 -90 0 90"
 
 
-def test_the_failure_and_the_backups_of_the_period_are_marked_below_the_timeline():
+def test_the_failure_and_the_backups_of_the_period_are_marked():
     periods = ((-9000, -8000), (-3000, -2000))
     backups = [schema.BackupPeriod(start=time_at(start), end=time_at(end)) for start, end in periods]
     page = page_of(chart_of({0: 50}), backups=backups)
     assert outline(page, "backup") == "M58 16h40V106H58z"
     assert re.search('<line class="failure"[^>]* x1="298"', page)
-    assert page.index("<h2>Timeline") < page.index("<h2>Metrics") < page.index("<h2>Findings")
+
+
+@pytest.mark.parametrize(
+    ("is_cited", "is_notable", "is_on_top"), [(True, True, True), (False, True, False), (True, False, False)]
+)
+def test_metrics_follow_the_timeline_only_if_a_statement_cites_them(is_cited, is_notable, is_on_top):
+    report = ToldReport(report_with(lead_up_of()))
+    cited = report.story.statements[0].evidence[:1]
+    page = page_of(chart_of({0: 50}), notable=is_notable, evidence=cited if is_cited else [])
+    assert page.count(">Metrics<") == 1
+    assert page.index("<h2>Timeline") < page.index(">Metrics<")
+    assert (page.index(">Metrics<") < page.index('id="appendix"')) == is_on_top
 
 
 @pytest.mark.parametrize(

@@ -4,6 +4,7 @@ import re
 import shlex
 
 import cases
+import golden_cases
 import log_cases
 import pytest
 from msgspec.structs import replace
@@ -27,16 +28,17 @@ def test_a_row_has_local_time_node_program_message_and_note():
     html = page_of(log_cases.fenced_with_logs())
     (row,) = (row for row in rows_of(html) if "first" in row.partition(">")[0])
     cells = [re.sub("<.*?>", "", cell) for cell in re.findall("<td.*?</td>", row)]
-    assert cells == ["03:10:00", "alpha", "corosync", log_cases.LINK_DOWN, "Host 2 is beta"]
+    assert cells == ["03:10:00", "alpha", "corosync", log_cases.LINK_DOWN, "Evidence of how it began. Host 2 is beta"]
     assert 'data-utc="02:10:00"' in row
     assert 'title="alpha/var/log/syslog, line 4711"' in row
 
 
 def test_the_page_says_what_it_omits_and_how_to_see_it():
     html = page_of(log_cases.fenced_with_logs())
-    assert html.count("Lines between the excerpts are not shown.") == 1
+    assert len(re.findall(r'<tr class="break">.*?Excerpt from ', html)) == 2
     assert "The report omits 12 lines from beta." in html
-    assert "timeline office.tgz --all --since 2026-03-14T02:08:20Z --until 2026-03-14T02:12:21Z<" in html
+    periods = re.findall(r"timeline office.tgz --all --since 2026-03-14T(\S+)Z --until 2026-03-14T(\S+)Z<", html)
+    assert periods == [("02:08:20", "02:10:20"), ("02:12:00", "02:12:21")]
 
 
 def test_a_link_leads_to_the_row_if_there_is_one_and_otherwise_to_the_quotation():
@@ -65,10 +67,52 @@ def test_an_excerpt_without_lines_gives_no_pane():
 
 
 def test_paper_gets_a_limited_number_of_lines_with_the_key_evidence():
-    printed = [row for row in rows_of(page_of(log_cases.fenced_with_logs())) if re.match(r'<tr[^>]*[" ]p"', row)]
+    case = log_cases.fenced_with_logs()
+    first, second = case.log_excerpts
+    expired = log_cases.excerpt_line("alpha", 671, 4741, "client watchdog expired", "watchdog-mux")
+    lock = log_cases.excerpt_line("alpha", 625, 4730, "status change active => lost_agent_lock", "pve-ha-lrm")
+    case = replace(case, log_excerpts=(first, replace(second, lines=(lock, expired, *second.lines))))
+    printed = [row for row in rows_of(page_of(case)) if re.match(r'<tr[^>]*[" ]p"', row)]
     assert len(printed) == MOST_PRINTED
-    assert "fencing: acknowledged" in printed[-1]
+    assert "lost_agent_lock" in printed[-1]
     assert not any("received log" in row for row in printed)
+
+
+def focus_of(html):
+    """Return the message and the note of the line at which the logs open, and whether they precede the appendix."""
+    (row,) = (row for row in rows_of(html) if "first" in row.partition(">")[0])
+    anchor = re.search(r'data-focus="([^"]+)"', html)[1]
+    assert row.startswith(f'<tr id="{anchor}"')
+    *_, message, note = (re.sub("<.*?>", "", cell) for cell in re.findall("<td.*?</td>", row))
+    return message, note, html.index(row) < html.index('id="appendix"')
+
+
+def test_the_logs_open_at_the_cited_line_and_not_at_an_earlier_error():
+    message, _, is_on_top = focus_of(page_of(log_cases.fenced_with_logs()))
+    assert (message, is_on_top) == (log_cases.LINK_DOWN, True)
+
+
+@pytest.mark.parametrize(("incomplete", "scope"), [((), ""), (("beta",), " in this excerpt")])
+def test_the_logs_of_a_crash_open_at_the_last_line_of_that_node(incomplete, scope):
+    case = golden_cases.power_loss()
+    lines = (
+        log_cases.excerpt_line("beta", 580, 1, "an earlier error"),
+        log_cases.excerpt_line("beta", 590, 2, "the last message", routine=True),
+        log_cases.excerpt_line("alpha", 595, 3, "a message of a peer"),
+        log_cases.excerpt_line("beta", 2400, 4, "journal corrupted or uncleanly shut down", first_error=True),
+    )
+    excerpt = LogExcerpt(case.incidents[0].id, cases.t(500), cases.t(2500), lines, incomplete_nodes=incomplete)
+    page = page_of(replace(case, log_excerpts=(excerpt,)))
+    assert focus_of(page) == ("the last message", f"Last line of beta{scope} before it went down", True)
+
+
+def test_logs_without_a_cited_line_are_in_the_appendix_and_highlight_nothing():
+    case = cases.fenced()
+    lines = (log_cases.excerpt_line("beta", 590, 1, "an unrelated error", first_error=True),)
+    page = page_of(replace(case, log_excerpts=(LogExcerpt(case.incidents[0].id, cases.t(500), cases.t(620), lines),)))
+    (row,) = rows_of(page)
+    assert "first" not in row.partition(">")[0]
+    assert page.index("<h2>Evidence</h2>") < page.index('id="appendix"') < page.index(row)
 
 
 def test_the_markup_of_a_row_is_short():

@@ -11,7 +11,6 @@ from pveforensics.case.document import make_document
 from pveforensics.incidents.selection import assign_own_times
 from pveforensics.model import Criticality, Headline
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.drawing.status_axis import FULL_WIDTH
 from pveforensics.report.drawing.status_lanes import MOST_LANES, draw_status
 from pveforensics.report.html import report_html
@@ -44,7 +43,7 @@ def with_changed(report, incident, **changes):
 
 
 def brief_of(report, incident):
-    return Brief(report, incident, Anonymizer(report.doc))
+    return Brief(report, incident.incident)
 
 
 @pytest.mark.parametrize("write", [terminal_answer, terminal_summary])
@@ -66,13 +65,13 @@ def test_an_outage_at_the_same_time_is_listed_whatever_its_rank(report, start, i
     own = [row(report.lead, "vm:100", 600, 700), row(report.lead, "vm:100", 1000, 1100)]
     report = with_rows(report, *own, row(last, "web:gamma", start, 900))
     assert (last in NextIncidents(report).listed) == is_simultaneous
-    line = brief_of(report, report.lead).other_outage
+    (line,) = (matter.text for matter in brief_of(report, report.lead).other_matters)
     assert last.title in line
     assert ("at the same time" in line) == is_simultaneous
     known = with_changed(report, last, long_standing=True)
-    assert not brief_of(known, known.lead).other_outage
+    assert not brief_of(known, known.lead).other_matters
     of_guest = ToldReport(replace(report.doc, guest_story=schema.GuestStory(guest="vm:100")))
-    assert not brief_of(of_guest, of_guest.lead).other_outage
+    assert not brief_of(of_guest, of_guest.lead).other_matters
 
 
 def test_the_duration_is_the_sum_of_the_rows_and_not_their_span(report):
@@ -93,8 +92,8 @@ def test_the_brief_of_a_stop_does_not_borrow_the_leading_outage():
     )
     report = ToldReport(make_document(case))
     brief = brief_of(report, report.happened[1])
-    assert "VM 200" in brief.headline[0]
-    assert brief.status != report.summary.status
+    assert "VM 200" in brief.title.text
+    assert brief.story.outcome.status != report.summary.status
 
 
 def test_one_incident_has_neither_list_nor_chart():

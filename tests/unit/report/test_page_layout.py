@@ -6,17 +6,16 @@ import cases
 import pytest
 from msgspec.structs import replace
 from small_cases import several_outages
+from support.shared_cases import shared_case
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.model import NotRead
 from pveforensics.report.html import report_html
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.templates import keep_together
+from pveforensics.resources import demo_bundle
 from pveforensics.summary.migration import complete_document
-
-
-def with_summary(report, **changes):
-    return replace(report, summary=replace(report.summary, **changes))
 
 
 def headings(page, table):
@@ -24,12 +23,12 @@ def headings(page, table):
     return re.findall(r'"col">([^<]*)', head)
 
 
-def test_the_impact_table_has_only_columns_with_a_value():
-    report = complete_document(make_document(cases.fenced()))
-    row = replace(report.impact[0], name="", data_age_s=60, last_backup=None)
-    page = report_html(replace(report, impact=[row]))
-    assert headings(page, "guests unavailable") == ["What", "Effect", "From", "Until", "Duration", "Data loss"]
-    assert "<h2>Impact</h2>" in page
+@pytest.mark.parametrize(("data_age_s", "columns"), [(None, []), (60, ["Last prior backup"])])
+def test_the_impact_table_has_the_last_backup_only_where_data_was_lost(data_age_s, columns):
+    report = make_document(shared_case(demo_bundle()))
+    changes = {"effect": "down", "data_age_s": data_age_s, "last_backup": cases.t(-86400).iso()}
+    page = report_html(replace(report, impact=[replace(report.impact[0], **changes)]))
+    assert headings(page, "guests unavailable") == ["What", "Effect", "From", "Until", "Duration", *columns]
 
 
 def test_the_outage_table_has_only_columns_with_a_value():
@@ -37,37 +36,25 @@ def test_the_outage_table_has_only_columns_with_a_value():
     assert headings(page, "outages") == ["Impact", "When", "Outage", "Duration", "Effect on guests"]
 
 
-@pytest.mark.parametrize(("status", "is_story_first"), [("recovered", False), ("ongoing", True)])
-def test_an_ongoing_failure_comes_before_the_table_of_outages(status, is_story_first):
-    page = report_html(with_summary(make_document(several_outages()), status=status))
-    assert (page.index('class="told"') < page.index('class="outages"')) == is_story_first
+def test_the_story_comes_first_and_all_else_is_in_one_closed_appendix():
+    page = report_html(make_document(shared_case(demo_bundle())))
+    top, _, appendix = page.partition('<details id="appendix">')
+    titles = [re.sub("<.*?>| of all nodes .*", "", title) for title in re.findall("<h2>(.*?)</h2>", top)]
+    assert titles == ["Impact", "What happened", "What was done", "Follow-up", "Timeline", "Logs"]
+    assert "Findings and evidence" in appendix
 
 
-def test_one_other_outage_has_a_link_on_the_first_screen_and_no_table():
-    report = make_document(several_outages())
-    worst = report.summary.overview.rows[0]
-    rows = [worst, schema.OverviewRow(incidents=[report.summary.incident])]
-    page = report_html(with_summary(report, overview=replace(report.summary.overview, rows=rows)))
-    assert f'href="#{worst.incidents[0]}"' in page.partition("</header>")[0]
-    assert 'class="outages"' not in page
+def test_the_table_of_other_outages_is_in_the_appendix_which_counts_them():
+    page = report_html(make_document(several_outages()))
+    assert page.index('id="appendix"') < page.index('class="outages"')
+    assert "<b>Appendix</b> <span>5 other incidents," in page
 
 
-def test_a_paragraph_links_to_a_line_once():
-    report = complete_document(make_document(cases.fenced()))
-    first, second, *_ = report.evidence
-    story = [schema.NarrativeSentence(text="It failed.", evidence=[key]) for key in (first, first, second)]
-    page = report_html(with_summary(report, narrative=story))
-    assert re.findall(r'class="cite" href="#([^"]*)', page.partition("What to do")[0]) == [first, second]
-
-
-def test_the_steps_name_only_a_finding_outside_of_the_story_and_only_once():
-    report = complete_document(make_document(cases.fenced()))
-    main = report.summary.incidents[0].head
-    other = replace(report.findings[0], id="f-other")
-    step = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Check it."), immediate=True, purpose="now")
-    steps = [replace(step, findings=[key]) for key in (main, other.id, other.id)]
-    page = report_html(replace(report, findings=[*report.findings, other], steps=steps))
-    assert re.findall(r'Finding: <a href="#([^"]*)', page.partition('id="details"')[0]) == [other.id]
+def test_each_statement_links_to_its_first_line():
+    report = ToldReport(make_document(cases.fenced()))
+    events = [statement for statement in report.story.statements if statement.part == "events"]
+    section = report_html(report).partition("<h2>What happened")[2].partition("Still unknown")[0]
+    assert re.findall(r'class="cite" href="#([^"]*)', section) == [event.evidence[0] for event in events] != []
 
 
 def test_a_closed_group_names_unrecognized_errors_and_reading_problems():

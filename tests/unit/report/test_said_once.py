@@ -20,7 +20,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.story.rows import select_bars, select_rows
+from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.timebase import parse_moment
 
@@ -100,7 +100,7 @@ def test_only_a_bound_within_a_poll_is_about(is_close, duration):
 def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bars):
     earlier = outage("vm:100", at("02:00"), at("02:30"), effect=first)
     (row,), _ = select_rows([earlier, outage("vm:100", at(again), at("02:34"), effect="down")])
-    assert ((row.effect, row.duration), len(select_bars(row, None))) == (cells, bars)
+    assert ((row.effect, row.duration), len(select_periods(row, None))) == (cells, bars)
 
 
 @pytest.mark.parametrize(
@@ -116,14 +116,14 @@ def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bar
 )
 def test_a_bar_shows_how_well_its_edges_are_known(fields, look):
     (row,), _ = select_rows([outage("vm:100", at("02:00"), at("02:30"), **fields)])
-    (bar,) = select_bars(row, None)
+    (bar,) = select_periods(row, None)
     assert (bar.certainty, bar.has_open_start, bar.has_open_end) == look
 
 
 def test_the_reported_rest_of_an_outage_has_a_bar_of_its_own():
     measured = outage("vm:100", at("02:00"), at("02:10"), effect="down")
     rows, _ = select_rows([measured, outage("vm:100", at("02:10"), at("02:50"), basis="reported")])
-    assert [[bar.certainty for bar in select_bars(row, None)] for row in rows] == [["measured"], ["reported"]]
+    assert [[bar.certainty for bar in select_periods(row, None)] for row in rows] == [["measured"], ["reported"]]
 
 
 @pytest.mark.parametrize(
@@ -147,7 +147,8 @@ def test_a_known_problem_is_not_presented_as_the_outage_of_a_quiet_night(fenced)
     incidents = [replace(incident, long_standing=True, status="ongoing") for incident in fenced.summary.incidents]
     summary = replace(fenced.summary, incidents=incidents, news_status="no_failure", headline="Nothing new was found.")
     brief = brief_of(replace(fenced, summary=summary))
-    assert (brief.headline, brief.status, brief.rows, brief.story) == ([summary.headline], "no_failure", [], [])
+    assert (brief.title.text, brief.story.outcome.status) == (summary.headline, "no_failure")
+    assert (brief.lead, brief.rows, brief.events) == ([], [], [])
 
 
 def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenced):
@@ -155,9 +156,9 @@ def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenc
     narrative = fenced.summary.narrative
     repeated = {each.text for each in narrative if each.role == "recovery" or each.topic == "failure"}
     assert len(repeated) > 1
-    assert repeated.isdisjoint(brief.story)
-    assert " ".join((*brief.headline, *brief.story, *brief.causes)).count("lost its link") == 1
-    assert any("quorum" in sentence for sentence in brief.story)
+    assert repeated.isdisjoint(event.text for event in brief.events)
+    assert " ".join(each.text for each in (brief.title, *brief.lead, *brief.events)).count("lost its link") == 1
+    assert any("quorum" in event.text for event in brief.events)
     assert len(brief.follow_ups) <= 3
     cause, _, recovery = (line.text for line in brief.lines)
     assert "Link is Down" in cause
@@ -173,13 +174,13 @@ def test_a_storage_has_its_condition_and_only_a_poll_dates_it_closely(name, stor
 def test_a_stated_cause_replaces_the_next_test(fenced):
     cause = schema.Annotation(text="A typo.", incident=fenced.summary.incident, kind="cause")
     briefs = map(brief_of, (fenced, replace(fenced, annotations=[cause])))
-    assert [sum(goal.is_test for goal in brief.follow_ups) for brief in briefs] == [1, 0]
+    assert [sum(goal.kind == "test" for goal in brief.follow_ups) for brief in briefs] == [1, 0]
 
 
 def test_the_page_has_one_table_and_the_box_for_lost_data(fenced):
     page = report_html(replace(fenced, impact=[replace(row, data_age_s=300) for row in fenced.impact]))
     first_screen = page.partition("<h2>Timeline")[0]
-    assert (first_screen.count('<table class="guests'), first_screen.count('class="loss"')) == (1, 1)
+    assert (first_screen.count('<table class="guests'), first_screen.count("<b>Data loss:</b>")) == (1, 1)
 
 
 @pytest.mark.parametrize(
@@ -218,5 +219,7 @@ def test_a_period_whose_edges_read_alike_is_one_time():
 
 def test_a_brief_with_seconds_marks_only_the_ends_that_are_bounds():
     brief = brief_of(make_document(recording_case("switch-reboots")))
-    bounds = {row.totals[0].first.kind: row.totals[0].last.end_bound for row in brief.rows}
-    assert bounds == {"guest": "exact", "node": "exact", "storage": "latest"}
+    assert brief.story.shows_seconds
+    bounded = {row.subjects[0].partition(":")[0] for row in brief.rows if row.until.startswith("No later than")}
+    assert bounded == {"storage"}
+    assert len(brief.rows) > 2

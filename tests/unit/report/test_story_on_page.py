@@ -1,0 +1,201 @@
+"""The top of the report tells one story: all of the brief, and only the repair of its own incident."""
+
+import html
+import re
+
+import cases
+import pytest
+from msgspec.structs import replace
+from small_cases import DAY_S, at, several_outages
+from support.checks.brief_text import brief_text
+from support.checks.report_text import report_text
+from support.shared_cases import recording_case, shared_case
+
+from pveforensics.case import schema
+from pveforensics.case.document import make_document
+from pveforensics.model import NotRead
+from pveforensics.report.brief.html import brief_html
+from pveforensics.report.html import report_html
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.reading import TeamReading
+from pveforensics.resources import demo_bundle
+
+OTHER_FINDING = schema.Finding(id="f-other", class_="storage_failure", title="Pool attic failed")
+
+
+@pytest.fixture(scope="module")
+def fenced():
+    document = ToldReport(make_document(cases.fenced())).doc
+    return replace(document, findings=[*document.findings, OTHER_FINDING], steps=[])
+
+
+def head_of(document):
+    return ToldReport(document).lead.head
+
+
+def repair(name, finding, **fields):
+    steps = [schema.RepairStep(text="Run it.", command=f"{name} --step={number}") for number in range(30)]
+    values = {"goal": f"Repair {name}.", "cautions": [f"Do not erase {name}."], "immediate": True, "requires": []}
+    return schema.Repair(id=name, findings=[finding], steps=steps, **values | fields)
+
+
+def top_and_appendix(document):
+    page = html.unescape(report_html(document).partition("<main>")[2].partition("<footer>")[0])
+    top, _, appendix = page.partition('<details id="appendix">')
+    return top, appendix
+
+
+def is_whole(source, text):
+    return all(part in text for part in (*source.cautions, *(f">{step.command}<" for step in source.steps)))
+
+
+def with_status(document, status):
+    incidents = [replace(incident, status=status) for incident in document.summary.incidents]
+    return replace(document, summary=replace(document.summary, status=status, incidents=incidents))
+
+
+@pytest.mark.parametrize("name", ["power-cut", "switch-reboots", "qemu-process-killed", "nas-share-full"])
+def test_the_top_of_the_report_has_every_statement_of_the_brief(name):
+    report = ToldReport(make_document(recording_case(name)))
+    reading = TeamReading(report)
+    top = " ".join(report_text(report_html(report)).split())
+    for statement in report.story.statements:
+        if statement.is_internal or statement.in_repair:
+            continue
+        clock = reading.events_clock if statement.part == "events" else reading.clock
+        assert plain_prose(statement.text, clock, reading.near).replace("`", "") in top
+    status_and_rows = [line for line in brief_text(brief_html(report)).splitlines() if " | " in line]
+    assert [line for line in (reading.status(), *status_and_rows) if line.strip(" |") not in top] == []
+
+
+def test_a_goal_that_the_report_does_not_repeat_has_its_whole_repair_there(fenced):
+    own = repair("mirror", head_of(fenced))
+    document = replace(fenced, repairs=[own])
+    top, _ = top_and_appendix(document)
+    assert own.goal in brief_text(brief_html(document))
+    assert (top.count(own.goal), is_whole(own, top)) == (1, True)
+
+
+@pytest.mark.parametrize(("status", "comes_first"), [("ongoing", True), ("recovered", False)])
+def test_the_repair_follows_the_status_only_while_the_outage_lasts(fenced, status, comes_first):
+    top, _ = top_and_appendix(with_status(replace(fenced, repairs=[repair("mirror", head_of(fenced))]), status))
+    assert (top.index('id="repair"') < top.index("<h2>What happened")) == comes_first
+
+
+def test_a_repair_that_saves_data_follows_the_status_even_after_a_recovery(fenced):
+    top, _ = top_and_appendix(replace(fenced, repairs=[repair("mirror", head_of(fenced), stage="data")]))
+    assert top.index('id="repair"') < top.index("<h2>What happened")
+
+
+@pytest.mark.parametrize("status", ["ongoing", "recovered", "unknown", "no_failure"])
+def test_only_an_ongoing_failure_has_a_red_status(fenced, status):
+    top, _ = top_and_appendix(with_status(fenced, status))
+    assert ('class="status ongoing"' in top) == (status == "ongoing")
+
+
+def test_the_repair_of_another_problem_is_only_in_the_appendix(fenced):
+    own, other = repair("mirror", head_of(fenced)), repair("attic", OTHER_FINDING.id)
+    top, appendix = top_and_appendix(replace(fenced, repairs=[other, own]))
+    assert (is_whole(own, top), is_whole(other, appendix)) == (True, True)
+    assert "attic" not in top
+
+
+@pytest.mark.parametrize("kind", ["hold", "press"])
+@pytest.mark.parametrize("is_own", [True, False])
+def test_a_caution_or_step_is_under_this_incident_only_if_it_belongs_to_it(fenced, kind, is_own):
+    remedy = schema.Remedy(text="Mind the attic", step=kind, command="zpool status")
+    findings = [head_of(fenced) if is_own else OTHER_FINDING.id]
+    step = schema.AdvisedStep(haste="off", remedy=remedy, findings=findings, immediate=True, purpose="now")
+    top, appendix = top_and_appendix(with_status(replace(fenced, steps=[step]), "ongoing"))
+    assert (remedy.text in top, remedy.text in appendix) == (is_own, True)
+
+
+def test_a_hazard_to_data_keeps_a_line_that_names_its_guest_and_leads_to_its_repair(fenced):
+    hazard = repair("attic", OTHER_FINDING.id, stage="data", guests=["vm:777"])
+    top, appendix = top_and_appendix(replace(fenced, repairs=[hazard]))
+    (line,) = re.findall(r'<p class="alert">.*?</p>', top.partition("</header>")[0])
+    assert "VM 777" in line
+    target = re.search(r'href="#([^"]+)"', line)[1]
+    assert is_whole(hazard, appendix.partition(f'id="{target}"')[2].partition("</details>")[0])
+    assert hazard.cautions[0] not in top
+
+
+@pytest.mark.parametrize(
+    ("of_own", "of_other"),
+    [({"requires": ["attic"]}, {}), ({"requires": None}, {}), ({"guests": ["vm:100"]}, {"guests": ["vm:100"]})],
+    ids=["required", "earlier release", "same guest"],
+)
+def test_a_repair_that_must_come_first_is_shown_whole_and_first(fenced, of_own, of_other):
+    other, own = repair("attic", OTHER_FINDING.id, **of_other), repair("mirror", head_of(fenced), **of_own)
+    top, _ = top_and_appendix(replace(fenced, repairs=[other, own]))
+    assert (is_whole(other, top), is_whole(own, top)) == (True, True)
+    assert top.index(other.steps[-1].command) < top.index(own.steps[0].command)
+
+
+def test_what_a_required_repair_requires_is_shown_too(fenced):
+    first = repair("cellar", OTHER_FINDING.id)
+    second = repair("attic", OTHER_FINDING.id, requires=[first.id])
+    top, _ = top_and_appendix(
+        replace(fenced, repairs=[first, second, repair("mirror", head_of(fenced), requires=[second.id])])
+    )
+    assert is_whole(first, top)
+
+
+@pytest.mark.parametrize(("subject", "is_named"), [("vm:104", True), ("replication:104-0", False)])
+def test_a_later_outage_has_a_line_if_somebody_can_have_noticed_it(subject, is_named):
+    report = ToldReport(make_document(several_outages()))
+    later = max(report.other_outages, key=lambda other: other.start)
+    (earlier,) = (other for other in report.other_outages if other.nodes == ["beta"])
+    moved = replace(later, start=at(18 * DAY_S).iso(), end=at(18 * DAY_S + 60).iso())
+    rows = [
+        schema.OutageRow(subject=name, effect="down", incident=each.incident, start=each.start, end=each.end)
+        for name, each in ((subject, moved), ("vm:104", earlier))
+    ]
+    incidents = [moved if each == later else each for each in report.summary.incidents]
+    document = replace(report.doc, outages=rows, summary=replace(report.doc.summary, incidents=incidents))
+    top, _ = top_and_appendix(document)
+    lines = re.findall(r'<p class="other">(.*?):.*?href="#([^"]+)"', top)
+    assert lines == [("A later, separate outage", later.incident)] * is_named
+    assert ("A later, separate outage" in brief_html(document)) == is_named
+
+
+@pytest.mark.parametrize("is_damaged", [True, False])
+def test_the_status_of_an_incomplete_analysis_links_to_the_sources(is_damaged):
+    skipped = NotRead("a.tgz", "the archive is cut off", damage=is_damaged)
+    top, appendix = top_and_appendix(make_document(replace(cases.fenced(), not_read=(skipped,))))
+    assert ('href="#sources"' in top.partition("</header>")[0]) == is_damaged
+    assert 'id="sources"' in appendix
+
+
+def test_the_appendix_has_every_other_problem(fenced):
+    problems = [
+        schema.OtherProblem(text=f"Pool tank{number} is full.", long_standing=number > 4) for number in range(9)
+    ]
+    top, appendix = top_and_appendix(replace(fenced, summary=replace(fenced.summary, other_problems=problems)))
+    assert [problem.text for problem in problems if problem.text not in appendix or problem.text in top] == []
+
+
+@pytest.mark.parametrize("is_earlier_release", [True, False])
+def test_only_a_report_of_an_earlier_release_keeps_the_sentences_that_it_stored(is_earlier_release):
+    document = make_document(shared_case(demo_bundle()))
+    aside = schema.NarrativeSentence(role="effect", topic="detail", text="The tide came in.")
+    (lead,) = (each for each in document.summary.incidents if each.incident == document.summary.incident)
+    changed = replace(lead, detection="A neighbor called.", resolution="The wind turned.")
+    summary = replace(
+        document.summary,
+        narrative=[*document.summary.narrative, aside],
+        severity_reason="nobody noticed",
+        incidents=[changed if each == lead else each for each in document.summary.incidents],
+    )
+    _, appendix = top_and_appendix(replace(document, summary=summary, stories=None if is_earlier_release else []))
+    stored = (aside.text, changed.detection, changed.resolution, summary.severity_reason)
+    assert {sentence in appendix for sentence in stored} == {is_earlier_release}
+
+
+def test_events_that_span_days_date_every_time(fenced):
+    text = f"At {cases.t(-3 * DAY_S).utc_words()}, it began. At {cases.t(5).utc_words()}, it spread."
+    narrative = [schema.NarrativeSentence(role="contributing", text=text)]
+    incidents = [replace(incident, narrative=narrative) for incident in fenced.summary.incidents]
+    page = report_html(replace(fenced, summary=replace(fenced.summary, incidents=incidents)))
+    assert "On 11 Mar at 03:00, it began. On 14 Mar at 03:00, it spread." in report_text(page)
