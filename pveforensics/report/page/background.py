@@ -51,7 +51,9 @@ def quote_stored_summary(report: ToldReport, incident: str) -> Fold:
 
 def _stored_result(report: ToldReport) -> Iterator[Row]:
     summary, at_end = report.summary, report.doc.at_end
-    yield Row("Summary:", " ".join(phrase.text.strip() for phrase in summary.headline_parts) or summary.headline)
+    # The headline is stored whole and in parts, and is shown once if both agree.
+    headlines = (summary.headline, "".join(phrase.text for phrase in summary.headline_parts))
+    yield from (Row("Summary:", headline) for headline in dict.fromkeys(headlines))
     yield Row("Status:", f"{at_end.statement} {at_end.detail}", near=report.end_of_logs)
     yield Row("Impact:", f"{summary.impact_reason} {summary.impact} {summary.worse_outage}")
     if summary.severity_reason:
@@ -70,6 +72,8 @@ def _stored_incident(report: ToldReport, incident: schema.IncidentSummary) -> It
         yield Row("Impact:", incident.impact, near=near)
         yield Row("What happened:", " ".join(sentence.text for sentence in incident.narrative), near=near)
         yield Row("Root cause:", incident.cause.text, near=near)
+    if incident.cause.brief not in incident.cause.text:
+        yield Row("Cause in short:", incident.cause.brief, near=near)
     effects = (f"{row.guest}: {as_sentence(row.text)}" for row in report.impacts[incident.incident] if row.text)
     yield Row("Guests:", items=list(effects))
     yield Row("Detection:", incident.detection, near=near)
