@@ -18,8 +18,11 @@ SHARE = "nfs: ssd\n\tserver 192.0.2.9\n\texport /vms\n\tcontent images\n"
 
 
 def follow_ups(case):
+    """Return the goals of the brief, the next step first."""
     report = ToldReport(make_document(case))
-    return [goal.text for goal in Brief(report).follow_ups]
+    brief = Brief(report)
+    next_steps = [statement for statement in brief.lead if statement.kind == "next_step"]
+    return [goal.text.removeprefix("Next step: ") for goal in (*next_steps, *brief.follow_ups)]
 
 
 def failed_start(folder, error, *, later_storages=""):

@@ -104,7 +104,7 @@ def test_an_undone_stop_leads_if_nothing_failed(tmp_path, before):
 
 def test_the_row_of_an_undone_stop_does_not_claim_that_it_was_planned(tmp_path):
     report = ToldReport(make_document(analyzed(tmp_path, STOP_AND_START)))
-    assert [row.effect for row in report.unavailable(report.lead_id)] == ["Down (requested)"]
+    assert [row.effect for row in report.story.impact] == ["Down (requested)"]
 
 
 def test_service_is_not_restored_before_the_start_that_ended_the_outage(tmp_path):

@@ -89,21 +89,29 @@ def brief_of(case):
     return Brief(report)
 
 
+def text_of(statements):
+    return " ".join(statement.text for statement in statements)
+
+
 @pytest.mark.parametrize("lesser", [[], offline("vault", END - 600), offline("vault", 20)], ids=["none", "new", "old"])
 def test_a_guest_that_broke_at_the_only_boot_leads_over_lesser_failures(analyze, lesser):
     case = analyze(*start_at_boot(100, NO_IMAGE), *lesser)
     lead = leading_incident(case)
     assert main_failure(case).guests == ("vm:100",)
     assert (lead.status, lead.is_of_unknown_age, lead.long_standing) == ("ongoing", True, False)
-    assert not brief_of(case).other_outage
+    assert not brief_of(case).other_matters
 
 
 def test_a_guest_that_never_ran_gives_way_to_an_outage_and_leaves_its_brief(analyze):
     case = analyze(*start_at_boot(100, NO_IMAGE), *outage(101, HOUR))
     brief = brief_of(case)
-    assert (main_failure(case).guests, brief.status, case.summary.status) == (("vm:101",), "recovered", "ongoing")
-    assert "alpha" in brief.status_text
-    assert "VM 100" not in brief.status_text + brief.other_outage
+    assert (main_failure(case).guests, brief.story.outcome.status, case.summary.status) == (
+        ("vm:101",),
+        "recovered",
+        "ongoing",
+    )
+    assert "alpha" in text_of(brief.state)
+    assert "VM 100" not in text_of([*brief.state, *brief.other_matters])
     assert "VM 100" in case.summary.other_problems[0].text
     assert [each.age for each in restore_case(make_document(case)).incidents] == ["unknown", "seen_working"]
 
@@ -158,8 +166,8 @@ def test_an_outage_leads_over_a_repaired_daemon_within_an_hour(analyze, second, 
 )
 def test_the_brief_names_another_outage_only_if_it_is_close_or_lasts(analyze, rows, is_named):
     brief = brief_of(analyze(*rows))
-    assert ("VM 100" in brief.other_outage) == is_named
-    assert "alpha" in brief.status_text
+    assert ("VM 100" in text_of(brief.other_matters)) == is_named
+    assert "alpha" in text_of(brief.state)
 
 
 @pytest.mark.parametrize(
@@ -219,7 +227,7 @@ def test_an_undated_state_of_a_running_guest_gives_way_but_stays_in_the_brief(an
     }
     case = analyze(*rows, more_files=files)
     assert main_failure(case).guests == (leader,)
-    assert ("CT 200" in brief_of(case).other_outage) == bool(rows)
+    assert ("CT 200" in brief_of(case).other_matters) == bool(rows)
 
 
 def test_a_storage_that_was_measured_before_the_only_boot_had_worked(analyze):

@@ -200,7 +200,7 @@ def test_a_ticket_about_a_paste_without_a_date_or_a_node_makes_up_neither(tmp_pa
 def test_no_page_calls_a_stop_planned_that_somebody_reported(tmp_path, at):
     case = quiet_night(tmp_path, *task(1800, "qmstop", 100), *task(2100, "qmstart", 100), outages=("100",), at=at)
     report = ToldReport(make_document(case))
-    (stop,) = (row for row in report.unavailable(report.lead_id) if row.is_planned)
+    (stop,) = (row for row in report.story.impact if row.planned)
     assert stop.effect == "Down (requested)"
     assert stop.effect in brief_of(case)
     assert "planned" not in leading_incident(case).impact

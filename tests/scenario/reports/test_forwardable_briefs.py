@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.storage_logs import BOOT, CFG, END, NFS, THIN, analyzed, periods, polls
 from support.checks.case_facts import leading_impact, leading_rows
+from support.documents.anonymized import BriefWriter
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
@@ -12,7 +13,6 @@ from pveforensics.model.actions import HA, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Capability
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.timebase import Instant
 
@@ -101,7 +101,7 @@ def test_a_line_that_shows_another_time_has_that_of_the_page(name, label):
 
 def test_a_hidden_address_leaves_no_mark_at_the_end_of_a_clause():
     login = schema.Event(id="login", kind="session.opened", fields={"user": "kofi", "address": "10.0.0.90"})
-    private = Anonymizer(schema.Document(schema=schema.SCHEMA, events=[login]))
+    private = BriefWriter(schema.Document(schema=schema.SCHEMA, events=[login]))
     assert private.prose("SSH failed at 10.0.0.90. It is on 10.0.0.20.") == "SSH failed. It is on 10.0.0.20."
 
 
@@ -121,12 +121,12 @@ def test_only_a_further_round_of_metric_errors_shows_that_a_poll_passed(seconds,
 
 
 def test_an_all_clear_beside_a_known_problem_tells_the_planned_stops():
-    assert [text.split(", ")[1][:6] for text in brief_of("ordinary-night-plain").story] == ["CT 244", "CT 241"]
+    assert [event.text.split(", ")[1][:6] for event in brief_of("ordinary-night-plain").events] == ["CT 244", "CT 241"]
 
 
 @pytest.mark.parametrize(("name", "is_told"), [("corosync-switch-rebooted", True), ("fenced-three-times", False)])
 def test_a_long_shutdown_between_two_periods_is_told(name, is_told):
-    assert any("shut down on request" in text for text in brief_of(name).story) is is_told
+    assert any("shut down on request" in event.text for event in brief_of(name).events) is is_told
 
 
 def test_detached_guests_belong_to_the_incident_of_the_edit_that_cost_their_node_its_quorum():

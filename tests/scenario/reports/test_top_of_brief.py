@@ -20,6 +20,14 @@ def brief_of(document):
     return Brief(report)
 
 
+def on_top(brief, *kinds):
+    return [statement for statement in brief.lead if statement.kind in kinds]
+
+
+def protects_data(brief, step):
+    return [repair.stage for repair in brief.report.doc.repairs if repair.id == step.repair] == ["data"]
+
+
 def split_page(document):
     top, _, rest = brief_text(brief_html(document)).partition("\n## ")
     return top, rest
@@ -42,22 +50,24 @@ def test_the_cause_moves_up_and_the_fix_follows_it_without_their_accounts():
     assert 0 < top.index(SNIPPET) < top.index("cicustom")
     assert SNIPPET not in rest.partition("## Evidence")[0]
     assert [account for account in ("dana", "ada") if account in top] == []
-    assert brief_of(document).next_step is None
+    assert not on_top(brief_of(document), "next_step")
 
 
 def test_a_lasting_outage_has_its_next_step_instead_of_a_fix():
     document = make_document(recording_case("iso-deleted"))
     brief = brief_of(document)
-    assert (brief.fix, brief.next_step) == ([], brief.follow_ups[0])
+    (step,) = on_top(brief, "fix", "next_step")
+    assert step.kind == "next_step"
     assert "Next step" in split_page(document)[0]
-    assert brief.next_step not in brief.later_goals
+    assert not any(goal.text in step.text for goal in brief.follow_ups)
 
 
 def test_a_further_repair_waits_for_the_next_step_without_repeating_it():
     brief = brief_of(make_document(recording_case("collected-before-fence")))
-    assert brief.next_step.protects_data
-    assert brief.next_step not in brief.later_goals
-    assert brief.later_goals[0].text.startswith("After the next step")
+    (step,) = on_top(brief, "next_step")
+    assert protects_data(brief, step)
+    assert not any(goal.text in step.text for goal in brief.follow_ups)
+    assert brief.follow_ups[0].text.startswith("After the next step")
 
 
 def test_a_mere_start_is_no_fix():
@@ -66,7 +76,7 @@ def test_a_mere_start_is_no_fix():
     log.restart(900, "pvedaemon")
     log.task(960, "qmstart", 100)
     brief = brief_of(make_document(log.analyze()))
-    assert (brief.change, brief.fix, brief.next_step) == ([], [], None)
+    assert not on_top(brief, "trigger", "cause", "fix", "next_step")
 
 
 def test_an_edit_after_a_crash_only_brought_its_guest_back():
@@ -77,8 +87,8 @@ def test_an_edit_after_a_crash_only_brought_its_guest_back():
     log.task(430, "qmstart", 100, "root@pam", TOO_MANY_CORES, "pve-guests")
     log.update(900, 100, "-cores 2")
     log.task(960, "qmstart", 100)
-    (fix,) = brief_of(make_document(log.analyze())).fix
-    assert fix.startswith("VM 100 ")
+    (fix,) = on_top(brief_of(make_document(log.analyze())), "fix")
+    assert fix.text.startswith("VM 100 ")
 
 
 @pytest.mark.parametrize(("kind", "counts"), [(CAUSE, (0, 1)), (FIX, (1, 0))])
@@ -89,27 +99,27 @@ def test_a_statement_replaces_what_the_analysis_concluded(kind, counts):
     log.update(920, 100, "-net0 virtio,bridge=vmbr0")
     document = make_document(log.analyze())
     brief = brief_of(add_annotations(document, [Annotation(None, "A typo.", document.summary.incident, kind)]))
-    assert (len(brief.change), len(brief.fix)) == counts
+    assert (len(on_top(brief, "trigger", "cause")), len(on_top(brief, "fix"))) == counts
 
 
 def test_guests_that_run_again_keep_the_urgency_of_saving_their_data():
     brief = brief_of(make_document(recording_case("ha-local-directory")))
-    assert (brief.status, brief.next_step.protects_data) == ("unknown", True)
-    assert "data at risk" in brief.status_heading
-    assert brief_of(make_document(recording_case("collected-before-fence"))).status_heading.startswith("Ongoing")
+    (step,) = on_top(brief, "next_step")
+    assert (brief.story.outcome.status, protects_data(brief, step)) == ("unknown", True)
+    assert "data at risk" in brief.status()
+    assert brief_of(make_document(recording_case("collected-before-fence"))).status().startswith("Ongoing")
 
 
 def test_a_data_loss_is_stated_once_and_a_repeated_step_is_marked():
     document = make_document(recording_case("both-copies-run-collected"))
     brief = brief_of(document)
     assert [alert.label for alert in brief.alerts] == ["Data loss"]
-    assert "lost data" not in " ".join(brief.headline)
+    assert "lost data" not in " ".join(statement.text for statement in (brief.title, *brief.lead))
     assert ["twice" in step.text for step in brief.steps if "704-0" in step.text] == [True]
 
 
 def test_a_later_restart_does_not_hide_the_starts_that_ended_the_outage():
     document = make_document(recording_case("ha-local-directory"))
-    brief = brief_of(document)
     response = tell_report(document).lead.response
     last = response[-1]
     response[:] = [
@@ -117,4 +127,4 @@ def test_a_later_restart_does_not_hide_the_starts_that_ended_the_outage():
         replace(last, short="Last starts.", routine=True, result="ended"),
         replace(last, short="A restart.", result="unknown"),
     ]
-    assert [step.text for step in brief.steps] == ["Last starts.", "A restart."]
+    assert [step.text for step in brief_of(document).steps] == ["Last starts.", "A restart."]

@@ -1,7 +1,6 @@
 """A report credits only what ended an outage, says why it lasted, and counts what a takeover by hand lost."""
 
 import pytest
-from msgspec.structs import replace
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, RepairLog, failed_start
@@ -9,11 +8,6 @@ from support.checks.case_facts import leading_incident
 from support.recordings.index import recording_path
 from support.recordings.unpacking import unpack
 from support.shared_cases import recording_case, shared_case
-
-from pveforensics.case.document import make_document
-from pveforensics.report.html import report_html
-from pveforensics.report.response import FIRST_SCREEN_STEPS
-from pveforensics.report.story.compose import ToldReport
 
 POWER_CUT = "power-cut-one-node-returns"
 FROZEN_NAS = "nas-frozen-wrong-node-rebooted"
@@ -134,14 +128,6 @@ def test_a_shared_disk_of_a_guest_that_ran_twice_needs_a_check_although_its_repl
 def test_the_start_of_one_double_run_does_not_date_a_later_one():
     (text,) = (sentence.text for sentence in recording_case(TAKEOVER).summary.narrative if "23:08:11" in sentence.text)
     assert text.startswith("Starting at")
-
-
-@pytest.mark.parametrize(("surplus", "is_folded"), [(1, False), (2, True)])
-def test_the_page_does_not_fold_a_single_step(surplus, is_folded):
-    report = ToldReport(make_document(recording_case(TAKEOVER)))
-    step = report.lead.response[0]
-    report.lead.response[:] = [replace(step, text=f"Step {number}.") for number in range(FIRST_SCREEN_STEPS + surplus)]
-    assert (f"<summary>{surplus} more action" in report_html(report)) == is_folded
 
 
 def step_at(log, second):

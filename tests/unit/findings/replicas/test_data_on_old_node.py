@@ -8,7 +8,7 @@ from pveforensics.case.document import case_document
 from pveforensics.case.schema import Document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
-from pveforensics.report.unavailable import impact_sentence
+from pveforensics.report.story.compose import ToldReport
 
 DISK = "rpool/data/vm-100-disk-0"
 GUID = "1111111111111111111"
@@ -158,10 +158,10 @@ def test_a_comparison_says_whether_the_data_was_saved(renamed, status):
 
 
 @pytest.mark.parametrize("renamed", [snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID), ""])
-def test_the_impact_says_whether_the_newer_data_is_preserved(renamed):
+def test_the_story_says_whether_the_newer_data_is_preserved(renamed):
     analyzed = case(configured(alpha__zfs=renamed + RAN_BACK))
-    (row,) = msgspec.convert(case_document(analyzed), Document).impact
-    assert ("newer data is preserved on alpha" in impact_sentence(row)) is bool(renamed)
+    story = " ".join(statement.text for statement in ToldReport(case_document(analyzed)).story.statements)
+    assert ("newer data is preserved on alpha" in story) is bool(renamed)
 
 
 def test_the_cautions_name_every_volume_of_guests_that_were_recovered_on_one_node():
