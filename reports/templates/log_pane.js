@@ -70,6 +70,8 @@
       update();
       keepPosition();
     });
+    // A browser that restores the switches after a reload sends no input event.
+    addEventListener("pageshow", update);
     for (const button of findAll("button")) {
       button.addEventListener("click", () => box.scrollBy(0, button.value * box.clientHeight * 0.8));
     }
