@@ -40,7 +40,7 @@ def _fact_row(report: ToldReport, fact: schema.KeyFact) -> Row:
 def quote_stored_summary(report: ToldReport, incident: str) -> Fold:
     """Return the sentences that an earlier release wrote, because a story has room for only some of them."""
     summary = report.summaries.get(incident)
-    rows = []
+    rows: list[Row] = []
     if report.doc.stories is None:
         rows += _stored_result(report) if incident == report.lead_id else ()
         rows += _stored_incident(report, summary) if summary else ()

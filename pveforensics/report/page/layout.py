@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Criticality, Status
+from pveforensics.model import Criticality, Status, join_names
 from pveforensics.model.basics import severity_rank
-from pveforensics.model.wording import count_words, join_names
+from pveforensics.model.wording import count_words
 from pveforensics.report import details
 from pveforensics.report.drawing.incident import draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
@@ -79,7 +79,8 @@ class Page:
         if drawn is None or not drawn.plots:
             return False
         story = self._report.story
-        cited = {key for claim in (*story.statements, *story.impact) for key in claim.evidence}
+        cited = {key for statement in story.statements for key in statement.evidence}
+        cited.update(key for row in story.impact for key in row.evidence)
         has_row = any(drawn.source.guest in row.subjects for row in story.impact)
         return has_row or (drawn.source.notable and not cited.isdisjoint(drawn.source.evidence))
 
