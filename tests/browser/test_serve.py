@@ -178,7 +178,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     page.get_by_label("Ticket number").fill("INC-7")
     with page.expect_download() as download:
         page.get_by_role("button", name="Save").click()
-    assert download.value.suggested_filename == "incident-report-INC-7.html"
+    assert download.value.suggested_filename == "incident-brief-INC-7.html"
 
     page.goto(site.url)
     check_accessibility(page)
