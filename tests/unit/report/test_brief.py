@@ -162,6 +162,12 @@ def test_a_notice_quotes_no_line_about_another_guest():
 
 def test_the_brief_of_a_recording_is_static_and_has_no_account_or_client():
     document = make_document(recording_case("access-log-owned-by-root-after"))
+    # Without its short form, a step tells who was logged in.
+    incidents = [
+        replace(incident, response=[replace(step, short="") for step in incident.response])
+        for incident in document.summary.incidents
+    ]
+    document = replace(document, summary=replace(document.summary, incidents=incidents))
     assert "root was logged in from 10.170.0.1" in report_html(document)
     page = brief_html(document)
     assert re.findall(r"\broot\b|10\.170\.0\.1\b", text_of(page)) == []
