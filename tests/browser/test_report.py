@@ -158,7 +158,7 @@ def test_the_line_of_a_hazard_to_data_opens_its_repair(open_report, script):
     other = schema.Finding(id="f-other", title="Pool attic failed")
     steps = [schema.RepairStep(text="Copy the disk.")]
     hazard = schema.Repair(
-        id="save", goal="Save it.", stage="data", findings=[other.id], guests=["vm:777"], steps=steps
+        id="save", goal="Save it.", immediate=True, stage="data", findings=[other.id], guests=["vm:777"], steps=steps
     )
     page = open_report(replace(report, findings=[*report.findings, other], repairs=[hazard]), script=script)
     step = page.get_by_text("Copy the disk.").first
