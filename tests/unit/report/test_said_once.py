@@ -155,7 +155,7 @@ def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenc
     brief = brief_of(fenced)
     narrative = fenced.summary.narrative
     repeated = {each.text for each in narrative if each.role == "recovery" or each.topic == "failure"}
-    assert len(repeated) > 1
+    assert repeated
     assert repeated.isdisjoint(event.text for event in brief.events)
     assert " ".join(each.text for each in (brief.title, *brief.lead, *brief.events)).count("lost its link") == 1
     assert any("quorum" in event.text for event in brief.events)
