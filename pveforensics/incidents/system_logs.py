@@ -3,6 +3,7 @@
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Case, SourceInfo
 from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
+from pveforensics.sources.task_types import TASK_PANEL
 
 _OTHER_LOG = LazyPattern(
     r"(?:^|/)(?:UPID:|systemctl-status\.txt"
@@ -17,5 +18,5 @@ def lacks_system_logs(case: Case) -> bool:
 
 
 def _may_be_system_log(source: SourceInfo) -> bool:
-    is_log_of_node = bool(source.format) and source.kind != GUEST_LOG
+    is_log_of_node = bool(source.format) and source.kind not in (GUEST_LOG, TASK_PANEL)
     return is_log_of_node and not _OTHER_LOG.search(source.path)

@@ -14,7 +14,13 @@ from pveforensics.outages.observers.hung_backups import observe_hung_backups
 from pveforensics.outages.observers.jobs import observe_jobs
 from pveforensics.outages.observers.locks import observe_stale_locks
 from pveforensics.outages.observers.logins import observe_logins
-from pveforensics.outages.observers.logs import observe_backups, observe_ha, observe_tasks, observe_units
+from pveforensics.outages.observers.logs import (
+    observe_backups,
+    observe_ha,
+    observe_listed_tasks,
+    observe_tasks,
+    observe_units,
+)
 from pveforensics.outages.observers.memory import observe_killed_processes
 from pveforensics.outages.observers.output import observe_output
 from pveforensics.outages.observers.pauses import observe_pauses
@@ -28,6 +34,7 @@ from pveforensics.outages.views import close_failed_jobs, states_of_outages
 
 OBSERVERS = (
     observe_tasks,
+    observe_listed_tasks,
     observe_ha,
     observe_units,
     observe_backups,

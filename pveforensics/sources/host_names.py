@@ -10,6 +10,7 @@ from itertools import chain, groupby, pairwise
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.readings import MatchedLine, ScannedLog
+from pveforensics.sources.task_types import TASK_PANEL
 from pveforensics.timebase import DAY, SECOND
 
 NAMED = "host_named"
@@ -133,8 +134,10 @@ def _restarts_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:
 def find_machines(scan: ScannedLog) -> set[str]:
     """Return the hosts whose cluster daemons alternate in the log, however few lines they have.
 
-    Alternation proves that they are different machines, unless a rename was reverted.
+    Alternation proves that they are different machines, unless a rename was reverted. So does the Tasks panel.
     """
+    if TASK_PANEL in scan.programs:
+        return set(scan.hosts)
     reverted = _find_reverted_names([record for record in scan.records if record.host and record.stamp is not None])
     writers = (record.host for record in scan.records if record.program in _CLUSTER_DAEMONS and record.host)
     turns = [host for host, _ in groupby(reverted.get(writer, writer) for writer in writers)]

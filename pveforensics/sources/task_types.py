@@ -124,6 +124,9 @@ _OTHERS = "hamigrate hastart hastop move_volume qmconfig qmigrate qmmove qmreset
 GUEST_TASKS = frozenset((*_OTHERS.split(), *(f"{tool}{verb}" for tool in ("qm", "vz") for verb in _OF_BOTH.split())))
 """These tasks act on a guest. People often name a copy of a task log after the task type."""
 
+TASK_PANEL = "pve-tasks"
+"""The program in the log lines that are made from the rows of the Tasks panel, and the kind of their file."""
+
 ABORTED = ("interrupted by signal", "received interrupt")
 """The errors with which a task ends when it is stopped."""
 

@@ -2,7 +2,7 @@
 - id: task-listed-error
   kind: task.listed_error
   says: The task list of the web interface shows a failed task.
-  match: '(?:^|\s)(?P<user>[\w.-]+@[\w.!-]+)\s+(?P<gtype>VM|CT) (?P<vmid>\d{3,9}) - (?P<action>[A-Z][\w ]*?)\s+Error: (?P<reason>\S.*)'
+  match: '(?:^|\s)(?:(?P<user>[\w.@-]+@[\w.!-]+)\s+)?(?:(?P<gtype>VM|CT)|VM/CT|HA) (?P<vmid>\d{3,9}) - (?P<action>[^\W\d][\w ()]*?)\s+Error: (?P<reason>\S.*)'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:www/manager6/dc/Tasks.js'
   severity: notice
@@ -14,8 +14,34 @@
         vmid: '610'
         action: 'Reboot'
         reason: 'VM quit/powerdown failed'
+    - line: 'Apr 11 10:41:07 alpha pve-tasks: root@pam  VM/CT 610 - Backup  Error: job errors'
+      fields: {user: 'root@pam', vmid: '610', action: 'Backup', reason: 'job errors'}
   not:
     - 'Apr 11 10:39:42  alpha  root@pam  VM 610 - Start  OK'
+- id: task-listed-error-of-node
+  kind: task.listed_error
+  says: The task list of the web interface shows a failed task that names no guest.
+  match: '(?:^|\s)(?P<user>[\w.@-]+@[\w.!-]+)  (?P<action>[A-Z][\w ()/.@-]{1,80}?)  Error: (?P<reason>\S.*)'
+  versions: PVE 4-9
+  source: 'proxmox/pve-manager:www/manager6/dc/Tasks.js'
+  severity: notice
+  samples:
+    - line: 'Apr 11 02:14:09 alpha pve-tasks: root@pam  Backup Job  Error: job errors'
+      fields: {user: 'root@pam', action: 'Backup Job', reason: 'job errors'}
+  not:
+    - 'Apr 11 02:14:09 alpha pve-tasks: root@pam  Backup Job  OK'
+- id: task-listed-success
+  kind: task.listed_success
+  says: The task list of the web interface shows a successful task of a guest.
+  match: '(?:^|\s)(?:(?P<gtype>VM|CT)|VM/CT|HA) (?P<vmid>[0-9]{3,9}) - (?P<action>[^\W\d]\w*)  OK$'
+  versions: PVE 4-9
+  source: 'proxmox/pve-manager:www/manager6/dc/Tasks.js'
+  severity: info
+  samples:
+    - line: 'Apr 11 10:39:42 alpha pve-tasks: root@pam  VM 610 - Start  OK'
+      fields: {gtype: 'VM', vmid: '610', action: 'Start'}
+  not:
+    - 'Apr 11 10:39:42 alpha pve-tasks: root@pam  VM 610 - Start  Unknown'
 - id: unlock-executed
   kind: lock.manual_unlock
   says: A user manually removed the lock from a guest.

@@ -25,6 +25,8 @@
   verdict: trouble
   diagnose: [failed-tasks]
   rules: [task-failed]
+- kinds: [task.listed_success]
+  verdict: harmless
 - kinds: [backup.job_end]
   where: {result: successfully}
   means: A backup job finished successfully.

@@ -28,6 +28,8 @@ def container_numbers(view: TimelineIndex) -> frozenset[str]:
                 numbers.add(sid[3:])
             elif _is_task_of_containers(event.fields.get("type", "")):
                 numbers.add(event.fields.get("tid", ""))
+        listed = view.events_of(node, "task.listed_error", "task.listed_success")
+        numbers.update(row.fields["vmid"] for row in listed if row.fields.get("gtype") == "CT")
     for dump in view.timeline.snapshots:
         numbers.update(_containers_in_output(dump))
     return frozenset(numbers - {""})

@@ -62,6 +62,17 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
             yield Observation(Capability(Aspect.WORK, event.program, event.node), at, None, event.evidence[:1])
 
 
+def observe_listed_tasks(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the successes in a copy of the Tasks panel. Its times are those of a browser, so they end only its errors."""
+    for at, row in view.events_of_all("task.listed_success"):
+        action, vmid = row.fields["action"], row.fields["vmid"]
+        if guest_type := row.fields.get("gtype", "").lower():
+            task = Capability(Aspect.TASK, f"{action}:{guest_type}:{vmid}")
+        else:
+            task = Capability(Aspect.TASK, f"{action}:{vmid}", row.node)
+        yield Observation(task, at, None, row.evidence[:1])
+
+
 def _end_of_earlier_lock(view: TimelineIndex, task: NodeTask) -> Iterator[Observation]:
     """Yield that a VM had no lock when the migration began that left its present one."""
     if task.type == BEGINS_ONLY_UNLOCKED and task.start and task.start == find_lasting_lock(view, task.guest):

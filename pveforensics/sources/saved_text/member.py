@@ -32,6 +32,7 @@ from pveforensics.sources.saved_text import (
     side_by_side,
     stamp_forms,
     table_exports,
+    task_tables,
     typography,
     wrapped_lines,
 )
@@ -109,6 +110,7 @@ _CONVERTERS = frozenset(
         panic_screens,
         printed_objects,
         table_exports,
+        task_tables,
         journal_entries,
     )
 )
@@ -214,10 +216,10 @@ def _plan_restoration(lines: list[str], mtime: float | None) -> _Restoration:
         outer += printed
         inner, records = _undo_changes((JournalEntries().find_change,), lines)
         is_journal = bool(inner)
-        finders = (
-            (line_order.find_change,) if is_journal else (NumericDates(mtime).find_change, *EXPORTS, *WITHIN_LINES)
-        )
-        conversions, lines = _undo_changes(finders, records)
+        if is_journal:
+            conversions, lines = _undo_changes((line_order.find_change,), records)
+        else:
+            conversions, lines = _undo_export(records, mtime)
         if conversions and not problems and not is_journal:
             problems = cut_lines.problems_of_cut_lines(records, of_export=True)
         inner += conversions
@@ -227,6 +229,15 @@ def _plan_restoration(lines: list[str], mtime: float | None) -> _Restoration:
         inner += cleanups
     problems = problems or cut_lines.problems_of_cut_messages(lines, of_export=bool(inner))
     return _Restoration(outer + inner, problems)
+
+
+def _undo_export(lines: list[str], mtime: float | None) -> tuple[list[LineChange], list[str]]:
+    """Return the changes that turn an export into log lines, with those lines. A task list needs no further ones."""
+    dates, lines = _undo_changes((NumericDates(mtime).find_change,), lines)
+    conversions, lines = _undo_changes((task_tables.TaskTable().find_change,), lines)
+    if not conversions:
+        conversions, lines = _undo_changes((*EXPORTS, *WITHIN_LINES), lines)
+    return dates + conversions, lines
 
 
 def _undo_changes(forms: Iterable[FindChange], lines: list[str]) -> tuple[list[LineChange], list[str]]:

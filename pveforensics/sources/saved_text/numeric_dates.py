@@ -13,9 +13,12 @@ from pveforensics.timebase import DAY, SECOND
 
 _DATE = LazyPattern(
     r"(?<![^\"',;|\t\[(=>])(?P<first>0?[1-9]|[12]\d|3[01])(?P<by>\\?/|[.-])(?P<second>0?[1-9]|[12]\d|3[01])(?P=by)(?P<year>\d{4}|\d\d)(?P<gap>,? +|[\"']?[,;\t][\"']?)"
-    r"(?P<hour>\d{1,2}):(?P<minute>\d\d)(?::(?P<rest>\d\d(?:[.,]\d{1,9})?))?(?: ?(?P<half>[AaPp])\.?[Mm]\b\.?)?"
+    r"(?P<hour>\d{1,2}):(?P<minute>\d\d)(?::(?P<rest>\d\d(?:[.,]\d{1,9}(?!\d|[./-]\d\d?[./-]\d))?))?(?: ?(?P<half>[AaPp])\.?[Mm]\b\.?)?"
 )
-"""This matches only at the start of a line or field, because a BMC writes month-first dates after a label."""
+"""This matches only at the start of a line or field, because a BMC writes month-first dates after a label.
+
+A comma after the seconds begins no fraction if the next column is another date.
+"""
 _STAMP = LazyPattern(r"\W{0,2}(?:<\d{1,3}>)?(?:1 )?(?:\d{4}-\d\d-\d\d|[A-Z][a-z]{2} [ \d]\d )")
 _USUAL_AGE_DAYS = 3
 """A log is usually saved within this many days of its last line."""

@@ -1,9 +1,9 @@
 id: listed-task-failed
 class: task_failure
-title: "The {task.fields.action} task of {guests}[[ on {node}]] failed"
-summary: "The {task.fields.action} task of {guests}[[ on {node}]] failed: “{task.fields.reason}”."
+title: "The {task.fields.action} task[[ of {guests}]][[ on {node}]] failed"
+summary: "The {task.fields.action} task[[ of {guests}]][[ on {node}]] failed: “{task.fields.reason}”."
 headline:
-  subject: "The {task.fields.action} task of {guests}[[ on {node}]]"
+  subject: "The {task.fields.action} task[[ of {guests}]][[ on {node}]]"
   says: "failed"
   detail: "{task.fields.reason}"
 check: "Errors in the task list"
@@ -16,13 +16,13 @@ confidence: 0.95
 per: node
 merge: 1m
 find:
-  - {as: task, event: task.listed_error, on: same}
+  - {as: task, event: task.listed_error, where: {action: {lacks: [Console, Shell, Update package database]}, reason: {lacks: [interrupted by signal, received interrupt]}}, on: same}
   - {as: known, absence: {state: task.failed, where: {guest: {contains: "{task.fields.vmid}"}}, on: same, between: [task.start - 2m, task.start + 10m]}, coverage: best_effort}
-guests: "{task.fields.gtype}:{task.fields.vmid}"
+guests: "vm:{task.fields.vmid}"
 diagnose:
   - text: "Find the failed task, then run `pvenode task log` with its UPID to see the complete log"
     on: "{node}"
-    command: "pvenode task list --errors 1 --limit 10 --vmid {task.fields.vmid}"
+    command: "pvenode task list --errors 1 --limit 10[[ --vmid {task.fields.vmid}]]"
 avoid: []
 fix: []
 why: |

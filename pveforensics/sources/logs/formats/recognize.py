@@ -8,6 +8,7 @@ from typing import NamedTuple
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import is_binary
 from pveforensics.sources.logs.formats.line_reader import LineReader
+from pveforensics.sources.task_types import TASK_PANEL
 
 HEAD = 65_536
 """The number of bytes at the beginning of a file that are used to recognize it."""
@@ -65,6 +66,8 @@ def _kind(kind: str, text: str, path: str) -> str:
     # The substring tests spare most texts a search of every line.
     if ("Active: " in text or "Loaded: " in text) and len(_STATUS.findall(text)) >= 2:
         return "systemctl-status"
+    if f" {TASK_PANEL}: " in text:
+        return TASK_PANEL
     name = path.rpartition("/")[2].lower()
     if kind in ("syslog", "journal"):
         if ("-- " in text and _MARKS.search(text)) or "journal" in name:

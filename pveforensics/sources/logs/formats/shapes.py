@@ -16,7 +16,7 @@ _PID = r"\[(?:(?P<pid>\d{1,10})|[.…*xX]{1,10}|<?[Pp][Ii][Dd]>?)\]"
 """A PID in brackets, which some people mask."""
 
 # Programs that log without a PID. Knowing them distinguishes a missing host from the first word of a message.
-_WITHOUT_PID = r"kernel|systemd|corosync|pmxcfs|pve-ha-lrm|pve-ha-crm|watchdog-mux|pvestatd|pvedaemon|pveproxy|pvescheduler|rsyslogd"
+_WITHOUT_PID = r"kernel|systemd|corosync|pmxcfs|pve-ha-lrm|pve-ha-crm|watchdog-mux|pvestatd|pvedaemon|pveproxy|pvescheduler|pve-tasks|rsyslogd"
 
 # The usual header is `host program[pid]: message`. A masked host appears in brackets.
 _HEAD = rf" +(?P<host>{_HOST}|(?:\[[\w .-]{{1,30}}\]|<[\w .-]{{1,30}}>)(?= (?:\S{{1,64}}\[\d+\]|{_WITHOUT_PID}):)) (?P<prog>{_PROGRAM})(?:{_PID})?{_MESSAGE}"
