@@ -105,7 +105,7 @@ class RepairGate:
 
     def _is_confirmed(self, need: Need) -> bool:
         """Return whether a failure is known to last. A need without findings comes from the collected state."""
-        return not need.findings or any(finding.id in self._ongoing for finding in need.findings)
+        return need.is_collected or not need.findings or any(finding.id in self._ongoing for finding in need.findings)
 
     def _health_of_need(self, need: Need, procedure: Procedure) -> Health:
         """Return the health of what a repair restores. A need can outlast its findings, as an HA error state does."""

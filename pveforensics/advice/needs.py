@@ -27,6 +27,8 @@ class Need(Struct, frozen=True, eq=False):
     """The stage, if it is not that of the procedure."""
     conditions: Sequence[PlanCondition] = ()
     """What the state means for the steps of a plan, such as `not unlocked 100`."""
+    is_collected: bool = False
+    """Whether the collected state still shows it, however long ago its findings were last logged."""
     unsaved: UnsavedData | None = None
     check: "Need | None" = None
     """What is printed in place of the repair, because the bundle does not show whether that is still needed."""

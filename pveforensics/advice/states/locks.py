@@ -65,6 +65,7 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
         guests=(guest,),
         settles=(guest,) if is_incomplete or (refused_starts and may_be_stopped) else (),
         conditions=(PlanCondition(ConditionKind.UNLOCKED, guest.partition(":")[2], holds=False),),
+        is_collected=lock.state == "set",
     )
 
 

@@ -58,6 +58,24 @@ def blocking_locks(view: TimelineIndex, node: str) -> list[Interval]:
     return episodes.close()
 
 
+def has_outlived_its_task(view: TimelineIndex, node: str, vmid: str, lock: str) -> bool:
+    """Return whether a complete log shows a guest's lock without a task, both at its last refusal and at the end."""
+    refusals = [met for met in _refusals_by_vmid(view, node).get(vmid, ()) if met.fields["lock"] == lock]
+    if not refusals or refusals[-1].fields["held"] != "no" or refusals[-1].fields["closed_by"] == ClosedBy.LAST_MESSAGE:
+        return False
+    end = view.last_sign(node)
+    if end is None or _lock_holder(view, node, vmid, lock, end) != "no":
+        return False
+    # The backup of a container also takes the locks of its temporary snapshot.
+    spans = (span for kind in (lock, "backup") for span in _task_spans(view, node, vmid, kind))
+    return all(ended_us < end.us for _, ended_us in spans)
+
+
+@remembered
+def _refusals_by_vmid(view: TimelineIndex, node: str) -> Mapping[str, list[Interval]]:
+    return group_by_key((met.fields["vmid"], met) for met in blocking_locks(view, node))
+
+
 def may_have_been_locked_again(
     view: TimelineIndex, node: str, vmid: str, lock: str, first: Instant, last: Instant
 ) -> bool:

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.lock_holders import find_lock_setter, lock_in_error, nodes_of_lock, was_refused
+from pveforensics.history.jobs.lock_refusals import has_outlived_its_task
 from pveforensics.history.jobs.tasks import (
     SETTERS,
     NodeTask,
@@ -189,7 +190,8 @@ def _without_running_task(view: TimelineIndex, guest: Guest, attempts: Sequence[
     """Judge a lock for which no running task was found. It is stale only if the bundle would show such a task."""
     home, last = guest.current_node, find_lock_setter(view, guest)
     has_active_list = any(_has_active_list(view, node) for node in nodes_of_lock(view, guest))
-    if not has_active_list and not any(_is_logged_since(view, home, task) for task in (last, *attempts)):
+    is_logged = any(_is_logged_since(view, home, task) for task in (last, *attempts))
+    if not (has_active_list or is_logged or has_outlived_its_task(view, home, guest.vmid, guest.lock)):
         why = f"the list of running tasks (/var/log/pve/tasks/active) of {home} is not in the bundle"
         return _LockHolder("unknown", why)
     return _LockHolder("no", "task_ended" if last is not None else "no_task", last)
