@@ -179,6 +179,7 @@ _FIELD_FINDERS = (
     own_services.find_logged_guests,
     services.find_idle_services,
     services.find_sdn_users,
+    removed_storages.find_failed_cleanups,
     lost_votes.find_failed_qdevice_clients,
     backup_runs.find_guests_of_failed_jobs,
     departed_guests.find_stopped_guests,

@@ -8,10 +8,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import GuestChangeKind, changes_by_guest
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.jobs.tasks import NodeTask, all_tasks
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks, task_logs_by_upid
 from pveforensics.history.storage.silenced_polls import SLOW_ROUND_S
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -31,6 +32,11 @@ _IDS_OF_TASKS: Mapping[str, Callable[[Storage], str]] = {
     "cephdestroyfs": lambda storage: storage.options.get("fs-name", "cephfs") if storage.type == "cephfs" else "",
 }
 """The ID that each type of task has if it destroys a storage."""
+_ERROR_OF_CLEANUP = LazyPattern(r"error wiping |(?:delete|update) storage failed")
+"""The entry in storage.cfg is removed and the disks are wiped only after the storage has been destroyed."""
+_ERROR_AFTER_THIN_POOL = LazyPattern(r"volume group '[^']+' still in use|unable to remove volume group")
+_INSTALLED_STORAGES = {"pve-data": "local-lvm"}
+"""The IDs that the installer gives to the storages on its pools."""
 _NAME = LazyPattern(r"[\w./-]+")
 _REFUSED_IN_USE = ("lvmremove", "lvmthinremove", "zfsremove")
 """LVM and ZFS do not destroy a volume that is open."""
@@ -38,8 +44,8 @@ _REFUSED_IN_USE = ("lvmremove", "lvmthinremove", "zfsremove")
 
 def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `storage:<id>@<n>` destroyed, until what failed without the storage works again. It cites those failures."""
-    removals = [task for task in all_tasks(view) if task.type in _IDS_OF_TASKS and task.tid and task.has_succeeded]
-    for removal in removals:
+    attempts = (task for task in all_tasks(view) if task.type in _IDS_OF_TASKS and task.tid)
+    for removal in (task for task in attempts if _has_destroyed(view, task)):
         for storage in _storages_of(view, removal):
             # Without guests, errors that have ended only show the order in which somebody retired the storage.
             is_used = bool(_affected_guests(view, removal, storage))
@@ -50,15 +56,70 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
                 yield _as_destroyed(view, removal, storage, errors, starts, erased)
 
 
+def _has_destroyed(view: TimelineIndex, removal: NodeTask) -> bool:
+    """Return whether a task got as far as to destroy its storage. It also fails if only the cleanup after that does."""
+    if removal.has_succeeded or _ERROR_OF_CLEANUP.search(removal.status):
+        return True
+    if removal.type != "lvmthinremove":
+        return False
+    is_logged = any(removal.tid.endswith(f"-{volume}") for volume in _removed_volumes(view, removal))
+    return is_logged or _ERROR_AFTER_THIN_POOL.search(removal.status) is not None
+
+
+def find_failed_cleanups(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield `failed_part` for the failed removals that had destroyed their storage all the same."""
+    failures = (task for task in all_tasks(view) if task.type in _IDS_OF_TASKS and not task.has_succeeded)
+    upids = {f"UPID:{task.upid}:{task.user}:" for task in failures if _has_destroyed(view, task)}
+    for position, task in enumerate(intervals):
+        if task.qualified_state == "task.failed" and task.fields["upid"] in upids:
+            yield position, {"failed_part": "cleanup"}
+
+
+def _removed_volumes(view: TimelineIndex, removal: NodeTask) -> set[str]:
+    logs = task_logs_by_upid(view, removal.node).get(removal.upid, ())
+    return {volume for log in logs for volume in log.fields.get("removed_volumes", "").split()}
+
+
 def _storages_of(view: TimelineIndex, removal: NodeTask) -> list[Storage]:
-    """Return the storages that a task destroyed. It can also delete their entry, which has the name of the pool."""
-    configured = setup_of(view).storages_on(removal.node, removal.start)
+    """Return the storages that a task destroyed. It can also have deleted their entries."""
+    setup = setup_of(view)
+    configured = setup.storages_on(removal.node, removal.start)
     if own := [storage for storage in configured if _IDS_OF_TASKS[removal.type](storage) == removal.tid]:
         return own
+    names = {*_usual_ids(removal), *_storages_of_removed_disks(view, removal)}
+    return [Storage(name, "") for name in sorted(names.difference(storage.id for storage in configured))]
+
+
+def _usual_ids(removal: NodeTask) -> Iterator[str]:
+    """Yield the IDs that the web interface or the installer gives to the storage on what a task destroyed."""
+    yield removal.tid
+    if removal.type != "lvmthinremove":
+        return
+    if removal.tid in _INSTALLED_STORAGES:
+        yield _INSTALLED_STORAGES[removal.tid]
+    elif name := _name_of_thin_pool(removal.tid).partition("/")[2]:
+        yield name
+
+
+def _name_of_thin_pool(tid: str) -> str:
+    """Return `pve/data` for `pve-data`, or the ID as it is if either name may have the hyphen."""
     # The web interface gives a thin pool and its volume group the same name.
-    name = removal.tid[: len(removal.tid) // 2]
-    name = name if removal.tid == f"{name}-{name}" else removal.tid
-    return [] if any(storage.id == name for storage in configured) else [Storage(name, "")]
+    half = tid[: len(tid) // 2]
+    if tid == f"{half}-{half}":
+        return f"{half}/{half}"
+    return tid.replace("-", "/") if tid.count("-") == 1 else tid
+
+
+def _storages_of_removed_disks(view: TimelineIndex, removal: NodeTask) -> set[str]:
+    """Return the storages of the guest disks that the log of a task lists. Two disks can have the same name."""
+    setup = setup_of(view)
+    defined = setup.storages(removal.start).value
+    volumes = _removed_volumes(view, removal)
+    if not defined or not volumes:
+        return set()
+    disks = (disk for guest in setup.guest_ids for disk in setup.disks(guest, removal.start).or_else(()))
+    by_name = group_by_key((disk.volume, disk.storage) for disk in disks if disk.volume in volumes)
+    return {storages[0] for storages in by_name.values() if len(storages) == 1}.difference(defined)
 
 
 def _first_errors(intervals: Sequence[Interval], removal: NodeTask, storage: Storage) -> list[Interval]:
@@ -185,10 +246,11 @@ def _as_destroyed(
     ends += (_next_start(view, start.fields["guest"], start.start.us) for start in starts if start.start)
     end = max(filter(None, ends)) if all(ends) else None
     users = " ".join(_affected_guests(view, removal, storage))
+    thin_pool = storage.thin_pool or _name_of_thin_pool(removal.tid)
     fields = {
         "storage": storage.id,
         "type": removal.type,
-        "name": (storage.thin_pool or storage.id) if removal.type == "lvmthinremove" else removal.tid,
+        "name": thin_pool if removal.type == "lvmthinremove" else removal.tid,
         "actor": removal.user,
         "guests": users,
         "erased_guests": " ".join(erased),

@@ -1,15 +1,16 @@
 id: task-failed
 class: task_failure
-title: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]]"
-summary: "{task.fields.type}[[ of {guests}]] failed[[ on {node}]][[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
+title: "{task.fields.type}[[ of {guests}]] {task.fields.failed_part}[[ on {node}]]"
+summary: "{task.fields.type}[[ of {guests}]] {task.fields.failed_part}[[ on {node}]][[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]]"
 headline:
   subject: "{task.fields.type}[[ of {guests}]]"
-  says: "failed[[ on {node}]]"
+  says: "{task.fields.failed_part}[[ on {node}]]"
   detail: "[[{task.fields.reason}]]"
 check: "Other failed tasks"
 course: event
 impact: {effect: unknown, text: "Task failed"}
 phrases:
+  task.fields.failed_part: {"": failed, "*": failed, cleanup: "was carried out, but its cleanup failed"}
   task.fields.type:
     # The types and their names are those of the GUI (proxmox/pve-manager:www/manager6/Utils.js).
     "": A task
@@ -139,6 +140,7 @@ fix:
   - text: "Run the task[[ of {guests}]] again once the cause is fixed"
     aim: restore
     explained: true
+    where: {failed_part: {not: cleanup}}
 why: |
   A failed operation may have been carried out only in part. If it ran as a task, its log shows the completed steps.
 not_to_confuse:

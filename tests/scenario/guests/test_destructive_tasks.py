@@ -162,3 +162,57 @@ def test_a_file_system_that_no_longer_exists_needs_no_resize(later, is_left):
     log.run(200, 202, "resize", 200, output=["Failed to update the container's filesystem: resize2fs failed"])
     log.run(300, 302, later, 200)
     assert bool(fields_of(log.analyze(), "partial")) is is_left
+
+
+ONLY_LOCAL = "dir: local\n\tpath /var/lib/vz\n"
+NO_STORAGE = "storage 'fast' does not exist"
+REMOVED = ['  Logical volume "vm-100-disk-0" successfully removed.', '  Logical volume "thin" successfully removed.']
+
+
+@pytest.mark.parametrize(
+    ("kind", "name", "status", "output", "pool"),
+    [
+        ("lvmthinremove", "ssd-fast", "volume group 'ssd' still in use", [], "ssd/fast"),
+        ("lvmthinremove", "ssd-thin", "got timeout", REMOVED, "ssd/thin"),
+        ("lvmthinremove", "ssd-thin", "OK", REMOVED, "ssd/thin"),
+        ("lvmremove", "ssd", "error wiping '/dev/sdb': dd: Input/output error", REMOVED[:1], "ssd"),
+        ("zfsremove", "fast", "error wiping '/dev/sdb': wipefs: Device or resource busy", [], "fast"),
+    ],
+)
+def test_a_removal_whose_cleanup_fails_has_destroyed_its_storage(kind, name, status, output, pool):
+    log = stopped_vm(WITH_DISK)
+    log.others["alpha/etc/pve/storage.cfg"] = ONLY_LOCAL
+    log.run(200, 202, kind, name, status, output=output)
+    log.run(800, 801, "qmstart", 100, NO_STORAGE)
+    found = log.analyze()
+    (loss,) = fields_of(found, "destroyed")
+    assert (loss["storage"], loss["name"], loss["erased_guests"]) == ("fast", pool, "vm:100")
+    assert found.repairs[0].procedure == "destroyed-storage"
+    failed_parts = [task.get("failed_part") for task in fields_of(found, "failed") if task["type"] == kind]
+    assert failed_parts == ([] if status == "OK" else ["cleanup"])
+
+
+def test_the_thin_pool_of_the_installer_is_that_of_local_lvm():
+    log = stopped_vm(WITH_DISK.replace("fast:", "local-lvm:"))
+    log.others["alpha/etc/pve/storage.cfg"] = ONLY_LOCAL
+    log.run(200, 202, "lvmthinremove", "pve-data")
+    log.run(800, 801, "qmstart", 100, "storage 'local-lvm' does not exist")
+    assert [(loss["storage"], loss["name"]) for loss in fields_of(log.analyze(), "destroyed")] == [
+        ("local-lvm", "pve/data")
+    ]
+
+
+@pytest.mark.parametrize(
+    ("name", "status", "output"),
+    [
+        ("ssd-fast", "command 'lvremove -y ssd/fast' failed: exit code 5", ["  Logical volume ssd/fast in use."]),
+        ("ssd-thin", "volume group 'ssd' still in use", REMOVED[1:]),
+    ],
+    ids=["refused", "another pool"],
+)
+def test_a_storage_that_lacks_only_its_entry_was_not_destroyed(name, status, output):
+    log = stopped_vm(WITH_DISK)
+    log.others["alpha/etc/pve/storage.cfg"] = ONLY_LOCAL
+    log.run(200, 202, "lvmthinremove", name, status, output=output)
+    log.run(800, 801, "qmstart", 100, NO_STORAGE)
+    assert not fields_of(log.analyze(), "destroyed")

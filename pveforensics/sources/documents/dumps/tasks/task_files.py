@@ -24,6 +24,7 @@ from pveforensics.sources.documents.dumps.json_state import as_texts, entries_of
 from pveforensics.sources.documents.dumps.tasks.task_steps import (
     details_of_resize,
     read_backup_pauses,
+    removed_volumes,
     stage_of_restore,
 )
 from pveforensics.sources.documents.dumps.tasks.task_text import (
@@ -254,7 +255,8 @@ def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) ->
 
     A backup has the `names` of its guests, such as `vm:101=web`, and `left_stopped` and `restart_reason` for a guest
     that it could not start again. A failed task has `failed_after_s`, the seconds from its start to its last error, if
-    the log dates both. A restore has the ID of the guest whose backup it read in `restored_from`.
+    the log dates both. A restore has the ID of the guest whose backup it read in `restored_from`. The removal of
+    a volume group or a thin pool has its `removed_volumes`.
     """
     details = details_of_resize(lines) if fields["type"] == "resize" else {}
     if fields["type"] == "vzdump" and (names := names_of_guests(lines, fields["tid"])):
@@ -263,6 +265,8 @@ def _details_of_log(lines: Sequence[str], fields: dict[str, str], began: str) ->
         details["left_stopped"], details["restart_reason"] = failed_restart(lines)
     elif fields["type"] in ("qmrestore", "vzrestore") and (vmid := restored_vmid(lines)):
         details["restored_from"] = vmid
+    elif fields["type"] in ("lvmremove", "lvmthinremove"):
+        details["removed_volumes"] = removed_volumes(lines)
     failures = failure_times(lines) if fields["result"] == "error" else []
     first_us = parse_local(began)
     if not failures or first_us is None or failures[-1] < first_us:

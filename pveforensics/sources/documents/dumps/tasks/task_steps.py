@@ -1,4 +1,4 @@
-"""Reads from the log of a backup, a restore or a resize what its steps did to the guest."""
+"""Reads from the log of a backup, a restore, a resize or a removal what its steps did."""
 
 from collections.abc import Iterator, Sequence
 
@@ -18,6 +18,7 @@ _BACKUP_STEP = LazyPattern(
 )
 _WRITING_DISKS = LazyPattern(r"new volume ID is '|restoring '.*' now\.\.")
 _NOT_ENLARGED = "Failed to update the container's filesystem: "
+_REMOVED_VOLUME = LazyPattern(r'\s*Logical volume "(?P<name>[\w.+-]+)" successfully removed')
 _RESTORED = ("error after data was restored", "rescan volumes...")
 
 
@@ -63,3 +64,8 @@ def stage_of_restore(lines: Sequence[str]) -> str:
     if any(line.startswith(_RESTORED) for line in lines):
         return "copied"
     return "copying" if any(map(_WRITING_DISKS.match, lines)) else ""
+
+
+def removed_volumes(lines: Sequence[str]) -> str:
+    """Return the names of the logical volumes that a task removed, separated by spaces."""
+    return " ".join(found["name"] for found in map(_REMOVED_VOLUME.match, lines) if found)
