@@ -42,6 +42,7 @@ from pveforensics.history.guests.data_ages import find_data_ages
 from pveforensics.history.guests.starts import find_failed_restarts
 from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, unfinished_tasks, zfs_send
 from pveforensics.history.jobs.backup_hangs import find_hung_backups
+from pveforensics.history.jobs.failed_tasks import find_unreplicated_disks
 from pveforensics.history.network import (
     links,
     network_cards,
@@ -179,6 +180,7 @@ _FIELD_FINDERS = (
     own_services.find_logged_guests,
     services.find_idle_services,
     services.find_sdn_users,
+    find_unreplicated_disks,
     removed_storages.find_failed_cleanups,
     lost_votes.find_failed_qdevice_clients,
     backup_runs.find_guests_of_failed_jobs,

@@ -1,13 +1,17 @@
 id: started-without-its-disk
 class: ha_replication_mismatch
 title: "HA moved {guests} to {node} without a required disk"
-summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves only the configuration. The start failed because a disk is not available on {node}[[: “{start.fields.reason}”]]."
+summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves only the configuration. The start failed because a disk is not available on {node}[[: “{start.fields.reason}”]].[[ Disk {excluded.fields.unreplicated_disk} is excluded from replication (`replicate=0`).]]"
 headline:
   subject: "{guests}"
   says: "could not start on {node}"
-  because: "HA moved the configuration there without the disk"
+  because: "{start.fields.unreplicated_disk}"
   reason: "HA moved {guests} to a node without the disk"
   weight: 60
+phrases:
+  start.fields.unreplicated_disk:
+    "": "HA moved the configuration there without the disk"
+    "*": "its disk {excluded.fields.unreplicated_disk} is excluded from replication (replicate=0)"
 check: "Disks after HA recovery"
 component: ha
 course: event
@@ -26,12 +30,16 @@ find:
   # A missing bridge, ISO image or hook script is reported in the same words as a missing disk.
   - {as: disk, absence: {state: task.failed, where: {guest: "{start.fields.guest}", reason: {contains: ["bridge '", ":iso/", ":snippets/"]}}, on: same, between: [start.start, start.start]}, coverage: best_effort}
   - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}
+  - {as: excluded, state: task.failed, where: {guest: "{start.fields.guest}", unreplicated_disk: {not: ""}}, on: same, between: [start.start, start.start], optional: true}
 guests: "{start.fields.guest}"
 diagnose: []
 avoid: []
 fix: []
 prevent:
   - text: "Use {ha_restriction} to restrict {guests} to the nodes that have its disk or a replica, or use shared storage or ZFS replication"
+    where: {unreplicated_disk: ""}
+  - text: "Once {guests} runs on the node with its data, clear “Skip replication” for {excluded.fields.unreplicated_disk}, or move that disk to shared storage"
+    where: {unreplicated_disk: {not: ""}}
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
   also recovers the guests of a node that was powered off cleanly.
