@@ -558,6 +558,12 @@
       on: "{node}"
       command: "timeout -k 5 20 zpool list && timeout -k 5 60 zpool import"
       expect: "the pool is listed. Without arguments, `zpool import` only shows the pools that are not imported, with their disks."
+      where: {unit: {lacks: zfs-import}}
+    - text: "Check whether ZFS pool {error.fields.pool} is imported or can be found[[ on {node}]]"
+      on: "{node}"
+      command: "timeout -k 5 20 zpool list && timeout -k 5 60 zpool import"
+      expect: "one of the commands lists the pool. Otherwise, it was removed or its disks are missing."
+      where: {unit: {contains: zfs-import}}
 
 - id: thin-pool-part-active
   means: thin_inactive

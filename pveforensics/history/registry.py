@@ -84,6 +84,7 @@ from pveforensics.history.storage import (
 )
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.storage.thin_provisioning import find_overcommitted_pools
+from pveforensics.history.storage.zfs_pools import find_use_of_imported_pools
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 
@@ -180,6 +181,7 @@ _FIELD_FINDERS = (
     own_services.find_logged_guests,
     services.find_idle_services,
     services.find_sdn_users,
+    find_use_of_imported_pools,
     find_unreplicated_disks,
     removed_storages.find_failed_cleanups,
     lost_votes.find_failed_qdevice_clients,

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.copies_of_etc_pve import written_files
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Cluster, Event, Member
+from pveforensics.model import Cluster, Event, Evidence, Member
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.basis import Basis, Dated, date_by_file
@@ -13,6 +13,7 @@ from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import network_of, parse_ip
 from pveforensics.setup.dependencies.block_devices import disk_resource, logical_volume_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
+from pveforensics.setup.dependencies.disks import is_listed_pool, prove_missing_pool
 from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.setup.dependencies.network_users import bond_of, is_spare_interface, networks_above
 from pveforensics.setup.dependencies.sdn_services import ServedZones, find_served_zones
@@ -232,6 +233,14 @@ class Setup:
     def disk_named(self, node: str, device: str) -> Resource:
         """Return the resource of a block device that the kernel names, such as `dm-1`."""
         return disk_resource(self._view, node, device)
+
+    def is_listed_pool(self, node: str, pool: str) -> bool:
+        """Return whether a ZFS pool was imported when the state of its node was collected."""
+        return is_listed_pool(self._view, node, pool)
+
+    def prove_missing_pool(self, node: str, pool: str) -> tuple[Evidence, ...]:
+        """Return the listing which shows that a ZFS pool was missing at that time, if there is one."""
+        return prove_missing_pool(self._view, node, pool)
 
     def thin_pool_numbered(self, node: str, number: str, at: Instant | None) -> str:
         """Return a name such as `pve/data` for `252:4`, or nothing. A listing holds only for its own boot."""

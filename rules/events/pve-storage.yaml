@@ -118,6 +118,22 @@
         reason: 'zfs error: cannot import ''tank'': no such pool available'
   not:
     - 'Mar  4 02:14:31 alpha pvestatd[1432]: unable to activate storage ''nas1'' - directory ''/mnt/pve/nas1'' does not exist or is unreachable'
+- id: zpool-import-failed
+  kind: storage.import_failed
+  says: A ZFS pool could not be imported.
+  program: zpool
+  tagged: true
+  match: 'cannot import ''(?P<pool>[^'']+)'': (?P<reason>.+)'
+  versions: all
+  source: 'openzfs/zfs:cmd/zpool/zpool_main.c'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha zpool[801]: cannot import ''tank'': no such pool available'
+      fields:
+        pool: 'tank'
+        reason: 'no such pool available'
+  not:
+    - 'Mar  4 02:14:31 alpha zpool[801]: no pools available to import'
 - id: st-no-space
   kind: storage.full
   says: A storage does not have enough free space for a new disk.

@@ -74,6 +74,11 @@
   verdict: trouble
   diagnose: [pools, disks]
   rules: [pool-missing]
+- kinds: [storage.import_failed]
+  verdict: depends
+  when: It is harmless if the pool was imported in another way, or was removed intentionally.
+  diagnose: [pools, disks]
+  rules: [base-service-failed]
 - signatures: [thin-lowwater]
   means: A thin pool reached its low water mark, which prompts LVM to check its usage.
   verdict: depends

@@ -4,6 +4,7 @@ systemd lists such a unit as failed until the next boot, so its state does not s
 """
 
 from collections.abc import Callable, Iterator, Mapping
+from functools import partial
 from typing import NamedTuple
 
 from pveforensics.history.guests.guest_listings import listed_processes
@@ -11,6 +12,7 @@ from pveforensics.history.guests.guest_requests import guest_requests, requests_
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.storage.signs_of_use import SignOfUse, starts_from_storage
+from pveforensics.history.storage.zfs_pools import pool_of_unit, storages_on_pool
 from pveforensics.index.finished_tasks import finished_tasks
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event
@@ -31,7 +33,8 @@ class DoneWork(NamedTuple):
 
 def find_done_work(view: TimelineIndex, node: str, unit: str, failed: Instant) -> DoneWork | None:
     """Return when the work of a unit was done after its failure, or None if it was not or the unit keeps running."""
-    find_sign = _SIGNS_OF_WORK.get(unit)
+    pool = pool_of_unit(unit)
+    find_sign = partial(_used_pool, pool) if pool else _SIGNS_OF_WORK.get(unit)
     sign = find_sign(view, node, failed) if find_sign else None
     if sign is None:
         return None
@@ -127,6 +130,13 @@ def _used_pools(view: TimelineIndex, node: str, failed: Instant) -> SignOfUse | 
     first_uses = (min(starts_from_storage(view, node, pool, failed), key=_time_of, default=None) for pool in needed)
     uses = list(filter(None, first_uses))
     return max(uses, key=_time_of, default=None) if len(uses) == len(needed) else None
+
+
+def _used_pool(pool: str, view: TimelineIndex, node: str, failed: Instant) -> SignOfUse | None:
+    """Return the first start of a guest from a pool. Its unit also fails if another one has imported it first."""
+    storages = (storage.id for storage in storages_on_pool(view, node, pool, failed) if storage.type == "zfspool")
+    starts = (start for storage in storages for start in starts_from_storage(view, node, storage, failed))
+    return min(starts, key=_time_of, default=None)
 
 
 def _time_of(sign: SignOfUse) -> int:

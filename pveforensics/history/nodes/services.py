@@ -22,6 +22,7 @@ from pveforensics.history.episodes import (
 from pveforensics.history.nodes.daemon_stops import daemon_stops
 from pveforensics.history.nodes.inactive_daemons import find_startup_without
 from pveforensics.history.nodes.one_shot_units import find_done_work
+from pveforensics.history.storage.zfs_pools import pool_of_unit
 from pveforensics.index.by_node import boot_end_after, for_every_node, sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
@@ -95,7 +96,8 @@ class _UnitFailure(NamedTuple):
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return `service:<unit>@<n>` down, blocked and force_restarted, and `modules:<program>@<n>` broken."""
-    explained = (_with_last_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
+    known = (_with_import_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
+    explained = (_with_last_error(view, outage) for outage in known)
     outages = map(_with_further_reason, explained)
     of_pmxcfs = (*_boots_without_pmxcfs(view, node), *blocked_pmxcfs(view, node))
     return (*outages, *of_pmxcfs, *_forced_restarts(view, node), *_broken_modules(view, node))
@@ -215,6 +217,19 @@ def _with_pmxcfs_error(view: TimelineIndex, outage: Interval) -> Interval:
     if not reason:
         return outage
     return replace(outage, fields={**outage.fields, "reason": reason}, evidence=(*outage.evidence, lines[0]))
+
+
+def _with_import_error(view: TimelineIndex, outage: Interval) -> Interval:
+    """Add the error of a unit that imports ZFS pools. It is logged under the name of `zpool`, and not of the unit."""
+    unit = outage.fields["unit"]
+    if not unit.startswith("zfs-import") or outage.start is None:
+        return outage
+    errors = view.events_between(outage.node, outage.start.us - 5 * SECOND, outage.start.us, "storage.import_failed")
+    own = next((error for _, error in errors if pool_of_unit(unit) in ("", error.fields["pool"])), None)
+    if own is None:
+        return outage
+    reason = f"cannot import '{own.fields['pool']}': {own.fields['reason']}"
+    return replace(outage, fields={**outage.fields, "reason": reason}, evidence=(*outage.evidence, *own.evidence[:1]))
 
 
 def _with_last_error(view: TimelineIndex, outage: Interval) -> Interval:

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Sequence
 
-from pveforensics.history.storage.storage_signs import BACKUP_SERVER, WINDOWS_SHARE, StorageSign
+from pveforensics.history.storage.storage_signs import BACKUP_SERVER, WINDOWS_SHARE, StorageSign, pool_in_error
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
@@ -58,6 +58,8 @@ def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str
     storages = setup_of(view).storages_on(node, at)
     if by == "thin" and not storages:
         return _listed_storage_on_pool(view, node, name)
+    if by == "pool" and not storages:
+        return _storages_that_missed_pool(view, node, name)
     is_device_number = by == "thin" and re.fullmatch(r"\d+:\d+", name)
     if name in (WINDOWS_SHARE, BACKUP_SERVER) or is_device_number:
         return _only_storage_of_type(storages, kind)
@@ -71,6 +73,12 @@ def _find_storages(view: TimelineIndex, node: str, by: str, name: str, kind: str
     return _with_disks_of_target(
         storages, [storage.id for storage in storages if _lies_on(view, node, storage, by, name, at)]
     )
+
+
+def _storages_that_missed_pool(view: TimelineIndex, node: str, pool: str) -> list[str]:
+    """Return the storages whose activation failed with an error that names a ZFS pool."""
+    errors = view.events_of(node, "storage.pool_missing")
+    return sorted({error.fields["storage"] for error in errors if pool_in_error(error.fields["reason"]) == pool})
 
 
 def _listed_storage_on_pool(view: TimelineIndex, node: str, pool: str) -> list[str]:

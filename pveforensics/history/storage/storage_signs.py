@@ -28,7 +28,7 @@ class StorageSign(NamedTuple):
     server refuses access. `devices` are the failed or slow devices of a pool. `unusable` names the failed or missing
     devices that `zpool status` lists. `how` is `device_event` if zed reports a device fault, which leaves
     the state of the pool open, and `stalled` if the journal of the storage's file system hangs. It is
-    `not_activated` if the activation of a storage failed for a reason other than its pool.
+    `not_activated` if a ZFS storage could not be activated, and nothing shows a fault of its pool.
     """
 
     name: str = ""
@@ -43,6 +43,8 @@ class StorageSign(NamedTuple):
     """The message with which a server refused access, or which says why a storage was not activated."""
     export: str = ""
     """The NFS export that could not be mounted. The other exports of its server may work."""
+    pool: str = ""
+    """The ZFS pool that the error of a storage names."""
     thread: str = ""
     """The kernel thread that hung."""
     is_pool_imported: bool | None = None
@@ -228,7 +230,14 @@ def _read_failed_activation(event: Event) -> StorageSign:
         return sign._replace(how="not_activated", error=error)
     if _FAILED_ZFS_MOUNT.search(reason):
         return sign._replace(how="not_activated", error=error, is_pool_imported=True)
-    return sign._replace(is_pool_imported=False)
+    pool = pool_in_error(reason)
+    return sign._replace(kind="zfspool" if pool else "", pool=pool, is_pool_imported=False)
+
+
+def pool_in_error(error: str) -> str:
+    """Return the ZFS pool that could not be opened or imported, or an empty string."""
+    found = _NO_POOL.search(error)
+    return found["pool"] if found else ""
 
 
 def _read_remaining_paths(event: Event) -> StorageSign:

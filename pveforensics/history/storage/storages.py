@@ -127,6 +127,7 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))
     found = _confirm_startup_outages(found, found)
+    found = list(_judge_inactive_zfs_storages(view, found))
     found = [_confirm_with_same_server(view, trouble, found) for trouble in found]
     found += _pools_repaired_in_sessions(view, node, tuple(found))
     dated = {(each.subject, each.state) for each in found if _replaces_undated_sign(each)}
@@ -137,6 +138,29 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
         each for each in found if each.fields["storage"] != "LVM" or each.fields["how"] not in faults_with_name - {""}
     )
     return [each for each in distinct if each.start is not None or (each.subject, each.state) not in dated]
+
+
+def _judge_inactive_zfs_storages(view: TimelineIndex, troubles: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield the troubles without taking an inactive ZFS storage for a missing pool, unless a listing lacks that pool.
+
+    A storage is also inactive if its pool is suspended or a dataset is not mounted. An error that says why replaces it.
+    """
+    outages = (trouble for trouble in troubles if trouble.state == "offline" and trouble.end is None)
+    explained = {outage.subject for outage in outages if not _is_inactive_zfs_storage(outage)}
+    for trouble in troubles:
+        if not _is_inactive_zfs_storage(trouble):
+            yield trouble
+        elif trouble.subject in explained:
+            continue
+        elif proof := setup_of(view).prove_missing_pool(trouble.node, trouble.fields["pool"]):
+            yield replace(trouble, evidence=distinct_lines(*trouble.evidence, *proof))
+        else:
+            yield replace(trouble, fields={**trouble.fields, "how": "not_activated"})
+
+
+def _is_inactive_zfs_storage(trouble: Interval) -> bool:
+    fields = trouble.fields
+    return (trouble.state, fields["kind"], fields["source"], fields["how"]) == ("offline", "zfspool", "dump", "")
 
 
 def _pools_repaired_in_sessions(view: TimelineIndex, node: str, known: Iterable[Interval]) -> Iterator[Interval]:
@@ -494,7 +518,9 @@ def _most_important_content(storages: Iterable[Storage]) -> str:
 
 
 def _name_of_pool(sign: StorageSign, storage: Storage | None) -> str:
-    """Return the configured pool if a sign has only the ID of a ZFS storage. `local-zfs` is the name of no pool."""
+    """Return the pool of a ZFS storage as its error or storage.cfg names it. `local-zfs` is the name of no pool."""
+    if sign.pool or (storage is None and sign.kind == "zfspool"):
+        return sign.pool
     if storage is None or storage.type != "zfspool" or sign.by == "pool":
         return sign.name
     dataset = storage.options.get("pool", sign.name)
@@ -549,6 +575,7 @@ def _refine_with_sign(episode: Episode, sign: StorageSign) -> None:
 
 def _prefer_fault_of_pool(outage: Episode, sign: StorageSign) -> StorageSign:
     """Return the sign to add. A fault of the pool outweighs another error of an activation, in either order."""
+    outage.fields["pool"] = sign.pool or outage.fields["pool"]
     if outage.fields["how"] != "not_activated":
         return sign._replace(how="", error="") if sign.how == "not_activated" else sign
     is_fault_of_pool = sign.is_pool_imported is False or sign.how not in ("", "not_activated")

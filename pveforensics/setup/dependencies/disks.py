@@ -21,7 +21,7 @@ from pveforensics.model.dependencies import (
 )
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies.block_devices import backing_of, disk_resource
-from pveforensics.setup.dependencies.listings import ListedRow, listing_of
+from pveforensics.setup.dependencies.listings import ListedRow, is_whole_output, listing_of
 
 _PART_OF_DISK = LazyPattern(r"((?:sd|vd|hd|xvd)[a-z]+)\d+|([a-z]+\d+(?:n\d+)?)p\d+|(nvme\d+)n\d+")
 """Matches a partition or an NVMe namespace. The group that matches is the device that it is part of."""
@@ -182,6 +182,22 @@ def describe_pool(view: TimelineIndex, resource: Resource) -> ResourceState:
         is_complete=bool(needs),
         is_working=state in _WORKING_STATES,
     )
+
+
+def is_listed_pool(view: TimelineIndex, node: str, pool: str) -> bool:
+    """Return whether command output shows that a pool is imported."""
+    has_status = any(output.fields["pool"] == pool for output in view.snapshots_of(node, "zpool_status"))
+    return has_status or pool in listing_of(view, node, "zfs_list", "name").rows
+
+
+def prove_missing_pool(view: TimelineIndex, node: str, pool: str) -> tuple[Evidence, ...]:
+    """Return the complete list of pools or datasets that lacks a pool, if there is one."""
+    if not pool or is_listed_pool(view, node, pool):
+        return ()
+    # Only `zpool list` has sizes. `zpool status` is often limited to one pool, or to those with errors.
+    lists = (output for output in view.snapshots_of(node, "zpool_status") if "size" in output.fields)
+    of_pools = next((output.evidence[:1] for output in lists if is_whole_output(view, output)), ())
+    return of_pools or listing_of(view, node, "zfs_list", "name").proof
 
 
 def _vdev_requirements(view: TimelineIndex, pool: Resource, status: Snapshot) -> Iterator[Requirement]:

@@ -1,7 +1,7 @@
 id: base-service-failed
 class: service_failure
 title: "{svc.fields.unit}[[ on {node}]] failed"
-summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: “{svc.quote}”]].[[ {svc.fields.closed_by}]][[ It provides {svc.fields.sdn_service} for {svc.fields.sdn_zone_count} {svc.fields.sdn_zones}.]][[ Its failure may affect {svc.fields.sdn_users}.]]"
+summary: "{svc.fields.unit}[[ on {node}]] {svc.fields.ended}[[ at {svc.start}]][[: “{svc.quote}”]].[[ {svc.fields.closed_by}]][[ It provides {svc.fields.sdn_service} for {svc.fields.sdn_zone_count} {svc.fields.sdn_zones}.]][[ Its failure may affect {svc.fields.sdn_users}.]][[ {svc.fields.pool_use}]]"
 check: "Failures of core storage, network, time and logging services, other than start limits"
 course: outage
 headline:
@@ -11,10 +11,13 @@ headline:
   now: "is not active"
   recovered: "was running again"
   because: "[[{udev.fields.what}]]"
-  consequence: "[[It provides {svc.fields.sdn_service} for {svc.fields.sdn_zone_count} {svc.fields.sdn_zones}.]][[ Its failure may affect {svc.fields.sdn_users}.]]"
+  consequence: "[[It provides {svc.fields.sdn_service} for {svc.fields.sdn_zone_count} {svc.fields.sdn_zones}.]][[ Its failure may affect {svc.fields.sdn_users}.]][[ {svc.fields.pool_use}]]"
   detail: "[[{svc.fields.reason}]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
+  svc.fields.pool_use:
+    unused: "No storage uses pool {svc.fields.pool}."
+    imported: "Pool {svc.fields.pool} has been imported in another way."
   svc.fields.sdn_service: {dhcp: DHCP, routing: routing}
   svc.fields.sdn_zone_count: {"1": "SDN zone", "*": "SDN zones"}
   udev.fields.what: {"udev queue": "udev timed out[[ waiting for {slow.fields.helper}]]"}
@@ -56,7 +59,13 @@ fix:
     aim: restore
     on: "{node}"
     command: "systemctl start {svc.fields.unit}"
-    where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}}
+    where: {unit: {not: [networking, networking.service, openvswitch-switch, openvswitch-switch.service]}, pool_use: ""}
+    while: lasting
+  - text: "If pool {svc.fields.pool} was removed intentionally, disable its import unit. Otherwise, reconnect its disks and do not wipe them"
+    aim: restore
+    on: "{node}"
+    command: "systemctl disable {svc.fields.unit}"
+    where: {pool_use: unused}
     while: lasting
   - text: "Fix the error or failed dependency in the journal of the network service, then run `ifreload -a` from the console, because your connection may drop"
     aim: restore

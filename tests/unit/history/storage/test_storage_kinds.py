@@ -343,6 +343,8 @@ def test_a_storage_whose_pool_has_been_imported_is_repaired_as_a_failed_mount():
 
 def test_the_id_of_an_inactive_zfs_storage_is_not_called_a_pool():
     files = {
+        "alpha/zpool-list.txt": "NAME SIZE ALLOC FREE CKPOINT EXPANDSZ FRAG CAP DEDUP HEALTH ALTROOT\n"
+        "rpool 1.81T 410G 1.41T - - 3% 22% 1.00x ONLINE -\n",
         "alpha/etc/pve/storage.cfg": "zfspool: fast\n\tpool tank\n\tcontent images\n",
         "alpha/pvesm-status.txt": "Name Type Status Total Used Available %\nfast zfspool inactive 0 0 0 0.00%\n",
     }
