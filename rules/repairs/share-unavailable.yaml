@@ -40,8 +40,12 @@ steps:
     unless: [protocol, kind=fuse, kind=iscsi, is_not_activated]
   - role: change
     text: Correct the logged error, which keeps Proxmox VE from activating the storage[[ {storage}]]. If a mount point is not empty, move its files elsewhere instead of deleting them, because they can be newer than those in the pool.
-    when: is_not_activated
+    when: [is_not_activated, has_error]
     unless: [protocol, kind=fuse, kind=iscsi]
+  - role: change
+    text: Find out with `zpool status` and `zfs mount` whether the pool of the storage[[ {storage}]] is imported and mounted, and correct what they show. Do not create the pool again, because that destroys its data.
+    when: is_not_activated
+    unless: has_error
   - role: change
     text: Mount {mount}, because Proxmox VE does not mount a directory storage.
     on: "{node}"

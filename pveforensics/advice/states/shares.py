@@ -100,6 +100,7 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "ids": ids,
         "kind": kind,
         "is_not_activated": fields.get("how") == "not_activated",
+        "has_error": bool(fields.get("error")),
         "protocol": _PROTOCOLS.get(kind, ""),
         "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",

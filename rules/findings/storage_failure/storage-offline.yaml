@@ -57,7 +57,13 @@ causes:
   - name: storage
     cause: storage_stall
     prior: 0.5
+    where: {kind: {not: [zfs, zfspool]}}
     decided_by: "the node's network, the storage server's log, and whether other clients lost access"
+  - name: pool
+    cause: storage_stall
+    prior: 0.5
+    where: {kind: [zfs, zfspool]}
+    decided_by: "the output of `zpool status` and `zfs mount`"
   - name: configuration
     cause: configuration
     prior: -0.5

@@ -57,6 +57,11 @@ def test_an_inactive_storage_lacks_its_pool_only_if_a_listing_shows_that(files, 
     assert ("pool-missing" in rules) is is_missing
 
 
+def test_an_inactive_storage_without_an_error_is_repaired_from_the_state_of_its_pool():
+    (repair,) = case({"alpha/pvesm-status.txt": INACTIVE}).repairs
+    assert "zpool status" in repair.steps[0].text
+
+
 def after_failed_import(pool="hdd", error="no such pool available", **files):
     log = TaskLog()
     unit = f"zfs-import@{pool.replace('-', chr(92) + 'x2d')}.service"
