@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from pveforensics.case import schema
+from pveforensics.model import NarrativeTopic
 from pveforensics.report.details import Fold, Row
 from pveforensics.report.labels import LEADS, TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
@@ -21,6 +22,11 @@ def describe_background(report: ToldReport, incident: str) -> Iterator[Row]:
         yield Row("Impact level:", f"{capitalize(summary.impact_level)}. {summary.impact_reason}", near=near)
     for lead in summary.leads if summary else ():
         yield Row(f"{LEADS}:", lead.text, lines=lead.evidence, near=near)
+    narrative = summary.narrative if summary and report.doc.stories is not None else ()
+    for detail in (sentence for sentence in narrative if sentence.topic == NarrativeTopic.DETAIL):
+        yield Row(
+            "Detail:", detail.text, lines=detail.evidence, near=near
+        )  # Only the stories of users' rules have any.
     if incident != report.lead_id:
         return
     in_story = select_facts(Viewpoint(report, summary, report.focus))

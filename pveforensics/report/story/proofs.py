@@ -50,24 +50,30 @@ def find_proofs(view: Viewpoint) -> list[schema.StoryProof]:
     report, incident = view.report, view.incident
     recovery = report.recovery_of(incident) if view.status == Status.RECOVERED else None
     of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
-    of_failure = [line for line in _prove_failure(report, incident) if line not in of_recovery]
-    claims = (*_prove_cause(report, incident, of_failure), of_failure)
-    cited = [[line for line in lines if line not in of_recovery] for lines in claims]
-    of_faults = [_select_logged(report, lines) for lines in cited]
-    if not any(of_faults):
-        of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in cited]
-    if any(of_faults):
-        proofs = [(ProvenClaim.CAUSE, lines) for lines in of_faults[:-1]]
-        proofs += [(ProvenClaim.FAILURE, of_faults[-1]), (ProvenClaim.RECOVERY, _select_logged(report, of_recovery))]
-    else:
-        claim, signs = _find_signs(report, incident)
-        proofs = [(claim, [line for line in signs if line not in of_recovery])]
     keys = report.keys_of_lines
     return [
         schema.StoryProof(claim=claim.value, evidence=list(dict.fromkeys(keys[line] for line in lines)))
-        for claim, lines in proofs
+        for claim, lines in _sort_by_claim(report, incident, of_recovery)
         if lines
     ]
+
+
+def _sort_by_claim(
+    report: ReportContent, incident: schema.IncidentSummary, of_recovery: _Lines
+) -> list[tuple[ProvenClaim, _Lines]]:
+    def without_recovery(lines: _Lines) -> _Lines:
+        return [line for line in lines if line not in of_recovery]
+
+    of_failure = without_recovery(_prove_failure(report, incident))
+    cited = [*map(without_recovery, _prove_cause(report, incident, of_failure)), of_failure]
+    of_faults = [_select_logged(report, lines) for lines in cited]
+    if not any(of_faults):
+        of_faults = [[row for row in rows if _stands_alone(report, row)] for rows in cited]
+    if not any(of_faults):
+        claim, signs = _find_signs(report, incident)
+        return [(claim, without_recovery(signs))]
+    causes = [(ProvenClaim.CAUSE, lines) for lines in of_faults[:-1]]
+    return [*causes, (ProvenClaim.FAILURE, of_faults[-1]), (ProvenClaim.RECOVERY, _select_logged(report, of_recovery))]
 
 
 def _find_signs(report: ReportContent, incident: schema.IncidentSummary) -> tuple[ProvenClaim, _Lines]:
