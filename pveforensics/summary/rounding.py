@@ -20,11 +20,6 @@ def round_durations(text: str) -> str:
     return _DURATION.sub(_round_to_minutes, text)
 
 
-def with_minutes(text: str) -> str:
-    """Return a text with `1 min 52 s` for `112 s`, which is easier to compare with a longer duration."""
-    return _DURATION.sub(_split_into_minutes, text)
-
-
 def _seconds_of(found: re.Match[str]) -> int:
     return 60 * int(found["minutes"] or 0) + int(found["seconds"] or 0)
 
