@@ -48,6 +48,7 @@ from pveforensics.report.simultaneous import SimultaneousOutages
 from pveforensics.report.statements import close_questions, close_repairs, find_statements
 from pveforensics.report.subject_names import is_relevant_to_guest
 from pveforensics.report.what_to_do import (
+    SAVES_DATA,
     ActionGroup,
     AdvisedAction,
     action_of,
@@ -150,7 +151,7 @@ class ReportContent:
         finding = next(iter(self.look_up(step.findings)), None)
         near = time_us(finding.start) if finding else None
         action = action_of(step.remedy, near, finding, is_immediate=step.immediate)
-        action = action._replace(finding_ids=step.findings)
+        action = action._replace(finding_ids=step.findings, protects_data=step.haste == SAVES_DATA)
         if step.immediate and not action.is_caution and (start := self._start_of_other_incident(step)):
             origin = f"This step is for the earlier incident at {Instant(start).utc_words()}."
             action = action._replace(text=f"{action.text} {origin}")

@@ -10,6 +10,8 @@ from pveforensics.model import Purpose
 from pveforensics.model.wording import name_guests
 from pveforensics.report.phrases import as_sentence
 
+SAVES_DATA = "overwritten"
+"""The `haste` of a step without which data is about to be lost."""
 _TITLES = {Purpose.NOW: "Now", Purpose.DIAGNOSE: "Find the cause", Purpose.PREVENT: "Prevent it"}
 
 
@@ -28,6 +30,7 @@ class AdvisedAction(NamedTuple):
     purpose: str = Purpose.NOW
     is_check: bool = False
     finding_ids: Sequence[str] = ()
+    protects_data: bool = False
 
     @property
     def text_with_caution(self) -> str:

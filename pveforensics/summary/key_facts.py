@@ -124,7 +124,7 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         names = [guests if area is CheckedArea.GUESTS else _AREAS[area] for area in scope.working]
         yield KeyFact("working", _as_list(names))
     if len(scope.unchecked) == len(CheckedArea):
-        yield KeyFact("not_checked", "The current state of guests, storages, network and services.")
+        yield KeyFact("not_checked", "The current state of storages, the network and services.")
     elif scope.working or scope.unchecked:
         unchecked = _as_list([*(_AREAS[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
         obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, scope.quiet_uplink, *scope.unevaluated[:1])

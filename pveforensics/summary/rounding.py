@@ -36,11 +36,3 @@ def _round_to_minutes(found: re.Match[str]) -> str:
     hedge = "about " if is_coarse else ""
     duration = "1 min" if minutes == 1 else duration_words(60 * minutes)
     return f"{bound}{hedge}{duration}"
-
-
-def _split_into_minutes(found: re.Match[str]) -> str:
-    minutes, seconds = divmod(_seconds_of(found), 60)
-    if not minutes:
-        return found[0]
-    rest = f" {seconds} s" if seconds else ""
-    return f"{found['bound'] or ''}{minutes} min{rest}"

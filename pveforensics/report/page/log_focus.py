@@ -6,8 +6,8 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
-from pveforensics.report.story.proofs import ProvenClaim, is_quotable
-from pveforensics.timebase import SECOND
+from pveforensics.report.story.proofs import ProvenClaim, common_time_us, is_quotable
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _LABELS = {
     ProvenClaim.CAUSE.value: "Evidence of how it began",
@@ -64,7 +64,24 @@ def _cited_lines(
 def _list_claims(report: ReportContent, story: schema.Story) -> list[tuple[str, list[str]]]:
     """Return the labels with their lines. The best line of each claim comes before the second best of any."""
     if not story.proofs:
-        of_title = (key for key in story.statements[0].evidence if key in report.doc.evidence)
-        return [(_OF_HEADLINE, [key for key in of_title if is_quotable(report.doc.evidence[key])])]
-    claims = [(_LABELS[proof.claim], proof.evidence) for proof in story.proofs if proof.claim in _LABELS]
+        return _claims_of_headline(report, story)
+    proofs = (proof for proof in story.proofs if proof.claim in _LABELS)
+    claims = [(_LABELS[proof.claim], _select_timely(report, story, proof)) for proof in proofs]
     return [*((label, keys[:1]) for label, keys in claims), *((label, keys[1:]) for label, keys in claims)]
+
+
+def _claims_of_headline(report: ReportContent, story: schema.Story) -> list[tuple[str, list[str]]]:
+    """Return the lines of a title without a failure. That about a known problem is an all-clear, which no error proves."""
+    incident = report.summaries.get(story.incident)
+    if incident and incident.long_standing:
+        return []
+    of_title = (key for key in story.statements[0].evidence if key in report.doc.evidence)
+    return [(_OF_HEADLINE, [key for key in of_title if is_quotable(report.doc.evidence[key])])]
+
+
+def _select_timely(report: ReportContent, story: schema.Story, proof: schema.StoryProof) -> list[str]:
+    """Return the lines that fit their label. A cause can show only in its repair, which is not how it began."""
+    if proof.claim != ProvenClaim.CAUSE:
+        return proof.evidence
+    latest_us = (time_us(story.at) or FOREVER_US) + MINUTE
+    return [key for key in proof.evidence if (common_time_us(report, report.doc.evidence[key]) or 0) <= latest_us]

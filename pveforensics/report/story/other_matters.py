@@ -21,7 +21,6 @@ _NOTICEABLE = ("guest", "node", "quorum", "web")
 _WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
 _OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
 _MOST_HAZARDS = 3
-_SAVES_DATA = "overwritten"
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
 
@@ -111,9 +110,10 @@ def _tell_diverged(view: Viewpoint, repairs: Sequence[schema.Repair]) -> Iterato
 
 def _tell_saving_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     """Yield a line for each other problem whose data a single step saves. A user's rule has no whole repair."""
-    pressing = (step for step in view.report.doc.steps if step.immediate and not step.repair)
-    steps = (step for step in pressing if step.haste == _SAVES_DATA)
-    foreign = [step.findings[0] for step in steps if step.findings and view.findings.isdisjoint(step.findings)]
+    saving = (action for action in view.report.actions if action.is_immediate and action.protects_data)
+    foreign = [
+        action.finding_ids[0] for action in saving if action.finding and view.findings.isdisjoint(action.finding_ids)
+    ]
     for finding in view.report.look_up(list(dict.fromkeys(foreign))):
         advice = "Before any other change, follow its steps in the appendix of the report."
         text = f"A separate problem puts data at risk: {as_sentence(finding.title)} {advice}"

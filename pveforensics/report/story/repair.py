@@ -25,8 +25,19 @@ def choose_repair(view: Viewpoint) -> StoryRepair:
     if not view.is_lead:
         return StoryRepair([], [], [])
     own = [action for action in view.report.actions if action.is_immediate and _is_own(view, action.finding_ids)]
-    cautions = [action for action in own if action.is_caution]
-    return StoryRepair(_choose_procedures(view), _choose_steps(view, own), cautions)
+    if view.is_old_news and not _is_data_at_risk(view, own):
+        # Under an all-clear, the repair of a known problem is only a follow-up.
+        return StoryRepair([], _choose_steps(view, [action for action in own if not action.finding_ids]), [])
+    procedures, steps = _choose_procedures(view), _choose_steps(view, own)
+    # Once nothing is left to do, a caution has no step to which it applies.
+    is_work_left = bool(procedures or steps) or view.status != Status.RECOVERED
+    cautions = [action for action in own if action.is_caution and (is_work_left or action.protects_data)]
+    return StoryRepair(procedures, steps, cautions)
+
+
+def _is_data_at_risk(view: Viewpoint, actions: Sequence[AdvisedAction]) -> bool:
+    own = (repair for repair in view.report.repairs if _is_own(view, repair.findings))
+    return any(repair.protects_data for repair in own) or any(action.protects_data for action in actions)
 
 
 def _choose_procedures(view: Viewpoint) -> list[str]:

@@ -36,7 +36,8 @@ def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
         # The report of an early release has no narrative, and its key facts take that place.
         return fact.topic in _ALWAYS or not view.incident.narrative
     if fact.topic == "missing_evidence":
-        return not has_no_system_logs(view.report.doc)  # The headline says that, and the repair what to collect.
+        # The headline says that logs are missing, and the open question of a known problem is no part of this story.
+        return not (has_no_system_logs(view.report.doc) or view.is_old_news)
     if fact.topic == "changes":
         return not (view.has_happened and view.incident.narrative) or view.is_old_news
     if fact.topic == "confidence":

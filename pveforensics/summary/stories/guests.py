@@ -138,7 +138,7 @@ def _has_no_guest_started(rows: _Rows) -> bool:
 def _describe_error(error: str) -> str:
     """Return how a start failed. The command of a timeout says nothing about its reason."""
     if not error:
-        return " for a reason that is not in the logs"
+        return " for a reason that was not determined"
     return " with a timeout" if is_bare_timeout(error) else f" with the error “{error}”"
 
 

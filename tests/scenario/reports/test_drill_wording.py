@@ -26,7 +26,7 @@ CAUSES = (
     Wording("had left the cluster as planned", "two-nodes-shut-down"),
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
-    Wording("for a reason that is not in the logs", "damaged-disk-after-power-loss"),
+    Wording("for a reason that was not determined", "damaged-disk-after-power-loss"),
     Wording("may have been reset manually", "share-hangs-until-reset", ("power-cut",)),
 )
 EFFECTS = (

@@ -16,10 +16,13 @@ from pveforensics.case.document import make_document
 from pveforensics.model import NotRead
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
+from pveforensics.report.page.log_focus import find_focus
+from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.resources import demo_bundle
+from pveforensics.timebase import SECOND, rfc3339
 
 OTHER_FINDING = schema.Finding(id="f-other", class_="storage_failure", title="Pool attic failed")
 
@@ -199,3 +202,22 @@ def test_events_that_span_days_date_every_time(fenced):
     incidents = [replace(incident, narrative=narrative) for incident in fenced.summary.incidents]
     page = report_html(replace(fenced, summary=replace(fenced.summary, incidents=incidents)))
     assert "On 11 Mar at 03:00, it began. On 14 Mar at 03:00, it spread." in report_text(page)
+
+
+@pytest.mark.parametrize(
+    ("status", "haste", "is_shown"),
+    [("recovered", "unprotected", False), ("recovered", "overwritten", True), ("ongoing", "unprotected", True)],
+)
+def test_a_caution_without_a_step_outlasts_the_outage_only_if_it_protects_data(fenced, status, haste, is_shown):
+    remedy = schema.Remedy(step="hold", text="Do not scrub the attic.")
+    caution = schema.AdvisedStep(haste=haste, findings=[head_of(fenced)], remedy=remedy, immediate=True, purpose="now")
+    top, appendix = top_and_appendix(with_status(replace(fenced, steps=[caution], repairs=[]), status))
+    assert (remedy.text in top, remedy.text in appendix) == (is_shown, True)
+
+
+@pytest.mark.parametrize(("delay_s", "is_beginning"), [(0, True), (600, False)])
+def test_only_a_line_from_the_beginning_is_labeled_as_that(delay_s, is_beginning):
+    report = ToldReport(make_document(shared_case(demo_bundle())))
+    began = rfc3339(time_us(report.story.at) - delay_s * SECOND)
+    focus = find_focus(report, replace(report.story, at=began), report.doc.log_excerpts)
+    assert ("Link is Down" in focus.line.text) == ("began" in focus.label) == is_beginning
