@@ -40,7 +40,8 @@ class Page:
         self.proofs = [] if self.has_pane_on_top else _first_lines(report.story.proofs)
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
-        self.charts = draw_incident(report, self.lead.key_rows, self.reading.steps)
+        is_all_clear = report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows
+        self.charts = None if is_all_clear else draw_incident(report, self.lead.key_rows, self.reading.steps)
         self._in_full = incidents_in_full(report)
         self.lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *self._in_full], report.clock)
         self.other_repairs = [repair for repair in report.repairs if repair not in self.reading.repairs.whole]

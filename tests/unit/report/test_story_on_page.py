@@ -221,3 +221,11 @@ def test_only_a_line_from_the_beginning_is_labeled_as_that(delay_s, is_beginning
     began = rfc3339(time_us(report.story.at) - delay_s * SECOND)
     focus = find_focus(report, replace(report.story, at=began), report.doc.log_excerpts)
     assert ("Link is Down" in focus.line.text) == ("began" in focus.label) == is_beginning
+
+
+def test_an_all_clear_has_the_repair_of_a_known_problem_only_as_a_follow_up():
+    report = ToldReport(make_document(recording_case("deployment-loses-page")))
+    told = TeamReading(report)
+    assert report.lead.long_standing
+    assert not told.has_repair
+    assert [goal.repair for goal in told.follow_ups[:1]] == [report.repairs[0].id]
