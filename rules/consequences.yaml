@@ -94,7 +94,7 @@
 
 - causes: network_failure
   effects: network_failure
-  cause_rules: [card-, nic-trouble, all-ports]
+  cause_rules: [card-, nic-trouble, all-ports, bond-lost]
   effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, ring-missed, token-late]
   shared: same
   within: 1m
@@ -104,12 +104,31 @@
 
 - causes: network_failure
   effects: network_failure
-  cause_rules: card-lost-link
+  cause_rules: [card-lost-link, bond-lost]
   effect_rules: outage-of-uplink
   shared: same
   within: 30s
   logged_late: 15s
   because: a node loses all peers behind a NIC that has no link
+
+- causes: network_failure
+  effects: network_failure
+  cause_rules: bond-member
+  effect_rules: [cluster-split, flapping-link, lost-on, node-cut-off, one-end, retransmit, token-late]
+  shared: same
+  within: 15s
+  logged_late: 2s
+  because: a bond can lose packets for several seconds while the traffic moves to another member
+
+- causes: network_failure
+  effects: network_failure
+  cause_rules: bond-lost
+  effect_rules: bond-member
+  shared: same
+  within: 5s
+  logged_late: 5s
+  only_related: true
+  because: a bond works again with one member, while the other can stay down
 
 - causes: network_failure
   effects: network_failure
@@ -252,7 +271,7 @@
 - causes: network_failure
   effects: [network_failure, quorum_loss, storage_failure, service_failure]
   cause_rules: switch-lost
-  effect_rules: [card-, nic-trouble, cluster-split, flapping-link, lost-on, node-cut-off, one-end, lost-quorum, nas-, storage-offline, iscsi, ceph-, guest-not]
+  effect_rules: [card-, nic-trouble, bond-lost, bond-member, cluster-split, flapping-link, lost-on, node-cut-off, one-end, lost-quorum, nas-, storage-offline, iscsi, ceph-, guest-not]
   shared: same
   within: 3m
   logged_late: 5s
@@ -288,7 +307,7 @@
 
 - causes: network_failure
   effects: storage_failure
-  cause_rules: [card-, nic-trouble, all-ports]
+  cause_rules: [card-, nic-trouble, all-ports, bond-lost]
   effect_rules: [nas-, storage-offline, iscsi]
   shared: dependency
   within: 2m

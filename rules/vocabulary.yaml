@@ -126,12 +126,14 @@ states:
     quorate_apart: {fields: other votes expected other_votes other_expected, seen_by: any}
     short_of_votes: {fields: votes expected needed count, seen_by: any}
     unreachable: {fields: manner seen_by observers side meanwhile own_log closed_by, seen_by: any}
-    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps recurs link_state redundancy quorum shape explained_by decided nic nic_fault bridge guests partly drops times several_nics other_nics peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated steady_from closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
+    network_trouble: {fields: rejoined reporters peers links numbers token_losses token_warnings memberships retransmits flaps recurs link_state redundancy quorum shape explained_by decided nic nic_fault bridge bond guests partly drops times several_nics other_nics peer_names own_log presence peers_off peer_may_be_down one_sided reporter_names several_links repeated steady_from closed_by pattern path via silent_end direction suspect message count mirror_of, seen_by: any}
     join_aborted: {fields: ring, seen_by: any}
     key_refused: {fields: peer_names closed_by, seen_by: any}
     contact_lost: {seen_by: any}
     address_shared: {fields: address other how closed_by, seen_by: any}
     mtu_refused: {fields: mtu peers}
+    link_down_before: {fields: numbers, seen_by: any}
+    link_still_down: {fields: numbers, seen_by: any}
     switch_lost: {fields: interface count}
     renamed: {fields: user needs purpose chain defect expected actual problem former guests sids types storages clustered, shown_by: guest_config}
     misaddressed: {fields: user needs purpose chain defect expected actual problem number new_line, shown_by: ip_addresses}
@@ -170,12 +172,12 @@ states:
     last_word: {fields: source lrm mode entry stopped_guests, seen_by: any}
     quorum_contradiction: {fields: shown computed by members votes needed}
     fence_claimed: {fields: acknowledged master seconds planned own_log to_unknown to_fence, seen_by: any, start_is_bound: true}
-    lock_renewal: {fields: mechanism daemon network witnessed quorate unarmed}
+    lock_renewal: {fields: mechanism daemon network lacks_last_lines witnessed quorate unarmed}
     votes_lost: {fields: lost how away absent qdevice rebooted faults}
     watchdog_expiring: {fields: outcome client why}
 
   link:
-    down: {fields: from_id to_id ended last_link to link}
+    down: {fields: from_id to_id ended last_link was_missed reconnected to link}
 
   qdevice:
     lost: {fields: lines closed_by repeated at_start}
@@ -313,6 +315,9 @@ states:
   card:
     hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent guests partly}
     taken: {fields: card driver pci guest count closed_by}
+    without_ports: {fields: bond ports bridges has_gateway guests partly closed_by}
+    port_failed_first: {fields: nic bond}
+    out_of_bond: {fields: nic bond}
     slowed: {fields: card speed before closed_by}
     cut_off: {fields: card ports number count closed_by}
     damaged: {fields: card errors packets percent, shown_by: interface_counters}

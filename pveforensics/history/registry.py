@@ -43,6 +43,8 @@ from pveforensics.history.guests.starts import find_failed_restarts
 from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, unfinished_tasks, zfs_send
 from pveforensics.history.jobs.backup_hangs import find_hung_backups
 from pveforensics.history.network import (
+    bonds,
+    dead_links,
     links,
     network_cards,
     network_episodes,
@@ -93,6 +95,7 @@ TRACKERS = (
     links.track,
     network_episodes.track,
     network_cards.track,
+    bonds.track,
     network_cards.track_link_speeds,
     failed_joins.track,
     undated_losses.track,
@@ -158,6 +161,7 @@ _EFFECT_TRACKERS = (
     halted_guests.track,
     lock_holders.track,
     recorded_paths.track,
+    dead_links.track,
     implied_arming.track,
     missing_shares.track,
     taken_controllers.track,

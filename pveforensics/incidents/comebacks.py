@@ -223,14 +223,23 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
             joins = index.joins_of(name).around(end, _NOTICED_US)
             yield from (Comeback(ComebackKind.NODE, name, at, (line,), disruption) for at, line in joins)
     yield from _of_outage(index, ComebackKind.UPLINK, Capability(Aspect.REACHABLE, node=node), disruption)
-    for loss in index.lost_last_links.touching(disruption.start_us - _NOTICED_US, end.us):
-        if loss.end and abs(end.us - loss.end.us) <= _NOTICED_US and node in loss.link[:2]:
-            lines = index.lines_at(loss.end, reversed(loss.evidence))
-            yield Comeback(ComebackKind.LINK, node, loss.end, lines[:1], disruption)
+    yield from _of_links(index, disruption, end)
     # A link that has been down since a boot has no logged loss.
     joins = index.joins_of(node).around(end, _SAME_RING_US)
     yield from (Comeback(ComebackKind.LINK, node, at, (line,), disruption) for at, line in joins)
     yield from _of_qdevice(index, disruption, end, errors_until_us=end.us + _NOTICED_US)
+
+
+def _of_links(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+    """Yield the returns of corosync links that held until a disruption ended."""
+    node = disruption.resource.name
+    during = index.lost_last_links.touching(disruption.start_us - _NOTICED_US, end.us)
+    losses = [loss for loss in during if node in loss.link[:2]]
+    last_drop_us = max((loss.start.us for loss in losses if loss.start), default=0)
+    for loss in losses:
+        if loss.end and loss.end.us >= last_drop_us and abs(end.us - loss.end.us) <= _NOTICED_US:
+            lines = index.lines_at(loss.end, reversed(loss.evidence))
+            yield Comeback(ComebackKind.LINK, node, loss.end, lines[:1], disruption)
 
 
 def _has_quorum_before_joins(index: CaseIndex, disruption: Disruption, end: Instant) -> bool:

@@ -476,6 +476,8 @@ def _without_nodes(at_end: AtEnd, names: Collection[str]) -> AtEnd:
 
 def _cuts_off(failure: Finding) -> bool:
     """Return whether a failure separates its nodes from the cluster, which then lists them as offline."""
+    if failure.traits.harm == "none" and failure.criticality.rank < Criticality.HIGH.rank:
+        return False  # A redundant link or port is down.
     is_only_of_guests = failure.headline.about == "guests"
     return (failure.class_ in _CUT_OFF and not is_only_of_guests) or failure.rule == "pmxcfs-offline-by-status"
 

@@ -158,6 +158,38 @@
         state: 'now running without any active interface!'
   not:
     - 'Mar  4 02:14:31 alpha kernel: bond0: (slave eno2): making interface the new active one'
+- id: ovs.bond_member
+  kind: bond_slave_down
+  says: The link of a member of an Open vSwitch bond went down or came up.
+  program: [ovs-vswitchd]
+  match: '\|bond\|INFO\|(?:member|interface) (?P<slave>[\w.-]+): link state (?P<state>down|up)'
+  versions: 'all; older releases call a member an interface'
+  source: 'openvswitch/ovs:ofproto/bond.c (bond_link_status_update)'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:13:01 alpha ovs-vswitchd[903]: ovs|00061|bond|INFO|member eno1: link state down'
+      fields:
+        slave: 'eno1'
+        state: 'down'
+  not:
+    - 'Mar 14 02:13:01 alpha ovs-vswitchd[903]: ovs|00062|bond|INFO|member eno1: will not be disabled'
+
+- id: ovs.bond_none
+  kind: bond_all_slaves_down
+  says: An Open vSwitch bond lost its last member or chose an active member.
+  program: [ovs-vswitchd]
+  match: '\|bond\|INFO\|bond (?P<bond>[\w.-]+): (?P<state>all (?:members|interfaces) disabled|active (?:member|interface) is now)'
+  versions: 'all; older releases call a member an interface'
+  source: 'openvswitch/ovs:ofproto/bond.c (bond_choose_active_member)'
+  severity: info
+  samples:
+    - line: 'Mar 14 02:13:01 alpha ovs-vswitchd[903]: ovs|00065|bond|INFO|bond bond0: all members disabled'
+      fields:
+        bond: 'bond0'
+        state: 'all members disabled'
+  not:
+    - 'Mar 14 02:13:01 alpha ovs-vswitchd[903]: ovs|00063|bond|INFO|member eno1: disabled'
+
 - id: kernel.bridge_port_down
   kind: bridge_port_down
   says: A bridge port that belongs to a NIC or bond was disabled and no longer forwards traffic.

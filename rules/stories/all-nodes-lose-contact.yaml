@@ -10,6 +10,8 @@ sentences:
       - {text: "{contact_lost.at}, {nodes} lost contact on their only corosync link[[ ({interface})]].", when: only_link}
       - "{contact_lost.at}, {nodes} lost corosync connectivity to each other."
     link: [lost contact, lost corosync connectivity]
+  - text: "Link {spare.fields.numbers} had already been down {spare.since}, so no other link could take over."
+    at: contact_lost
   - text: "The simultaneous loss points to a shared switch, whose log is needed to confirm this."
     when: is_first
     unless: has_other_suspect

@@ -13,14 +13,14 @@
   diagnose: [bonds, nic-errors]
   rules: [nic-trouble]
 - kinds: [bond_all_slaves_down]
-  where: {state: "active interface up!"}
+  where: {state: ["active interface up!", "active member is now", "active interface is now"]}
   means: A bond has an active interface again.
   verdict: harmless
 - kinds: [bond_all_slaves_down]
   means: A bond lost its last active interface and no longer carries traffic.
   verdict: trouble
   diagnose: [bonds, interfaces]
-  rules: [nic-trouble]
+  rules: [bond-lost-all-links]
 - kinds: [nic_link_down, bridge_port_down, nic_closed, nic_unbound]
   verdict: depends
   when: >-

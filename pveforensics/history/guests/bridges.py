@@ -11,6 +11,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.network.carriers import CarrierLoss, carriers_of
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
@@ -86,7 +87,7 @@ def bridges_without_uplink(view: TimelineIndex, node: str, nic: str, at: Instant
     uplinks = _port_messages(view, node).get("", {})
     last = (messages.last_until(at.us + _PORT_FOLLOWS_US) for messages in uplinks.values())
     ports = group_by_key((event.fields["bridge"], event.fields["ifname"]) for event in last if event)
-    bridges = [bridge for bridge, own in ports.items() if own == [nic]]
+    bridges = [bridge for bridge, own in ports.items() if {port.partition(".")[0] for port in own} == {nic}]
     return {name for bridge in bridges for name in (bridge, *setup.networks_above(node, bridge, at).or_else(()))}
 
 
@@ -100,14 +101,21 @@ def track_lost_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> It
         if down.state != "down" or down.start is None or down.is_planned or not node:
             continue
         sid = down.guest
-        losses = _open_link_losses(view, node, down.start)
+        losses = _open_losses(view, node, down.start)
         yield from islice(filter(None, (_without_network(view, sid, loss, down.start) for loss in losses)), 1)
 
 
-def _without_network(view: TimelineIndex, sid: str, loss: Event, until: Instant) -> Interval | None:
+def _open_losses(view: TimelineIndex, node: str, at: Instant) -> Iterator[CarrierLoss]:
+    """Yield the losses of links that lasted until a time, and began in the same boot."""
+    for loss in carriers_of(view, node).during(at.us - 1, at.us - 1):
+        if not view.starts_of_boots(node).any_between(loss.start.us + 1, at.us - 1):
+            yield loss
+
+
+def _without_network(view: TimelineIndex, sid: str, loss: CarrierLoss, until: Instant) -> Interval | None:
     """Return the state if a lost link cut off all bridges of a guest, which by default has only vmbr0."""
     setup = setup_of(view)
-    node, nic, at = loss.node, loss.fields["ifname"], loss.at or until
+    node, nic, at = loss.event.node, loss.interface, loss.start
     guest = setup.guest(sid, at).value
     if guest is not None and guest.options:
         bridges = set(bridges_of_guest(view, node, guest, at))
@@ -117,30 +125,10 @@ def _without_network(view: TimelineIndex, sid: str, loss: Event, until: Instant)
         return None
     is_configured = guest is not None and guest.options and setup.networks_above(node, nic, at).value is not None
     basis = "configured" if is_configured else "logged"
-    fields = {"guest": sid, "nic": nic, "basis": basis, "bridges": " ".join(sorted(bridges))}
-    lines = distinct_lines(*loss.evidence, guest.evidence if guest else None)
+    uplink = "bond" if loss.is_bond else "nic"
+    fields = {"guest": sid, uplink: nic, "basis": basis, "bridges": " ".join(sorted(bridges))}
+    lines = distinct_lines(*loss.event.evidence, guest.evidence if guest else None)
     return Interval(f"guest:{sid}@{node}", "no_network", at, until, fields, lines)
-
-
-def _open_link_losses(view: TimelineIndex, node: str, until: Instant) -> list[Event]:
-    """Return the messages that a NIC lost its link, if neither a link nor a boot follows them up to a time."""
-    last_change = _link_losses_after_each_change(view, node).last_until(until.us - 1)
-    return last_change[1] if last_change else []
-
-
-@remembered
-def _link_losses_after_each_change(view: TimelineIndex, node: str) -> TimeSequence[tuple[Instant, list[Event]]]:
-    """Return the time of each boot and change of a link, with the losses of links that were open afterward."""
-    events = view.dated_events(node, "nic_link_down", "nic_link_up", "boot_started")
-    last_changes: dict[str, Event] = {}
-    found = []
-    for at, event in sorted(events, key=lambda dated: dated[0]):
-        if event.kind == "boot_started":
-            last_changes.clear()
-        elif nic := event.fields.get("ifname"):
-            last_changes[nic] = event
-        found.append((at, [change for change in last_changes.values() if change.kind == "nic_link_down"]))
-    return TimeSequence(found, lambda change: change[0])
 
 
 class _PortChange(NamedTuple):

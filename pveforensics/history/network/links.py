@@ -6,7 +6,7 @@ from msgspec import Struct, field
 from msgspec.structs import replace
 
 from pveforensics.index.by_node import for_every_node, remembered
-from pveforensics.index.corosync_runs import corosync_runs
+from pveforensics.index.corosync_runs import CorosyncRun, corosync_runs
 from pveforensics.index.rings import RingMembership, ring_memberships
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
@@ -24,6 +24,12 @@ KINDS = (
 
 _JOIN_US = 5 * SECOND  # A peer joins within this time after its link came up.
 _LEAVE_US = 30 * SECOND  # A peer leaves within this time after its last link failed.
+_TOGETHER_US = 10 * SECOND  # Each link has its own heartbeat, so one fault takes them down a few seconds apart.
+
+WAS_MISSED = "was_missed"
+"""The field of a link that was already down when the last one to its peer failed."""
+RECONNECTED = "reconnected"
+"""The field of a last link that stayed down. It holds the time at which another link to its peer came up."""
 
 ALL = "*"
 """The link number of an outage that only the message `has no active links` shows."""
@@ -40,6 +46,8 @@ class _LinkReader(Struct):
     """When a link to each peer last came up since corosync started."""
     best: dict[str, str] = field(default_factory=dict)
     """The link in use for each peer."""
+    cut_off: set[str] = field(default_factory=set)
+    """The peers to which no link works."""
     done: list[Interval] = field(default_factory=list)
 
     def read(self, at: Instant, event: Event, *, starting: bool) -> None:
@@ -56,7 +64,7 @@ class _LinkReader(Struct):
             # If data arrives before the heartbeat, knet logs only that it resets the MTU of the returning link.
             case "knet_link_up" | "knet_mtu_reset":
                 self.connected[number] = at
-                self.end_outages([(number, link), (number, ALL)], at, "up", event.evidence[:1])
+                self._reconnect(number, link, at, event.evidence[:1])
             case "knet_best_link":
                 self._switch_link(number, link, at, event)
             case "knet_no_active_links":
@@ -64,27 +72,41 @@ class _LinkReader(Struct):
 
     def admit(self, ring: RingMembership) -> None:
         """End the outage of the link in use to each peer that has joined. Knet does not always log its return."""
-        for number in {number for number, _ in self.down if self.view.resolve(number) in ring.joined}:
-            lost = [key for key in self.down if key[0] == number]
-            is_still_cut_off = all(self._is_latest_loss(key) for key in lost)
-            if is_still_cut_off:
-                in_use = lost[0] if len(lost) == 1 else (number, self.best.get(number, "0"))
-                self.end_outages([in_use, (number, ALL)], ring.at, "up", ring.evidence[:1])
+        for number in [number for number in sorted(self.cut_off) if self.view.resolve(number) in ring.joined]:
+            last_links = [link for _, link in self._last_links(number)]
+            in_use = last_links[0] if len(last_links) == 1 else self.best.get(number, "0")
+            self._reconnect(number, in_use, ring.at, ring.evidence[:1])
 
     def dismiss(self, ring: RingMembership) -> None:
         """Record that a link was the last one if its peer left right after it failed. An excerpt may lack knet's line."""
-        for key, outage in self.down.items():
+        for key, outage in list(self.down.items()):
             has_just_failed = outage.start is not None and ring.at.us - outage.start.us <= _LEAVE_US
             has_no_other_link = self.best.get(key[0], key[1]) == key[1]
             if has_just_failed and has_no_other_link and self.view.resolve(key[0]) in ring.departed:
-                self.down[key] = replace(outage, fields={**outage.fields, "last_link": "yes"})
+                self._isolate(key[0])
 
-    def _is_latest_loss(self, key: tuple[str, str]) -> bool:
-        """Return whether an outage left no link to its peer, and none has come up since."""
-        outage = self.down[key]
-        connected = self.connected.get(key[0])
-        has_returned = connected is not None and outage.start is not None and connected.us > outage.start.us
-        return outage.fields["last_link"] == "yes" and not has_returned
+    def _last_links(self, number: str) -> list[tuple[str, str]]:
+        """Return the links whose failure has cut a peer off."""
+        of_peer = ((key, outage.fields) for key, outage in self.down.items() if key[0] == number)
+        return [key for key, fields in of_peer if fields["last_link"] and RECONNECTED not in fields]
+
+    def _mark(self, key: tuple[str, str], name: str, value: str) -> None:
+        self.down[key] = replace(self.down[key], fields={**self.down[key].fields, name: value})
+
+    def _isolate(self, number: str) -> None:
+        """Record that no link to a peer is left. Only the links that failed last date that."""
+        starts = {key: outage.start.us for key, outage in self.down.items() if key[0] == number and outage.start}
+        for key, start_us in starts.items():
+            is_last = max(starts.values()) - start_us <= _TOGETHER_US
+            self._mark(key, "last_link" if is_last else WAS_MISSED, "yes")
+        self.cut_off.add(number)
+
+    def _reconnect(self, number: str, link: str, at: Instant, evidence: tuple[Evidence, ...]) -> None:
+        """End the outage of a link, and with it the isolation of its peer. Any other link stays down."""
+        self.end_outages([(number, link), (number, ALL)], at, "up", evidence)
+        for key in self._last_links(number):
+            self._mark(key, RECONNECTED, str(at.us))
+        self.cut_off.discard(number)
 
     def _switch_link(self, number: str, link: str, at: Instant, event: Event) -> None:
         """Record that knet now uses `link` for the peer with the node ID `number`.
@@ -100,14 +122,16 @@ class _LinkReader(Struct):
     def _lose_last_link(self, number: str, at: Instant, event: Event, *, starting: bool) -> None:
         """Apply knet's message that no link to the peer with the node ID `number` is active.
 
-        The open outages of that peer are marked `last_link`. If there are none, an outage of all links begins. The
-        exception is a corosync that is `starting` and has not reached this peer yet, for which the message is normal.
+        If no link has failed since one came up, an outage of all links begins. The exception is a corosync that is
+        `starting` and has not reached this peer yet, for which the message is normal.
         """
-        lost = [key for key in self.down if key[0] == number]
-        for key in lost:
-            self.down[key] = replace(self.down[key], fields={**self.down[key].fields, "last_link": "yes"})
-        if not lost and not self._is_connecting(number, at) and (number in self.connected or not starting):
+        connected = self.connected.get(number)
+        losses = (outage.start for key, outage in self.down.items() if key[0] == number and outage.start)
+        if not any(connected is None or lost >= connected for lost in losses):
+            if self._is_connecting(number, at) or (starting and number not in self.connected):
+                return
             self.begin_outage(number, ALL, at, event)
+        self._isolate(number)
 
     def _is_connecting(self, number: str, at: Instant) -> bool:
         """Return whether a link has just come up and its peer is about to join. Knet can still count no link then."""
@@ -133,8 +157,10 @@ class _LinkReader(Struct):
         for key in list(keys):
             if key in self.down:
                 outage = self.down.pop(key)
-                lines = outage.evidence + evidence
-                self.done.append(replace(outage, end=at, fields={**outage.fields, "ended": why}, evidence=lines))
+                fields = {**outage.fields, "ended": why}
+                if RECONNECTED in fields and at is not None and at.us - int(fields[RECONNECTED]) <= _TOGETHER_US:
+                    del fields[RECONNECTED]  # The links returned together.
+                self.done.append(replace(outage, end=at, fields=fields, evidence=outage.evidence + evidence))
 
 
 @remembered
@@ -149,9 +175,10 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     messages: list[tuple[Instant, Event | RingMembership]] = [*view.dated_events(node, *KINDS)]
     messages += ((ring.at, ring) for ring in ring_memberships(view, node))
     for at, message in sorted(messages, key=lambda dated: dated[0].us):
-        while runs and runs[0].end is not None and runs[0].end.us <= at.us:
+        while runs and _has_stopped_before(runs[0], at):
             reader.end_outages(reader.down, runs.pop(0).end, "stopped")
             reader.connected.clear()
+            reader.cut_off.clear()
         if isinstance(message, RingMembership):
             reader.dismiss(message)
             reader.admit(message)
@@ -161,6 +188,13 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     stopped_at = runs[0].end if runs else None
     reader.end_outages(reader.down, stopped_at, "stopped" if stopped_at is not None else "")
     return tuple(sorted(reader.done, key=lambda outage: outage.start.us if outage.start else 0))
+
+
+def _has_stopped_before(run: CorosyncRun, at: Instant) -> bool:
+    """Return whether a line is later than a run of corosync. One that ended with its boot includes its last line."""
+    if run.end is None:
+        return False
+    return run.end.us <= at.us if run.ended in ("clean", "crash") else run.end.us < at.us
 
 
 def _is_corosync_starting(view: TimelineIndex, node: str, started: Instant | None, at: Instant) -> bool:

@@ -18,6 +18,7 @@ from pveforensics.history.episodes import (
 )
 from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.network.carriers import BACK, LOST, carriers_of, interface_of, link_ups
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (
     boot_end_after,
@@ -26,7 +27,6 @@ from pveforensics.index.by_node import (
     for_every_node,
     group_neighbours,
     remembered,
-    sort_times_by_name,
 )
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
@@ -40,7 +40,7 @@ from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 HANGS: dict[str, str] = read_table(__file__, "network_signs.toml")["hangs"]
 """The condition of the NIC that each kind of event shows, with the most severe one last."""
 
-UNBOUND, LOST, BACK = "nic_unbound", "nic_link_down", "nic_link_up"
+UNBOUND = "nic_unbound"
 
 _EFFECTS_OF_LOST_LINK = (
     "knet_link_down",
@@ -277,7 +277,7 @@ def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
     boot = view.starts_of_boots(node).after(at.us - CARDS_START_US - 1) if at else None
     if at is None or boot is None or boot.us > at.us + SECOND:
         return (uptime is not None and uptime <= CARDS_START_US) or _is_first_negotiation(view, node, event)
-    returns = returns_by_card(view, node).get(_port_of(event))
+    returns = link_ups(view, node).get(interface_of(event))
     if event.kind != LOST or returns is None:
         return True
     if not returns.any_between(boot.us, at.us - 1):
@@ -291,13 +291,13 @@ def _has_uplink_stayed_down(view: TimelineIndex, node: str, loss: Event) -> bool
 
     Silence counts only for a NIC that logs its link at other times.
     """
-    port, at = _port_of(loss), loss.at
+    port, at = interface_of(loss), loss.at
     if at is None:
         return False
     settled = at.plus(CARDS_START_US / SECOND)
     boot_end = boot_end_after(view, node, at)
     has_kept_running = view.covered(node, at, settled) and (boot_end is None or settled < boot_end)
-    returns = returns_by_card(view, node)
+    returns = link_ups(view, node)
     if port not in returns or not has_kept_running or returns[port].any_between(at.us, settled.us):
         return False
     bond = setup_of(view).bond_of(node, port, at).value
@@ -326,8 +326,8 @@ def _is_needed_after_boot(view: TimelineIndex, node: str, uplink: str, at: Insta
 
 def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
     """Return whether a NIC was just being set up, and then got its link. An excerpt may lack the start of that boot."""
-    port = _port_of(loss)
-    returns = returns_by_card(view, node).get(port)
+    port = interface_of(loss)
+    returns = link_ups(view, node).get(port)
     if (
         loss.at is None
         or returns is None
@@ -338,28 +338,11 @@ def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
     if returns.any_between(since_us, loss.at.us - 1):
         return False
     lines = view.events_between(node, since_us, loss.at.us, "net.nic_opened", "bridge_port_state", "bridge_port_down")
-    if any(line.kind == "net.nic_opened" and _port_of(line) in ("", port) for _, line in lines):
+    if any(line.kind == "net.nic_opened" and interface_of(line) in ("", port) for _, line in lines):
         return True
     # A port that joins a bridge is blocking, and then disabled. One that regains its link goes on to forwarding.
-    states = [line.fields.get("state", "disabled") for _, line in lines if _port_of(line) == port]
+    states = [line.fields.get("state", "disabled") for _, line in lines if interface_of(line) == port]
     return states[-2:] == ["blocking", "disabled"]
-
-
-@remembered
-def returns_by_card(view: TimelineIndex, node: str) -> Mapping[str, SortedTimes]:
-    """Return when the link of each NIC came up. One that flaps for weeks does so thousands of times."""
-    # A link that drops again with the same timestamp has not returned, although the times alone would suggest it.
-    changes = view.dated_events(node, LOST, BACK, "bond_slave_down")  # A bond reports both directions with one kind.
-    last_changes = {(_port_of(event), at.us): (at, event) for at, event in changes}
-    returns = (
-        (at, line) for at, line in last_changes.values() if line.kind == BACK or line.fields.get("state") == "up"
-    )
-    return sort_times_by_name((_port_of(event), at) for at, event in returns)
-
-
-def _port_of(event: Event) -> str:
-    """Return the interface that a driver's line names, or the bond member that a bond's line names."""
-    return _interface_of(event) or first_field(event, "slave", "slave2")
 
 
 @remembered
@@ -479,20 +462,13 @@ def _failures_of_bridge_ports(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the flapping of bridge ports, or else each long interruption. Some drivers, such as virtio, log none."""
     if flaps := _flaps(view, node, "bridge_port_down", _LEAST_FLAPS):
         return flaps
-    outages = []
-    disabled: dict[str, tuple[Instant, Event]] = {}
-    for at, event in view.dated_events(node, "bridge_port_down", "bridge_port_state"):
-        port = _interface_of(event)
-        if port in disabled and view.starts_of_boots(node).any_between(disabled[port][0].us, at.us):
-            del disabled[port]  # Each boot sets up its ports again.
-        if event.kind == "bridge_port_down":
-            disabled.setdefault(port, (at, event))
-        elif event.fields["state"] == "forwarding" and port in disabled:
-            start, loss = disabled.pop(port)
-            if at.us - start.us > _PORT_SETUP_US and _is_failure_of_port(view, node, loss):
-                details = {"shape": "nic", "nic": port, "drops": "1", "times": "", "closed_by": ClosedBy.UP}
-                outages.append(network_trouble(node, start, at, first_lines([loss, event], 2), **details))
-    return outages
+    details = {"shape": "nic", "drops": "1", "times": "", "closed_by": ClosedBy.UP}
+    returned = (loss for loss in carriers_of(view, node).losses if not loss.is_stated and loss.closed_by == ClosedBy.UP)
+    return [
+        network_trouble(node, loss.start, loss.end, loss.evidence, nic=loss.interface, **details)
+        for loss in returned
+        if loss.until_us - loss.start.us > _PORT_SETUP_US and _is_failure_of_port(view, node, loss.event)
+    ]
 
 
 def _is_failure_of_port(view: TimelineIndex, node: str, loss: Event) -> bool:
@@ -563,10 +539,10 @@ def track_link_speeds(view: TimelineIndex, node: str) -> Iterator[Interval]:
     by_card = group_by_key((_interface_of(event), (at, event)) for at, event in changes)
     for card, own_changes in by_card.items():
         if card:
-            yield from _slow_periods(view, node, card, list(_link_ups(view, node, own_changes)))
+            yield from _slow_periods(view, node, card, list(_logged_speeds(view, node, own_changes)))
 
 
-def _link_ups(view: TimelineIndex, node: str, changes: Sequence[tuple[Instant, Event]]) -> Iterator[_LinkUp]:
+def _logged_speeds(view: TimelineIndex, node: str, changes: Sequence[tuple[Instant, Event]]) -> Iterator[_LinkUp]:
     """Yield each time that the link of one NIC came up with a stated speed."""
     loss = None
     for at, event in changes:

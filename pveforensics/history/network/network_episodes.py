@@ -11,16 +11,17 @@ from collections.abc import Iterable, Iterator, Mapping
 from msgspec import Struct, field
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
+from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.span_index import index_intervals
 from pveforensics.history.cluster.quorum import track as quorum_windows
+from pveforensics.history.network.bonds import surviving_bond
+from pveforensics.history.network.carriers import LOST, OF_BOND
 from pveforensics.history.network.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
 from pveforensics.history.network.links import ALL as ALL_LINKS
-from pveforensics.history.network.network_cards import HANGS, LOST
+from pveforensics.history.network.network_cards import HANGS
 from pveforensics.history.network.network_outages import (
     find_end,
     find_lasting_loss,
-    links_that_failed_apart,
     mark_mirrors,
     starts_of_outages,
 )
@@ -65,6 +66,11 @@ class _NetworkEpisode(Struct):
         self.latest_us = max(self.latest_us, *(sign.at.us for sign in signs))
         self.over_us = max(self.over_us, *(math.inf if sign.until is None else sign.until.us for sign in signs))
 
+    @property
+    def has_lost_all_peers(self) -> bool:
+        """Whether a burst proved that this node alone was cut off."""
+        return Culprit((self.node,), "isolated") in self.culprits
+
     def holds(self, at: Instant) -> bool:
         """Return whether a burst that begins at that time belongs to this episode.
 
@@ -78,11 +84,12 @@ def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return the `node:<n>` intervals network_trouble, contact_lost and paused."""
     windows = quorum_windows(view)
     known_losses = _known_losses(view, windows)
-    signs = find_network_signs(view)
+    by_role = group_by_key((sign.is_apart, sign) for sign in find_network_signs(view))
+    signs, dead_links = by_role[False], tuple(by_role[True])
     pauses = SortedTimes.build(sign.at for sign in signs if sign.kind == "pause")
     faults = list(find_faults(view, signs))
     remaining = _signs_outside(faults, signs)
-    episodes = [part for episode in _episodes(view, known_losses, remaining) for part in _split_off_links(episode)]
+    episodes = [*_episodes(view, known_losses, dead_links), *_episodes(view, known_losses, remaining)]
     troubles = [_trouble_interval(view, known_losses, episode, pauses) for episode in episodes]
     troubles = _mark_total_outages(view, list(_mark_recurring(troubles)), remaining)
     troubles += (trouble for fault in faults for trouble in _troubles_of_fault(view, known_losses, fault, pauses))
@@ -224,6 +231,8 @@ def _episodes(view: TimelineIndex, known_losses: KnownLosses, signs: tuple[Netwo
     for burst in group_neighbours(signs, lambda group, sign: sign.at.us - group[-1].at.us <= gap_us):
         for explained, part in _by_explanation(burst).items():
             culprit = _culprit_of_burst(view, part, known_losses)
+            if not explained and not culprit.decided:
+                culprit = _prefer_failing_node(culprit, part[0].at, newest)
             why = "pause" if not explained and culprit.shape == "pause" else explained
             for node in culprit.nodes:
                 own_signs = [sign for sign in part if _belongs_to_node(sign, node, culprit)]
@@ -235,6 +244,13 @@ def _episodes(view: TimelineIndex, known_losses: KnownLosses, signs: tuple[Netwo
                     episodes.append(episode)
                 episode.add(culprit, own_signs)
     return episodes
+
+
+def _prefer_failing_node(culprit: Culprit, at: Instant, newest: Mapping[tuple[str, str], _NetworkEpisode]) -> Culprit:
+    """Return the one end of a lost connection that is still in an episode in which it lost several peers at once."""
+    ongoing = (episode for node in culprit.nodes if (episode := newest.get((node, ""))) and episode.holds(at))
+    failing = [episode.node for episode in ongoing if episode.has_lost_all_peers]
+    return _blame(failing, culprit.shape) if len(culprit.nodes) == 2 and len(failing) == 1 else culprit
 
 
 def _longest_gap_in_burst(view: TimelineIndex) -> int:
@@ -331,17 +347,6 @@ def _accompanies_loss(sign: NetworkSign, loss_us: int) -> bool:
     return not sign.pairs and sign.at.us >= loss_us - lead_us
 
 
-def _split_off_links(episode: _NetworkEpisode) -> list[_NetworkEpisode]:
-    """Return the episode, and a second one for a redundant link that was down for much longer than the others."""
-    links = [] if episode.explained else links_that_failed_apart(episode.signs)
-    if not links:
-        return [episode]
-    apart = set(links)
-    rest = [sign for sign in episode.signs if sign not in apart]
-    degraded = _NetworkEpisode(episode.node, "", culprits=[_blame([episode.node], "link")], signs=links)
-    return [degraded, _NetworkEpisode(episode.node, "", culprits=episode.culprits, signs=rest)]
-
-
 def _trouble_interval(
     view: TimelineIndex, known_losses: KnownLosses, episode: _NetworkEpisode, pauses: SortedTimes
 ) -> Interval:
@@ -421,13 +426,16 @@ def _name_parties(view: TimelineIndex, episode: _NetworkEpisode, start: Instant,
 
 
 def _describe_nic(view: TimelineIndex, episode: _NetworkEpisode) -> dict[str, str]:
-    """Return the fields on the node's first NIC that logged an error: its name, the error and its bridge."""
+    """Return the fields on the node's first NIC that logged an error: its name, the error, its bridge and its bond."""
     first = next((sign for sign in episode.signs if sign.card and sign.reporter == episode.node), None)
     if first is None:
-        return {"nic": "", "nic_fault": "", "bridge": ""}
+        return {"nic": "", "nic_fault": "", "bridge": "", "bond": ""}
     fault = "hang" if first.mark in HANGS else "link" if first.mark == LOST else "other"
     bridges = setup_of(view).networks_above(episode.node, first.card, first.at).value
-    return {"nic": first.card, "nic_fault": fault, "bridge": bridges[0] if bridges else ""}
+    losses = (sign for sign in episode.signs if sign.card and sign.reporter == episode.node)
+    # A bond that is switching to another port logs that under its own name.
+    bonds = {surviving_bond(view, episode.node, sign.card, sign.at) for sign in losses if sign.mark != OF_BOND}
+    return {"nic": first.card, "nic_fault": fault, "bridge": bridges[0] if bridges else "", "bond": only_name(bonds)}
 
 
 def _count_drops(episode: _NetworkEpisode, nic: str) -> dict[str, str]:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, open_span
-from pveforensics.history.network.network_cards import returns_by_card
+from pveforensics.history.network.carriers import carriers_of
 from pveforensics.history.network.network_signs import NetworkSign
 from pveforensics.index.by_node import last_end, sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes
@@ -19,9 +19,7 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 _LASTING = ("link", "left")  # These signs last until a line shows the recovery. All others are single messages.
 _REBOOT_US = 15 * MINUTE  # A node that stays down for longer is off, whatever the state of its network.
 _QUIET_S = 120  # Token warnings and retransmits repeat more often than this while their cause lasts.
-_NIC_RETURN_US = 10 * MINUTE  # A later link-up may be that of a port that was out of use in between.
 _SAME_OUTAGE_US = 2 * SECOND  # The nodes log one change up to this far apart.
-_APART_US = MINUTE  # A link that fails or returns this far from a loss of membership is a fault of its own.
 
 _SAME_LOSS_US = 30 * SECOND
 
@@ -40,6 +38,8 @@ def find_end(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], *, is
     problem has a known explanation.
     """
     end = _end_of_signs(view, node, signs)
+    if all(sign.is_apart for sign in signs):
+        return end  # The peers still lack that link while the node is down, and would log its return.
     start_us = min(sign.at.us for sign in signs)
     end_us = FOREVER_US if end.at is None else end.at.us
     for boot in view.boots_by_end(node).between(start_us + 1, end_us - 1):
@@ -73,21 +73,27 @@ def _end_of_signs(view: TimelineIndex, node: str, signs: Sequence[NetworkSign]) 
     if ClosedBy.UP in reasons and not ends_with_drop:
         return EpisodeEnd(last, ClosedBy.UP)
     if any(sign.kind == "nic" for sign in signs):
-        return _end_of_lost_carrier(view, node, signs, last)
+        return _end_of_lost_carrier(view, signs, last)
     return EpisodeEnd(last, ClosedBy.QUIET if view.covered(node, last, last.plus(_QUIET_S)) else ClosedBy.LAST_MESSAGE)
 
 
-def _end_of_lost_carrier(view: TimelineIndex, node: str, signs: Sequence[NetworkSign], last: Instant) -> EpisodeEnd:
-    """Return when all NICs had their links again. A NIC logs a loss only once, so silence shows no recovery.
+def _end_of_lost_carrier(view: TimelineIndex, signs: Sequence[NetworkSign], last: Instant) -> EpisodeEnd:
+    """Return when all NICs had their links again. A NIC logs a loss only once, so silence shows no recovery."""
+    last_drops = {(sign.reporter, sign.card): sign.until or sign.at for sign in signs if sign.kind == "nic"}
+    losses = {(node, card): carriers_of(view, node).loss_at(card, at) for (node, card), at in last_drops.items()}
+    back = last_end([loss.end if loss and loss.has_returned else None for loss in losses.values()])
+    if back is not None:
+        return EpisodeEnd(max(back, last), ClosedBy.UP)
+    still_down = (node for (node, _), loss in losses.items() if loss and loss.end is None and not loss.bond)
+    if any(_would_show_return(view, node, last) for node in still_down):
+        return EpisodeEnd(None, ClosedBy.NOTHING)
+    return EpisodeEnd(last, ClosedBy.LAST_MESSAGE)
 
-    If a NIC did not return within `_NIC_RETURN_US` of `last`, the episode ends at `last` without a known recovery.
-    """
-    ups = returns_by_card(view, node)
-    last_drops = {sign.card: sign.until or sign.at for sign in signs if sign.kind == "nic"}
-    back = last_end([ups[card].after(at.us) if card in ups else None for card, at in last_drops.items()])
-    if back is None or back.us - last.us > _NIC_RETURN_US:
-        return EpisodeEnd(last, ClosedBy.LAST_MESSAGE)
-    return EpisodeEnd(max(back, last), ClosedBy.UP)
+
+def _would_show_return(view: TimelineIndex, node: str, lost: Instant) -> bool:
+    """Return whether the log of a node is complete from a loss to its end, which is not just afterward."""
+    log_end = view.last_sign(node)
+    return log_end is not None and log_end > lost.plus(_QUIET_S) and view.covered(node, lost, log_end)
 
 
 def _connections(sign: NetworkSign) -> Iterator[str]:
@@ -149,44 +155,6 @@ def find_lasting_loss(signs: Sequence[NetworkSign], until: Instant | None) -> In
         return None
     is_lasting = until.us - starts[-1].us >= max(_SAME_LOSS_US, starts[-1].us - starts[0].us)
     return starts[-1] if is_lasting else None
-
-
-def links_that_failed_apart(signs: Sequence[NetworkSign]) -> list[NetworkSign]:
-    """Return the signs of redundant links that were down long before a loss of membership, or long after it.
-
-    Another link carried the traffic during that time, so it is no part of the node's isolation.
-    """
-    if not any(sign.kind == "left" for sign in signs):
-        return []
-    returns = _returns(signs)
-    first_us, last_us = _span_out_of_membership(signs, returns)
-    links = [sign for sign in signs if sign.kind == "link"]
-    long_down_links = {sign.link for sign in links if _was_down_beyond_isolation(sign, first_us, last_us, returns)}
-    pairs_with_other_link = {sign.pairs for sign in links if sign.link not in long_down_links}
-    return [sign for sign in links if sign.link in long_down_links and sign.pairs in pairs_with_other_link]
-
-
-def _span_out_of_membership(signs: Sequence[NetworkSign], returns: Mapping[str, SortedTimes]) -> tuple[int, float]:
-    """Return when the node first lost its peers, and when it rejoined (infinite if it never did)."""
-    first_us = min(sign.at.us for sign in signs if sign.kind in ("left", "token_lost"))
-    rejoined = last_end([_end_of_sign(sign, returns).at for sign in signs if sign.kind == "left"])
-    return first_us, math.inf if rejoined is None else rejoined.us
-
-
-def _was_down_beyond_isolation(
-    sign: NetworkSign, first_us: int, last_us: float, returns: Mapping[str, SortedTimes]
-) -> bool:
-    """Return whether a link was down while a node was out of the membership, and also well before or after that.
-
-    `sign` is the loss of the link. The node was out from `first_us` to `last_us`. `returns` holds the times at which
-    each link came up again.
-    """
-    back = returns[sign.link].after(sign.at.us) if sign.link in returns else None
-    if sign.at.us > last_us or (back is not None and back.us < first_us):
-        return False
-    # Knet does not always log the first link that comes up, so a missing line does not show that a link stayed down.
-    is_back_late = back is not None and back.us > last_us + _APART_US
-    return is_back_late or sign.at.us < first_us - _APART_US
 
 
 def mark_mirrors(troubles: Sequence[Interval]) -> list[Interval]:

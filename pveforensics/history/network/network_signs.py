@@ -6,12 +6,16 @@ The signs are lost links, late tokens, lost members, retransmit storms and pause
 from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.cluster.membership import nodes_never_back, return_after_log_end
 from pveforensics.history.network import links
+from pveforensics.history.network.bonds import is_fault_of_bond
+from pveforensics.history.network.carriers import interface_of, is_return
+from pveforensics.history.network.final_isolation import final_isolation
 from pveforensics.history.network.network_cards import HANGS, UNBOUND, explain_lost_link
-from pveforensics.index.by_node import first_field, first_lines, group_neighbours, remembered, sort_times_by_name
+from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.rings import losses_by_ring, orderly_leaves, ring_memberships
 from pveforensics.index.sorted_times import SortedTimes
@@ -31,7 +35,7 @@ _SIGN_OF_LINE |= dict.fromkeys((*HANGS, UNBOUND), "nic")
 _LEAVE_US = MINUTE
 
 LOST_CARD = "lost_card"
-"""The explanation for a NIC that hangs or was unbound. That is reported separately, unless a peer was lost too."""
+"""The explanation for a hung or unbound NIC, or a failed bond. That has its own state, unless a peer was lost too."""
 
 
 class NetworkSign(Struct, frozen=True):
@@ -57,6 +61,8 @@ class NetworkSign(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
     is_interrupted: bool = False
     """`until` is when the reporter's corosync stopped, and not a recovery."""
+    is_apart: bool = False
+    """The link was down during an isolation, but also while another link carried the traffic."""
 
 
 def node_pair(one: str, other: str) -> Pair:
@@ -100,11 +106,20 @@ class HarmlessCauses(Struct, frozen=True):
         for boot in self._possible_boots(node, at):
             if boot.manner == BootManner.CLEAN and self._is_shutting_down(boot, at):
                 return "planned_stop"
+            if self._was_cut_off_first(boot, at):
+                continue
             # After a fast reboot, the peers report the loss only when the node is already running again.
             is_noticed_late = boot.next_start and boot.end and 0 <= at.us - boot.end.us <= _LEAVE_US
             if boot.has_ended and (is_noticed_late or _is_between(boot.end, at, boot.next_start)):
                 return "planned_stop" if boot.manner == BootManner.CLEAN else "boot_end"
         return ""
+
+    def _was_cut_off_first(self, boot: Boot, at: Instant) -> bool:
+        """Return whether a loss is that of the links with which the log of a boot ends. The node was still running."""
+        if boot.manner != BootManner.UNCLEAN or boot.end is None:
+            return False
+        isolation = final_isolation(self.view, boot.node, boot.end)
+        return isolation is not None and at.us - isolation.at.us <= _LEAVE_US
 
     def _possible_boots(self, node: str, at: Instant) -> Sequence[Boot]:
         """Return the boots that may explain why `node` was absent at `at`.
@@ -213,7 +228,7 @@ def _signs_of_links(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             continue
         pair = node_pair(node, other)
         why_gone, gone_node = _first_gone(causes, (other, node), outage.start)
-        yield NetworkSign(
+        sign = NetworkSign(
             at=outage.start,
             until=outage.end,
             reporter=node,
@@ -227,6 +242,17 @@ def _signs_of_links(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             evidence=outage.evidence,
             is_interrupted=outage.fields["ended"] == "stopped",
         )
+        yield from _split_at_isolation(sign, outage)
+
+
+def _split_at_isolation(sign: NetworkSign, outage: Interval) -> Iterator[NetworkSign]:
+    """Yield the sign of a link. One that was down before or after an isolation is also a fault of its own."""
+    if sign.last_link and links.RECONNECTED in outage.fields:
+        reconnected = Instant(int(outage.fields[links.RECONNECTED]))
+        yield replace(sign, until=reconnected, is_interrupted=False, evidence=sign.evidence[:1])
+        yield replace(sign, last_link=False, is_apart=True)
+    else:
+        yield replace(sign, is_apart=links.WAS_MISSED in outage.fields)
 
 
 def _first_gone(causes: HarmlessCauses, nodes: tuple[str, str], at: Instant) -> tuple[str, str]:
@@ -300,10 +326,10 @@ def _signs_of_lines(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
         card = explained = ""
         if kind == "nic":
             # A bond reports the recovery of a port with the same kind of event as its failure.
-            if fields.get("state", "").startswith(("up", "active")):
+            if is_return(event):
                 continue
-            card = first_field(event, "ifname", "iface", "ifname2", "slave", "bond")
-            explained = explain_lost_link(causes.view, node, event)
+            card = interface_of(event)
+            explained = _explain_nic(causes.view, node, at, event)
         elif kind != "auth":
             explained = causes.why_late(at)
         if event.kind in HANGS or event.kind == UNBOUND:
@@ -327,6 +353,12 @@ def _signs_of_lines(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             card=card,
             evidence=event.evidence[:2],
         )
+
+
+def _explain_nic(view: TimelineIndex, node: str, at: Instant, event: Event) -> str:
+    if harmless := explain_lost_link(view, node, event):
+        return harmless
+    return LOST_CARD if is_fault_of_bond(view, node, interface_of(event), at) else ""
 
 
 def _storms(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:

@@ -3,8 +3,9 @@
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 
+from pveforensics.history.network.carriers import LOST, link_ups
 from pveforensics.history.network.links import link_outages
-from pveforensics.history.network.network_cards import LOST, explain_lost_link, returns_by_card
+from pveforensics.history.network.network_cards import explain_lost_link
 from pveforensics.index.by_node import first_field, first_lines, group_neighbours
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval, join_names
@@ -64,5 +65,5 @@ def _follows(at: Instant | None, start: Instant) -> bool:
 
 def _first_return(view: TimelineIndex, node: str, cards: Iterable[str], start: Instant) -> Instant | None:
     """Return when the first of these NICs had a link again, which shows that the switch was running."""
-    ups = returns_by_card(view, node)
+    ups = link_ups(view, node)
     return min(filter(None, (ups[card].after(start.us) for card in cards if card in ups)), default=None)

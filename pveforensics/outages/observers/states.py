@@ -39,6 +39,7 @@ _LOSSES = {
     "bridge.without_port": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "bridge.silent": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", is_inferred=True),
     "card.hung": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", {"intermittent": _NO}),
+    "card.without_ports": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "ceph.stalled": _Loss(Aspect.IO, Effect.HUNG, "ids"),
     "filesystem.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
     "guest.disconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
@@ -87,6 +88,8 @@ def observe_states(history: History) -> Iterator[Observation]:
             case "service", "stalled" if name in SERVICES_OF_WEB_INTERFACE:
                 yield from of_state(Capability(Aspect.WEB, node=state.node), Effect.FAILING, state)
             case "bridge", "without_port" | "not_created" if state.fields.get("address"):
+                yield from of_state(Capability(Aspect.REACHABLE, node=state.node), Effect.UNREACHABLE, state)
+            case "card", "without_ports" if state.fields["has_gateway"]:
                 yield from of_state(Capability(Aspect.REACHABLE, node=state.node), Effect.UNREACHABLE, state)
             case "filesystem", "damaged":
                 for capability in capabilities_of_file_system(state):

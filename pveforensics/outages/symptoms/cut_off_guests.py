@@ -76,15 +76,16 @@ class GuestsBehindPorts:
         # A fault that lasts affects the guests according to the collected configuration.
         view = self._view
         at = fault.start if fault.end else None
-        if at:
-            dead = bridges_without_uplink(view, fault.node, interface, at)
+        network = network_of(view, fault.node)
+        is_only_logged = not network.stanzas and not network.live
+        if fault.start and (fault.end or is_only_logged):
+            dead = bridges_without_uplink(view, fault.node, interface, fault.start)
         else:
             dead = set(networks_above(view, fault.node, interface))
         # Without the network configuration, the guests still show that an interface is a bridge.
         dead |= {interface} & self._bridges_of_guests
         if not dead:
             return {}
-        network = network_of(self._view, fault.node)
         internal = set(filter(network.is_internal_bridge, network.bridges))
         dated = (setup_of(view).guest(guest.sid, at).value for guest in self._guests_by_node.get(fault.node, ()))
         attached = ((guest, bridges_of_guest(view, fault.node, guest, at)) for guest in dated if guest)
@@ -132,9 +133,11 @@ def _is_running(view: TimelineIndex, guest: Guest, node: str) -> bool:
 
 
 def _failed_nic(interval: Interval) -> str:
-    """Return the NIC that hung or lost its link in an interval, or the empty text."""
+    """Return the NIC or bond that hung or lost its link in an interval, or the empty text."""
     if interval.state == "network_trouble" and not interval.fields.get("explained_by"):
         return interval.fields.get("nic", "")
+    if interval.qualified_state == "card.without_ports":
+        return interval.fields["bond"]
     return interval.fields.get("interface", "") if interval.state == "hung" else ""
 
 

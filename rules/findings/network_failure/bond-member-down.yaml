@@ -1,36 +1,34 @@
 id: bond-member-down
+split_from: nic-trouble
 class: network_failure
 check: "Bond members that went down"
 impact: {harm: none}
 component: bond
-title: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
-summary: "Bond {port.fields.bond}[[ on {node}]] lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]][[ at {port.start}]]. No recovery of that link was detected."
+title: "Bond[[ {port.fields.bond}]][[ on {node}]] lost a member ({port.fields.nic})"
+summary: "Bond[[ {port.fields.bond}]][[ on {node}]] lost a member ({port.fields.nic})[[ at {port.start}]]. No recovery of that link was detected."
 headline:
-  subject: "Bond {port.fields.bond}[[ on {node}]]"
-  says: "lost a member[[ ({port.fields.slave})]][[ ({port.fields.slave2})]]"
-  since: "has been degraded"
-  now: "is degraded"
-  reason: "a member of bond {port.fields.bond}[[ on {elsewhere}]] lost its link"
+  subject: "Bond[[ {port.fields.bond}]][[ on {node}]]"
+  says: "lost a member ({port.fields.nic})"
+  since: "has had no link on {port.fields.nic}"
+  now: "has no link on {port.fields.nic}"
+  consequence: "The bond still works, but with less redundancy or none."
+  reason: "a member of bond[[ {port.fields.bond}]][[ on {elsewhere}]] lost its link ({port.fields.nic})"
 criticality: medium
 severity_reason: "the bond has less redundancy, or none"
 confidence: 0.9
 course: fault
 per: node
-merge: 1h
 find:
-  - {as: port, event: bond_slave_down, where: {state: down}, on: same}
-  - {as: back, absence: {event: bond_slave_down, where: {state: up, slave: "{port.fields.slave}"}, on: same, between: [port.start, port.start + 30d]}, coverage: best_effort}
-  - {as: returned, absence: {event: bond_slave_down, where: {state: up, slave2: "{port.fields.slave2}"}, on: same, between: [port.start, port.start + 30d]}, coverage: best_effort}
-  - {as: stopped, absence: {any: [{state: node.ended, on: same, between: [port.start - 1m, port.start + 5m]}, {state: node.network_trouble, on: same, between: [port.start - 1m, port.start + 1m]}]}, coverage: best_effort}
+  - {as: port, state: card.out_of_bond, on: same}
 diagnose:
-  - text: "Check the state and the error counters of each bond member"
+  - text: "Check the link and the error counters of {port.fields.nic}"
     on: "{node}"
-    command: "grep -r . /proc/net/bonding/ && ip -s -s link"
-    expect: "every member shows `MII Status: up`."
+    command: "ip -s -s link show {port.fields.nic}"
+    expect: "`LOWER_UP`. `NO-CARRIER` means that the link is still down."
 avoid:
   - text: "Do not start maintenance on the remaining bond members or their switches until the failed link is restored"
 fix:
-  - text: "Replace the cable of the failed bond member, then try another switch port"
+  - text: "If {port.fields.nic} still has no link, replace its cable, and then try another switch port"
     aim: restore
 why: |
   A bond keeps working while at least one member has a link. If the last member fails, all traffic on the bond stops. A

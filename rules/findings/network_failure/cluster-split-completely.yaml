@@ -23,6 +23,7 @@ headline:
   recovered: "regained corosync connectivity"
   consequence: "A shared switch is the likely cause."
   reason: "the whole corosync network failed"
+  lead: "[[Link {spare.fields.numbers} had already been down since {spare.start}, so no other link could take over.]][[ Link {dead.fields.numbers} is still down.]]"
 criticality: high
 severity_reason: "nodes that cannot reach a majority lose quorum, and are fenced if HA is active"
 criticality_when:
@@ -35,6 +36,8 @@ per: node
 merge: {within: 5s, on: any}
 find:
   - {as: trouble, state: node.network_trouble, where: {pattern: all_at_once}, on: same}
+  - {as: spare, state: node.link_down_before, on: same, between: [trouble.start - 10s, trouble.start + 10s], optional: true}
+  - {as: dead, state: node.link_still_down, on: same, between: [trouble.end, trouble.end], optional: true}
 causes:
   - name: network
     cause: network
@@ -60,6 +63,8 @@ causes:
     prior: -1.5
     for:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
+    against:
+      - {weight: 3.5, disproves: false, because: "the node was still running when it logged the loss of its links", state: node.lock_renewal, where: {lacks_last_lines: "yes"}, on: same, between: [trouble.start, trouble.start]}
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
 diagnose:
@@ -77,6 +82,8 @@ fix:
   - text: "Check the log of the switch for a restart, a power loss, a spanning tree change or a configuration change"
     aim: restore
 prevent:
+  - text: "[[Repair corosync link {dead.fields.numbers} of {node}, which is still down. Check its cable and switch port]]"
+  - text: "[[Monitor `corosync-cfgtool -n`, because the failure of link {spare.fields.numbers} had no visible effect]]"
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     cause: network

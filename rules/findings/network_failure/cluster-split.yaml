@@ -25,6 +25,7 @@ headline:
   now_many: "are cut off from other cluster nodes"
   recovered: "regained corosync connectivity"
   reason: "{trouble.fields.one_sided}"
+  lead: "[[Link {spare.fields.numbers} had already been down since {spare.start}, so no other link could take over.]][[ Link {dead.fields.numbers} is still down.]]"
 criticality: high
 severity_reason: "nodes that cannot reach a majority lose quorum, and are fenced if HA is active"
 criticality_when:
@@ -37,6 +38,8 @@ per: node
 merge: {within: 30s, on: any, edges: both}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [partition, outage, churn, receive], pattern: "", explained_by: ""}, on: same}
+  - {as: spare, state: node.link_down_before, on: same, between: [trouble.start - 10s, trouble.start + 10s], optional: true}
+  - {as: dead, state: node.link_still_down, on: same, between: [trouble.end, trouble.end], optional: true}
   - {as: unseen, state: node.network_trouble, where: {peer_may_be_down: [all, "yes"], shape: partition}, on: same, between: [trouble.start, trouble.start], optional: true}
 causes:
   - name: network
@@ -92,6 +95,8 @@ fix:
     acts: ["reconnect nodes"]
     while: lasting
 prevent:
+  - text: "[[Repair corosync link {dead.fields.numbers} of {node}, which is still down. Check its cable and switch port]]"
+  - text: "[[Monitor `corosync-cfgtool -n`, because the failure of link {spare.fields.numbers} had no visible effect]]"
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     cause: network

@@ -2,7 +2,7 @@ id: nic-trouble
 class: network_failure
 check: "NIC link losses that affected corosync"
 title: "NIC[[ {trouble.fields.nic}]][[ on {node}]] lost its link"
-summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ It also logged a link loss for {trouble.fields.other_nics}.]][[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]][[ One of several networks of {trouble.fields.partly} was affected.]]"
+summary: "The kernel[[ on {node}]] reported that NIC[[ {trouble.fields.nic}]] lost its link[[ {trouble.fields.times}]].[[ It also logged a link loss for {trouble.fields.other_nics}.]][[ Bond {trouble.fields.bond} kept working on another member.]][[ The problem was detected at {trouble.start}.]][[ {trouble.fields.closed_by}]][[ One of several networks of {trouble.fields.partly} was affected.]]"
 phrases:
   trouble.fields.several_nics: {"": "regained its link", "*": "and {trouble.fields.other_nics} had their links again"}
   trouble.fields.closed_by:
@@ -18,17 +18,13 @@ headline:
   now: "has no link"
   recovered: "{trouble.fields.several_nics}"
   reason: "NIC[[ {trouble.fields.nic}]][[ on {elsewhere}]] lost its link"
-  lead: "[[A link loss was also logged for {trouble.fields.other_nics}.]]"
+  lead: "[[A link loss was also logged for {trouble.fields.other_nics}.]][[ Bond {trouble.fields.bond} kept working on another member.]]"
 criticality: high
 severity_reason: "a NIC without a link carries no cluster, storage or guest traffic"
 criticality_when:
   - to: medium
-    because: "a NIC lost its link, but a bond switched to another NIC at once"
-    when:
-      all:
-        - {event: bond_slave_down, where: {slave: "{trouble.fields.nic}", state: down}, on: same, between: [trouble.start, trouble.start + 2s]}
-        - {event: net.bond_failover, where: {iface: {not: ["", "{trouble.fields.nic}"]}}, on: same, between: [trouble.start, trouble.start + 2s]}
-        - {absence: {event: [bond_all_slaves_down, knet_link_down, totem_token_lost], on: same, between: [trouble.start, trouble.end + 10s]}, coverage: best_effort}
+    because: "a NIC lost its link, but its bond kept working on another member"
+    when: {state: node.network_trouble, where: {shape: nic, nic: "{trouble.fields.nic}", bond: {not: ""}}, on: same, between: [trouble.start, trouble.start]}
 confidence: 0.92
 course: outage
 intermittent: {drops: {above: 1}}

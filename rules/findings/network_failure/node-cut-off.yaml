@@ -26,7 +26,7 @@ headline:
   now_many: "have no corosync connectivity"
   recovered: "regained corosync connectivity"
   reason: "{trouble.fields.one_sided}[[ (NIC {trouble.fields.nic})]]"
-  lead: "[[The kernel reported {trouble.fields.nic_fault} {trouble.fields.nic}.]]"
+  lead: "[[The kernel reported {trouble.fields.nic_fault} {trouble.fields.nic}.]][[ Link {spare.fields.numbers} had already been down since {spare.start}, so no other link could take over.]][[ Link {dead.fields.numbers} is still down.]]"
 criticality: high
 severity_reason: "an isolated node can lose quorum, and is then fenced if HA is active"
 criticality_when:
@@ -42,6 +42,8 @@ per: node
 merge: {within: 5s, on: any, edges: both}
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "yes", explained_by: "", presence: alive, peers_off: {not: "yes"}}, on: same}
+  - {as: spare, state: node.link_down_before, on: same, between: [trouble.start - 10s, trouble.start + 10s], optional: true}
+  - {as: dead, state: node.link_still_down, on: same, between: [trouble.end, trouble.end], optional: true}
 causes:
   - name: network
     cause: network
@@ -84,6 +86,7 @@ causes:
       - {weight: 3.5, because: "the node itself went down unexpectedly at that time", state: node.ended, where: {manner: unclean}, on: same, between: [trouble.start - 15s, trouble.start + 15s]}
     against:
       - {weight: 3.5, disproves: false, because: "the node was still running when it logged the loss of quorum", state: node.inquorate, where: {opened_by: lost}, on: same, between: [trouble.start, trouble.start + 15s]}
+      - {weight: 3.5, disproves: false, because: "the node was still running when it logged the loss of its links", state: node.lock_renewal, where: {mechanism: no_links}, on: same, between: [trouble.start, trouble.start]}
     asks_for: bmc_log
     decided_by: "the node's BMC event log"
 diagnose:
@@ -106,6 +109,8 @@ fix:
     acts: ["reconnect nodes"]
     while: lasting
 prevent:
+  - text: "[[Repair corosync link {dead.fields.numbers} of {node}, which is still down. Check its cable and switch port]]"
+  - text: "[[Monitor `corosync-cfgtool -n`, because the failure of link {spare.fields.numbers} had no visible effect]]"
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     cause: network

@@ -22,6 +22,7 @@ headline:
   recovered: "had a corosync connection again"
   consequence: "[[{trouble.fields.rejoined} later rejoined the cluster. ]]The corosync messages do not identify the side at fault."
   reason: "the corosync connection of {trouble.node} to {trouble.fields.peer_names} failed"
+  lead: "[[Link {spare.fields.numbers} had already been down since {spare.start}, so no other link could take over.]][[ Link {dead.fields.numbers} is still down.]]"
 criticality: high
 severity_reason: "nodes that cannot reach each other cannot stay in one membership"
 criticality_when:
@@ -34,6 +35,8 @@ intermittent: {repeated: {above: 1}}
 per: node
 find:
   - {as: trouble, state: node.network_trouble, where: {shape: [isolated, asymmetric, unknown], decided: "no", mirror_of: "", explained_by: "", peers_off: {not: "yes"}}, on: same}
+  - {as: spare, state: node.link_down_before, on: same, between: [trouble.start - 10s, trouble.start + 10s], optional: true}
+  - {as: dead, state: node.link_still_down, on: same, between: [trouble.end, trouble.end], optional: true}
   - {as: peer, state: node.network_trouble, where: {mirror_of: "{node}"}, on: other, between: [trouble.start, trouble.start + 30s], optional: true}
   - {as: lost, state: node.contact_lost, on: same, between: [trouble.start, trouble.end], optional: true}
 nodes: [peer]
@@ -99,6 +102,8 @@ fix:
     acts: ["reconnect nodes"]
     while: lasting
 prevent:
+  - text: "[[Repair corosync link {dead.fields.numbers} of {node}, which is still down. Check its cable and switch port]]"
+  - text: "[[Monitor `corosync-cfgtool -n`, because the failure of link {spare.fields.numbers} had no visible effect]]"
   - text: "Add a redundant corosync link on a separate NIC and switch"
     goal: "redundant link"
     cause: network

@@ -22,7 +22,7 @@ find:
   - {as: outage, state: outage.uplink}
 phrases:
   outage.fields.unknown_guests: {"yes": "The guests on that network may have been cut off too."}
-  outage.fields.basis: {inferred: "It lost contact with all of its peers on one interface at the same time, although they are independent of each other.", logged: "Its network was being restarted."}
+  outage.fields.basis: {inferred: "It lost contact with all of its peers on one interface at the same time.", logged: "Its network was being restarted."}
 guests: "{outage.fields.guests}"
 impact: {effect: unreachable, text: "Unreachable, because the uplink of its node failed"}
 diagnose:
