@@ -14,6 +14,10 @@ _OF_HOST = LazyPattern(
     r"^ip (?:-\w )?(?:r|route|a|addr|address) |^route | -[AIP] (?:INPUT|OUTPUT)\b|^nft .* (?:input|output) "
     r"|^sed .*s\W+(?:address|gateway|\d+\\?\.\d+)\b"
 )
+_NIC = r"(?:en[opsx]|eth|nic|bond)\w*\d"
+_REPLACES_PORT = LazyPattern(rf"^sed .*(?:bridge.ports|s\W{_NIC}\W{_NIC})")
+_DETACHES_PORT = LazyPattern(rf"ip (?:l|link) set (?:dev )?{_NIC} nomaster|brctl delif \S+ {_NIC}")
+_ADDS_ROUTE = LazyPattern(r"ip (?:-\w )?(?:r|route) (?:add|replace) (?:blackhole |unreachable )?(?P<network>\S+/\d+)")
 _ONLY_ADMITS = LazyPattern(r"(?i)(?: -[AI] | add | insert | create ).*\baccept\b")
 _DELETES_BLOCK = LazyPattern(r"ip6?tables (?:.* )?-D .*-j (?:DROP|REJECT)\b")
 
@@ -27,6 +31,22 @@ def affects_only_host(edit: Action) -> bool:
     """Return whether a network edit concerns an address, a route or the node's own traffic, and nothing bridged."""
     is_of_host_firewall = edit.resource is not None and edit.resource.name.endswith("/host.fw")
     return is_of_host_firewall or _OF_HOST.search(edit.command) is not None
+
+
+def replaces_port(edit: Action) -> bool:
+    """Return whether an edit of /etc/network/interfaces gave a bridge or bond another port."""
+    return edits_interfaces(edit) and _REPLACES_PORT.search(edit.command) is not None
+
+
+def detaches_port(edit: Action) -> bool:
+    """Return whether a command took a NIC or bond out of its bridge."""
+    return _DETACHES_PORT.match(edit.command) is not None
+
+
+def routed_network(edit: Action) -> str:
+    """Return the network for which a command added a route, or an empty string."""
+    route = _ADDS_ROUTE.match(edit.command)
+    return route["network"] if route else ""
 
 
 def acts_at_once(action: Action) -> bool:

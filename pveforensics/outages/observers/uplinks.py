@@ -10,6 +10,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, index_intervals, open_span, span_of_times
 from pveforensics.history.actions.logins import logins_at, nodes_by_address
 from pveforensics.history.episodes import is_stopping
+from pveforensics.history.network.carriers import CarrierLoss, carriers_of
 from pveforensics.history.nodes.states import NodeCondition, state_at
 from pveforensics.index.recorded import recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
@@ -18,12 +19,12 @@ from pveforensics.model.outages import LONGEST_RETRY_US, Aspect, Capability, Eff
 from pveforensics.outages.observers.clients import ClientPause, find_client_pauses
 from pveforensics.outages.observers.states import failed, worked
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
-from pveforensics.outages.symptoms.host_faults import is_fault_of_host
+from pveforensics.outages.symptoms.host_faults import find_cutting_command, is_fault_of_host
 from pveforensics.outages.symptoms.network_restarts import last_restart
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.management import infer_management_network, uplink_to
+from pveforensics.setup.management import infer_management_network, interfaces_with_gateway, uplink_to
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _TOGETHER_US = MINUTE
@@ -61,11 +62,39 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             lines = restart.event.evidence[:1]
             yield replace(failed(reachable, Effect.UNREACHABLE, restart.stopped, restart.started), evidence=lines)
             yield worked(reachable, restart.started, lines)
+        yield from _of_lost_carriers(view, reachable, by_node[node], guests)
         losses = list(_find_lost_peers(view, node, by_node[node], find_client_pauses(view, node, intervals)))
         losses += list(_find_lost_targets(view, node, losses, by_node))
         for uplink, behind in group_by_key((uplink_to(view, node, loss.address), loss) for loss in losses).items():
             for together in _lost_together(view, node, uplink, behind) if uplink else ():
                 yield from _of_dead_uplink(view, reachable, uplink, together, guests)
+
+
+def _of_lost_carriers(
+    view: TimelineIndex, reachable: Capability, states: Sequence[Interval], guests: GuestsBehindPorts
+) -> Iterator[Observation]:
+    """Yield the periods in which the NIC that cost a node its cluster was also its only path to the gateway."""
+    node = reachable.node
+    for trouble in (state for state in states if state.state == "network_trouble"):
+        fields = trouble.fields
+        if fields.get("nic_fault") != "link" or fields["redundancy"] != "lost" or fields["explained_by"]:
+            continue
+        if fields["bridge"] not in interfaces_with_gateway(view, node):
+            continue
+        for loss in carriers_of(view, node).during(*open_span(trouble.start, trouble.end)):
+            if loss.interface == fields["nic"]:
+                period = Interval(f"node:{node}", "cut_off", loss.start, loss.end)
+                sids = tuple(guests.fields_of(period, loss.interface).get("guests", "").split())
+                yield from _without_carrier(reachable, loss, sids)
+
+
+def _without_carrier(reachable: Capability, loss: CarrierLoss, sids: tuple[str, ...]) -> Iterator[Observation]:
+    for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
+        failure = failed(capability, Effect.UNREACHABLE, loss.start, loss.end)
+        failure = replace(failure, evidence=loss.evidence[:1], node=reachable.node, guests=sids)
+        yield replace(failure, is_open=loss.end is None, is_inferred=True)
+        if loss.end and loss.has_returned:
+            yield worked(capability, loss.end, loss.evidence[-1:])
 
 
 def _find_lost_peers(
@@ -81,6 +110,7 @@ def _find_lost_peers(
         end = state.end or (Instant(int(state.fields[LAPSED_AT])) if LAPSED_AT in state.fields else None)
         is_end_logged = state.fields.get("ended") == "up"
         storages = state.fields.get("ids", "").split() if state.is_about("storage") else ()
+        end = end or _last_error_before_login(view, node, storages, state.start)
         lines = state.evidence[:1]
         answer = state.evidence[-1:] if is_end_logged else ()
         for address in _addresses_of(view, state):
@@ -93,6 +123,14 @@ def _find_lost_peers(
         elif source in offline:
             since, lines = offline.pop(source)
             yield _LostPeer("time", source, since, at, is_end_logged=True, evidence=lines)
+
+
+def _last_error_before_login(view: TimelineIndex, node: str, storages: Sequence[str], lost: Instant) -> Instant | None:
+    """Return the last error of storages that are not known to be back, if a client reached the node afterward."""
+    errors = view.events_between(node, lost.us, FOREVER_US, "storage.offline") if storages else ()
+    last = max((error.last or at for at, error in errors if error.fields.get("storage") in storages), default=None)
+    logins = logins_at(view, node, last.us, FOREVER_US) if last else ()
+    return last if last and any(login.start > last and login.address for login in logins) else None
 
 
 def _find_lost_targets(
@@ -155,8 +193,8 @@ def _qdevice_host(view: TimelineIndex, node: str) -> Sequence[str]:
 def _lost_together(
     view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]
 ) -> Iterator[Sequence[_LostPeer]]:
-    """Yield the sets of losses that began together, are of several kinds and left no peer behind the uplink."""
-    if not _are_independent(losses):
+    """Yield the sets of losses that began together, point to the node itself and left no peer behind the uplink."""
+    if not _are_independent(losses) and not _follows_cutting_command(view, node, losses):
         return
     by_start = SpanIndex(losses, lambda loss: span_of_times(loss.start))
     by_period = SpanIndex(losses, lambda loss: open_span(loss.start, loss.end))
@@ -172,11 +210,22 @@ def _lost_together(
         has_survivor = _is_any_behind(view, node, uplink, remaining) or _has_spared_storage(
             view, node, together, losses
         )
-        if has_survivor or not _are_independent(together) or _may_be_one_machine(view, together):
+        if has_survivor or not _points_to_node(view, node, together):
             continue
         if not _has_carried_traffic(view, node, uplink, together):
             covered_us = first.start.us + _TOGETHER_US
             yield together
+
+
+def _points_to_node(view: TimelineIndex, node: str, losses: Sequence[_LostPeer]) -> bool:
+    """Return whether losses are those of independent peers, or follow a command that cuts a node off."""
+    if _follows_cutting_command(view, node, losses):
+        return True
+    return _are_independent(losses) and not _may_be_one_machine(view, losses)
+
+
+def _follows_cutting_command(view: TimelineIndex, node: str, losses: Sequence[_LostPeer]) -> bool:
+    return any(find_cutting_command(view, node, loss.start) for loss in losses)
 
 
 def _is_any_behind(view: TimelineIndex, node: str, uplink: str, addresses: Iterable[str]) -> bool:
@@ -272,6 +321,27 @@ def _end_of(losses: Sequence[_LostPeer]) -> Instant | None:
     return None if is_still_lost and answer is None else last_error.meant_as(Meaning.LAST_LINE)
 
 
+def _find_return(
+    view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]
+) -> tuple[Instant | None, tuple[Evidence, ...]]:
+    """Return when an uplink worked again, with the line that shows it."""
+    end = _end_of(losses)
+    if end and all(loss.storages for loss in losses):
+        return _first_contact_after(view, node, uplink, end)
+    return end, next((loss.answer for loss in losses if loss.end == end), ())
+
+
+def _first_contact_after(
+    view: TimelineIndex, node: str, uplink: str, last_error: Instant
+) -> tuple[Instant, tuple[Evidence, ...]]:
+    """Return by when a node that lost only storages was back: at a login, or at the first poll without an error."""
+    polled = Instant(last_error.us + _RETRY_US)
+    for login in logins_at(view, node, last_error.us, polled.us):
+        if last_error < login.start <= polled and _may_have_come_through(view, node, uplink, login.address):
+            return login.start.meant_as(Meaning.DETECTED), login.evidence[:1]
+    return (polled.meant_as(Meaning.DETECTED) if view.covered(node, last_error, polled) else last_error), ()
+
+
 def _start_of(losses: Sequence[_LostPeer]) -> Instant:
     """Return the first loss. A client can be late with its poll, so a logged loss soon after that is the better bound."""
     first = min(losses, key=lambda loss: loss.start)
@@ -294,6 +364,13 @@ def _rests_on_clients(losses: Sequence[_LostPeer]) -> bool:
     return not _are_independent([loss for loss in losses if loss.kind != _CLIENTS])
 
 
+def _may_have_spared_guests(view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]) -> bool:
+    """Return whether the fault can be one of the node's own address, routes or input rules."""
+    if _rests_on_clients(losses) and not _follows_cutting_command(view, node, losses):
+        return True
+    return is_fault_of_host(view, node, uplink, _start_of(losses), _end_of(losses))
+
+
 def _explains_lost_storage(losses: Sequence[_LostPeer], end: Instant | None) -> bool:
     """Return whether a storage failed with an uplink, and no peer stayed away after it. That would be the larger fault."""
     have_returned = end is not None and all(loss.end and loss.end.us <= end.us + _RETRY_US for loss in losses)
@@ -309,12 +386,12 @@ def _of_dead_uplink(
         return  # The losses did not overlap.
     lines = _first_line_of_each_kind(losses)
     behind = guests.fields_of(Interval(f"node:{reachable.node}", "cut_off", start, end), uplink).get("guests", "")
-    are_guests_spared = _rests_on_clients(losses) or is_fault_of_host(view, reachable.node, uplink, start, end)
+    are_guests_spared = _may_have_spared_guests(view, reachable.node, uplink, losses)
     sids = () if are_guests_spared else tuple(behind.split())
     inferred = infer_management_network(view, reachable.node)
     is_unknown = inferred is not None and not inferred.interface and not are_guests_spared
-    answer = next((loss.answer for loss in losses if loss.end == end), ())
     has_done_harm = _explains_lost_storage(losses, end)
+    end, answer = _find_return(view, reachable.node, uplink, losses)
     for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
         failure = replace(failed(capability, Effect.UNREACHABLE, start, end), evidence=lines, node=reachable.node)
         failure = replace(failure, has_done_harm=has_done_harm and capability is reachable)

@@ -1,15 +1,24 @@
-"""Whether a node lost its peers through its own address, routes or input rules. A bridge forwards without those."""
+"""Whether a node lost its peers through its own setup. A bridge forwards without its address, routes and input rules."""
 
+from collections.abc import Iterator
+from itertools import takewhile
 from operator import attrgetter
 
-from pveforensics.history.actions.commands import find_commands
-from pveforensics.history.actions.network_edits import affects_only_host, is_network_edit
+from pveforensics.history.actions.commands import find_commands, logged_commands
+from pveforensics.history.actions.network_edits import (
+    affects_only_host,
+    detaches_port,
+    is_network_edit,
+    reads_interfaces,
+    replaces_port,
+    routed_network,
+)
 from pveforensics.index.by_node import remembered
 from pveforensics.index.recorded import RecordedLine, recorded_periods
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import Action
-from pveforensics.setup.collected.interfaces import network_of, parse_ip
+from pveforensics.setup.collected.interfaces import network_of, parse_ip, parse_network
 from pveforensics.setup.management import resolved_address
 from pveforensics.setup.parts import GUEST_PORT
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -33,6 +42,36 @@ def is_fault_of_host(view: TimelineIndex, node: str, uplink: str, start: Instant
     if edits := [edit for edit in recent if edit.node == node]:
         return all(map(affects_only_host, edits))
     return end is None and _has_link_without_address(view, node, uplink)
+
+
+def find_cutting_command(view: TimelineIndex, node: str, lost: Instant) -> Action | None:
+    """Return the command just before a loss that took the uplink from a bridge, or hid the node's own subnet."""
+    commands = _commands(view, node)
+    for command in reversed(commands.between(lost.us - _NOTICED_US, lost.us)):
+        if detaches_port(command) or _hides_own_subnet(view, command):
+            return command
+        if reads_interfaces(command) and any(map(replaces_port, _edits_applied_by(view, command))):
+            return command
+    return None
+
+
+def _hides_own_subnet(view: TimelineIndex, command: Action) -> bool:
+    network = parse_network(routed_network(command))
+    own = parse_ip(resolved_address(view, command.node))
+    return network is not None and own is not None and network.prefixlen > 0 and own in network
+
+
+def _edits_applied_by(view: TimelineIndex, reload: Action) -> Iterator[Action]:
+    """Return the commands since the previous reload or boot, the latest first."""
+    boot = view.boot_at(reload.node, reload.at)
+    booted_us = boot.start.us if boot and boot.start else 0
+    earlier = reversed(_commands(view, reload.node).between(booted_us, reload.at.us - 1))
+    return takewhile(lambda command: not reads_interfaces(command), earlier)
+
+
+@remembered
+def _commands(view: TimelineIndex, node: str) -> TimeSequence[Action]:
+    return TimeSequence((command for command in logged_commands(view) if command.node == node), _TIME)
 
 
 @remembered

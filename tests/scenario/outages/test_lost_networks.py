@@ -299,3 +299,30 @@ def test_a_logged_loss_of_a_link_explains_the_lost_network_of_its_time(down, up,
     report = case(files)
     assert "outage-of-uplink" in headline_rules(report)
     assert ("eno1" in report.summary.headline) is is_cause
+
+
+def lost_nas(*commands):
+    """Return a single node whose only peer is its NAS, after some commands."""
+    lines = [*lost_peers(peers=()), *(sudo(command, f"02:13:0{second}") for second, command in enumerate(commands))]
+    return {path: text for path, text in bundle(lines).items() if not path.endswith("corosync.conf")}
+
+
+REPLACE_PORT = "sed -i s/eno1/enp1s0/ /etc/network/interfaces"
+
+
+@pytest.mark.parametrize(
+    ("commands", "expected"),
+    [
+        ((REPLACE_PORT, "ifreload -a"), {"node:alpha", "ct:200"}),
+        (("ip link set bond0 nomaster",), {"node:alpha", "ct:200"}),
+        (("ip route add 192.0.2.0/24 dev wg0",), {"node:alpha"}),
+        (("ip route add 192.0.2.0/25 via 10.8.0.1",), {"node:alpha"}),
+        ((REPLACE_PORT,), set()),
+        (("ifreload -a",), set()),
+        (("sed -i s/1500/9000/ /etc/network/interfaces", "ifreload -a"), set()),
+        (("ip route add 198.51.100.0/24 dev wg0",), set()),
+        (("ip route add 192.0.2.20/32 dev wg0",), set()),
+    ],
+)
+def test_a_command_that_cuts_off_the_node_explains_its_lost_nas(commands, expected):
+    assert cut_off(lost_nas(*commands)) == expected
