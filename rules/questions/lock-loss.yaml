@@ -8,6 +8,7 @@ hypotheses:
     for:
       - {weight: 4.1, because: "the node had corosync or NIC errors shortly before", state: node.network_trouble, on: same, where: {explained_by: ""}, between: [end.start - 10m, end.start]}
       - {weight: 3.5, because: "corosync kept losing messages or could not complete a membership while the node had quorum", state: node.lock_renewal, where: {mechanism: [membership_incomplete, retransmits, token_losses]}, on: same, between: [end.start, end.start]}
+      - {weight: 0.9, because: "the node had lost its corosync links at the end of its log", state: node.lock_renewal, where: {mechanism: no_links}, on: same, between: [end.start, end.start]}
       - {weight: 0.9, because: "the node had no quorum shortly before", state: node.inquorate, where: {opened_by: {not: start}}, on: same, between: [end.start - 5m, end.start]}
       - {weight: 2.5, because: "the membership changed and the HA manager had been waiting for quorum just before", all: [{event: crm_status_changed, where: {from: wait_for_quorum}, on: same, between: [end.start - 2m, end.start]}, {event: [totem_membership_changed, corosync_sync_members], on: same, between: [end.start - 2m, end.start]}, {absence: {state: node.inquorate, on: same, between: [end.start - 5m, end.start]}, coverage: best_effort}]}
       - {weight: 2.0, because: "at least one other node lost corosync connectivity and quorum shortly before", state: node.network_trouble, on: other, where: {explained_by: "", quorum: lost, own_log: {not: "no"}}, between: [end.start - 3m, end.start]}

@@ -11,7 +11,7 @@ from pveforensics.timebase import SECOND, Instant, Meaning
 
 _DETECTION_US = 15 * SECOND  # Peers notice a dead node within this time, so a smaller difference proves nothing.
 _BEFORE_RING_US = 60 * SECOND  # Links and token fail at most this long before the new membership is formed.
-_ERROR_TO_RESET_S = 50  # The watchdog's 60 s, less one round of the LRM.
+ERROR_TO_RESET_S = 50  # The watchdog's 60 s, less one round of the LRM.
 _COARSEST_S = 1800  # A longer average would hardly narrow the time.
 _FIRST_ERRORS = ("totem_token_warning", "totem_token_lost", "corosync_quorum_lost", "ha_lock_lost")
 
@@ -67,7 +67,7 @@ def earliest_watchdog_reset(view: TimelineIndex, node: str, last_line: Instant, 
     errors = view.events_between(*window, *_FIRST_ERRORS)
     if not any(event.kind == "corosync_quorum_lost" for _, event in errors):
         return None
-    due = min(at for at, _ in errors).plus(_ERROR_TO_RESET_S)
+    due = min(at for at, _ in errors).plus(ERROR_TO_RESET_S)
     is_clearly_later = due.us - last_line.us > _DETECTION_US
     return due.meant_as(Meaning.LAST_LINE_BEFORE_LOSS) if is_clearly_later and due.us < next_boot.us else None
 

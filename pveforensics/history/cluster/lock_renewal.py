@@ -10,6 +10,7 @@ The first of these mechanisms that the last minute shows is recorded:
 - `pmxcfs_dead`: `pmxcfs not mounted?` or `ipcc_send_rec[1] failed: Connection refused`, and no restart of pmxcfs.
 - `corosync_down`: Corosync was stopped or crashed, and was not started again.
 - `no_quorum`: `This node is within the non-primary component`, usually followed by `lost lock` and `lost_agent_lock`.
+- `no_links`: The log ends just after the links to the majority were lost, before corosync could report anything else.
 - `membership_incomplete`: With quorum: `A new membership` repeats without `Completed service synchronization`. The LRM
   hangs silently.
 - `retransmits`: With quorum: `Retransmit List` repeats throughout the minute, as when large packets are dropped.
@@ -33,8 +34,10 @@ from collections.abc import Callable, Iterator, Sequence
 from msgspec import Struct
 
 from pveforensics.history.cluster.ha_daemons import watchdog_armed_at
+from pveforensics.history.cluster.last_contact import ERROR_TO_RESET_S
 from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.cluster.quorum import windows_by_span
+from pveforensics.history.network.final_isolation import final_isolation
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.corosync_runs import CorosyncRun, corosync_runs
 from pveforensics.index.evidence import distinct_lines
@@ -42,7 +45,7 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, Event, Evidence, Interval
 from pveforensics.setup.quorum_votes import logged_membership_us
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _FINAL_EXPIRIES = ("watchdog_expired", "watchdog_client_died")
 _EXPIRIES = (*_FINAL_EXPIRIES, "watchdog_about_to_expire")
@@ -140,11 +143,14 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
             "mechanism": mechanism,
             "daemon": _late_daemon(minute),
             "network": "sound" if _is_network_sound(minute) else "",
+            "lacks_last_lines": "yes" if _links_lost_last(minute) else "",
             "witnessed": "yes" if any(map(minute.is_observed, minute.peers)) else "",
             **_survivors(minute),
         }
         evidence = distinct_lines(*lines, *first_lines(minute.warnings, 1)) or boot.evidence[-1:]
         yield Interval(f"node:{node}", "lock_renewal", minute.expiry.plus(-60), boot.end, fields, evidence)
+        if fields["lacks_last_lines"]:
+            yield from _reset_after_lost_links(minute)
 
 
 def _last_minute(view: TimelineIndex, boot: Boot) -> _LastMinute | None:
@@ -230,6 +236,25 @@ def _quorum_lost_first(minute: _LastMinute) -> Lines:
     if not minute.warnings:
         return first_lines(minute.without_quorum(-1, 0), 1)
     return first_lines(minute.without_quorum(-40, minute.quorum_deadline_s), 1)
+
+
+def _links_lost_last(minute: _LastMinute) -> Lines:
+    """Return the loss of the last link if the log ends before HA noticed it, and a watchdog can have caused the boot."""
+    if minute.warnings or minute.events(-70, 0, "ha_lock_lost", "lrm_status_changed"):
+        return ()
+    isolation = final_isolation(minute.view, minute.node, minute.expiry)
+    if isolation is None or watchdog_armed_at(minute.view, minute.node, minute.expiry) is False:
+        return ()
+    next_boot = minute.boot.next_start
+    return isolation.evidence if next_boot is None or next_boot > isolation.at.plus(ERROR_TO_RESET_S) else ()
+
+
+def _reset_after_lost_links(minute: _LastMinute) -> Iterator[Interval]:
+    """Yield `watchdog_due`, from the last line until the earliest time of the reset."""
+    isolation = final_isolation(minute.view, minute.node, minute.expiry)
+    if isolation is not None and (due := isolation.at.plus(ERROR_TO_RESET_S)) > minute.expiry:
+        due = due.meant_as(Meaning.LAST_LINE_BEFORE_LOSS)
+        yield Interval(f"node:{minute.node}", "watchdog_due", minute.expiry, due, {}, isolation.evidence)
 
 
 def _quorum_lost_later(minute: _LastMinute) -> Lines:
@@ -348,6 +373,7 @@ _MECHANISMS: tuple[tuple[str, Callable[[_LastMinute], Lines]], ...] = (
     ("pmxcfs_dead", _pmxcfs_dead),
     ("corosync_down", _corosync_down),
     ("no_quorum", _quorum_lost_first),
+    ("no_links", _links_lost_last),
     ("membership_incomplete", _membership_incomplete),
     ("retransmits", _endless_retransmits),
     ("token_losses", _token_losses),

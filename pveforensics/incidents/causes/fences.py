@@ -15,8 +15,9 @@ from pveforensics.timebase import SECOND, Instant
 _MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
 WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
 _FAULTS_OF_QDEVICE = {"lost": "the QDevice was unreachable", "down": "the QDevice client was not running"}
-_RESET_NOTICED_WITHIN_US = 45 * SECOND
-"""A finding may be dated this long after the last line of the node, when its peers noticed the reset."""
+_RESET_NOTICED_WITHIN_US = 60 * SECOND
+"""A finding may be dated this long after the last line of the node, when its peers noticed the reset or its
+watchdog was due."""
 
 
 class FenceFacts(Struct, frozen=True):
