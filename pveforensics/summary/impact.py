@@ -18,6 +18,7 @@ _OLD_DATA_S = 3600
 REASONS_TO_STAY_DOWN = {
     "no_onboot": ("it is not set to start at boot", "they are not set to start at boot"),
     "start_at_boot_failed": ("its start at boot failed", "their start at boot failed"),
+    "ha_disarmed": ("HA is disarmed", "HA is disarmed"),
 }
 """The reasons that the failure itself does not suggest, for one guest and for several."""
 _UNPROVEN = {

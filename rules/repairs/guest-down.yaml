@@ -4,6 +4,8 @@ goal: Start {label}[[ on {node}]].
 goal_many: Start {subjects}.
 goal_when:
   - {text: "Remove what keeps {every_guest} from starting, and start {every_guest:it|them} only afterward. {obstacle}.", when: is_blocked_by_fault}
+  - {text: "Arm HA again, and start {every_guest}. Disarmed HA starts no guest.", when: is_disarmed}
+tested: {extent: none, limits: "Only arming HA is risky. The lab has armed HA again, but not while a guest was down."}
 cautions:
   - text: Leave {every_guest} stopped if someone powered it off on purpose from inside.
     when: ended_as=ended

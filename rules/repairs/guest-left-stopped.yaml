@@ -2,6 +2,7 @@ id: guest-left-stopped
 stage: guests
 goal: Start {label}[[ on {node}]] if it should be running.
 goal_many: Start {subjects} if they should be running.
+tested: {extent: none, limits: "Only arming HA is risky. The lab has armed HA again, but not while a guest was down."}
 steps:
   - role: check
     text: Ask {actor} whether {guest} is meant to stay stopped.

@@ -1,5 +1,6 @@
 id: start-guest
 steps:
+  - {include: arm-ha, when: is_ha}
   - role: change
     text: Start the guests in their startup order.
     when: batch

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import StateContext
+from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed
 from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
@@ -162,4 +163,8 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
         facts["stays_down"] = outage.stays_down
         can_be_asked = outage.stays_down == "stopped_on_request" and outage.actor not in AUTOMATIC_ACTORS
         facts["actor"] = (outage.actor or "") if can_be_asked else ""
+    if facts["is_ha"] and still_disarmed(context.view):
+        # A request to disarmed HA starts nothing. Only in the mode `ignore` can the guest be started directly.
+        is_ignored = resource_mode(context.view) == "ignore"
+        facts |= {"is_ha": not is_ignored, "is_disarmed": not is_ignored}
     return facts

@@ -309,11 +309,22 @@ def still_disarmed(view: TimelineIndex) -> Interval | None:
 
 
 def resource_mode(view: TimelineIndex) -> str:
-    """Return `freeze` or `ignore` if the status of the manager shows how disarmed HA treats its resources."""
+    """Return `freeze` or `ignore` if the status or the log of the manager shows how disarmed HA treats its resources."""
     rows = (row for dump in view.dumps("ha_status") for row in dump.rows if row["type"] in ("master", "fencing"))
     texts = [row["text"] for row in rows] + [dump.fields.get("disarm", "") for dump in view.dumps("manager_status")]
     modes = (re.search(r"mode\W+(freeze|ignore)", text) for text in texts)
-    return next((mode[1] for mode in modes if mode), "")
+    if listed := next((mode[1] for mode in modes if mode), ""):
+        return listed
+    last_order = max(view.events_of_all("ha_disarm_freeze"), key=lambda order: order[0], default=None)
+    if last_order is None:
+        return ""
+    return "freeze" if last_order[1].fields.get("sid") else "ignore"
+
+
+def guests_set_aside(view: TimelineIndex) -> set[str]:
+    """Return the guests that the master froze while they were started, or stopped tracking, when it was disarmed."""
+    orders = (order.fields for _, order in view.events_of_all("ha_disarm_freeze"))
+    return {order.get("sid") or order["sid2"] for order in orders if order.get("state", "") in ("", "started")}
 
 
 def _times_armed(view: TimelineIndex) -> Iterator[Instant]:

@@ -7,6 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of
+from pveforensics.history.cluster.ha_daemons import guests_set_aside, still_disarmed
 from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is_stopping
 from pveforensics.history.guests.backup_processes import backup_at, is_backup_without_stop
 from pveforensics.history.guests.container_restarts import restarts_of
@@ -311,6 +312,8 @@ def _why_not_started(
     if starts := [request for request in later if request.type in STARTING_TASKS]:
         has_failed = starts[-1].status and not starts[-1].has_succeeded
         return ("start_failed" if has_failed else ""), ()
+    if disarmed := _disarm_that_holds_back(view, down, setup.guest):
+        return "ha_disarmed", disarmed.evidence[:1]
     node = down.fields["node_before"]
     has_booted = view.starts_of_boots(node).any_between(since.us, FOREVER_US)
     if has_booted and not setup.has_ha:
@@ -319,6 +322,14 @@ def _why_not_started(
         return "stopped_on_request", ()
     has_exited = down.fields["state"] in ("ended", "killed", "crashed") and not down.is_planned
     return ("not_restarted" if has_exited and not setup.has_ha else ""), ()
+
+
+def _disarm_that_holds_back(view: TimelineIndex, down: Interval, guest: str) -> Interval | None:
+    """Return the disarm of HA if armed HA would have started a guest. In either mode, it applies no requested state."""
+    resource = setup_of(view).ha_resource(guest, newest_time(view)).value
+    is_wanted = resource.should_run if resource else guest in guests_set_aside(view)
+    is_meant_to_stay_off = down.fields.get("request") == "stop" or down.fields["state"] == "error"
+    return still_disarmed(view) if is_wanted and not is_meant_to_stay_off else None
 
 
 def _why_not_started_at_boot(

@@ -16,6 +16,7 @@ _END_BOUNDS = {"handed_to_lrm": "earliest", "seen_running": "latest"}
 _STAYS_DOWN = {
     "no_onboot": ", not set to start at boot",
     "start_at_boot_failed": ", its start at boot failed",
+    "ha_disarmed": ", HA is disarmed",
     "removed": ", then removed",
 }
 
