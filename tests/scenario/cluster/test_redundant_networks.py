@@ -1,0 +1,248 @@
+"""Who is cut off follows from the history of each NIC, bond and corosync link. A redundant one cuts off nobody."""
+
+import pytest
+from support.bundles.redundant_cluster import IDS, RedundantCluster
+from support.checks.case_facts import guests_out, headline_rules, time_of_day
+
+from pveforensics.model import CONFIRMED, LIKELY, Criticality
+
+BONDS = ("active-backup", "802.3ad", "vlan", "ovs")
+NO_INTERFACE = "kernel: bond0: now running without any active interface!"
+TOKEN_LOST = "corosync[15]:   [TOTEM ] A processor failed, forming new configuration."
+
+
+def cut_off(case):
+    rows = (row for row in case.outages if row.effect == "unreachable" and row.subject == "vm:100")
+    return [(time_of_day(row.start), time_of_day(row.end)) for row in rows]
+
+
+def spans(case, rule):
+    return [(time_of_day(each.start), time_of_day(each.end)) for each in case.findings if each.rule == rule]
+
+
+def states(case, state):
+    found = (each for each in case.history.intervals if each.state == state)
+    return [(each.node, each.fields["numbers"], time_of_day(each.start)) for each in found]
+
+
+def dead_bond(network, first="09:00:00"):
+    cluster = RedundantCluster(network).nic(first, "eno1", "Down").nic("09:00:00", "eno2", "Down")
+    return cluster if network == "ovs" else cluster.log("09:00:00", NO_INTERFACE)
+
+
+@pytest.mark.parametrize("network", BONDS)
+@pytest.mark.parametrize("first", ["09:00:00", "07:00:00"])
+def test_a_bond_cuts_off_its_guests_from_its_last_loss_to_its_first_return(network, first):
+    case = dead_bond(network, first).nic("09:40:00", "eno1", "Up").nic("09:55:00", "eno2", "Up").case()
+    assert cut_off(case) == [("09:00:00", "09:40:00")]
+    assert headline_rules(case) == {"bond-lost-all-links"}
+    assert case.summary.status == "recovered"
+    assert not spans(case, "nic-trouble")
+
+
+@pytest.mark.parametrize("network", BONDS)
+def test_a_bond_that_stays_dead_keeps_its_guests_cut_off(network):
+    case = dead_bond(network).case()
+    assert guests_out(case) == {"vm:100"}
+    assert not spans(case, "bond-member-down")
+
+
+@pytest.mark.parametrize("port", ["bond0", "bond0.20"])
+def test_the_kernel_names_the_bridge_of_a_bond_without_the_configuration(port):
+    cluster = dead_bond("").log("09:00:01", f"kernel: vmbr0: port 1({port}) entered disabled state")
+    cluster.nic("09:08:00", "eno1", "Up").nic("09:08:00", "eno2", "Up")
+    assert cut_off(cluster.case()) == [("09:00:00", "09:08:00")]
+
+
+def test_open_vswitch_disables_members_that_keep_their_link():
+    cluster = RedundantCluster("ovs").log(
+        "09:00:00", "ovs-vswitchd[9]: ovs|00065|bond|INFO|bond bond0: all members disabled"
+    )
+    cluster.log("09:05:00", "ovs-vswitchd[9]: ovs|00069|bond|INFO|bond bond0: active member is now eno2")
+    assert cut_off(cluster.case()) == [("09:00:00", "09:05:00")]
+
+
+@pytest.mark.parametrize("network", BONDS)
+def test_ports_that_fail_in_turn_cut_off_nobody(network):
+    cluster = RedundantCluster(network).nic("09:00:00", "eno1", "Down").nic("09:30:00", "eno1", "Up")
+    case = cluster.nic("09:40:00", "eno2", "Down").nic("09:45:00", "eno2", "Up").case()
+    assert not cut_off(case)
+    assert {each.criticality for each in case.findings if each.class_ == "network_failure"} == {Criticality.MEDIUM}
+    assert case.summary.status == "recovered"
+
+
+def test_a_bond_that_selects_another_aggregator_has_not_failed():
+    cluster = RedundantCluster("802.3ad").nic("09:00:00", "eno1", "Down").log("09:00:00", NO_INTERFACE)
+    case = cluster.log("09:00:02", "kernel: bond0: active interface up!").nic("09:04:00", "eno1", "Up").case()
+    assert not cut_off(case)
+    assert spans(case, "nic-trouble") == [("09:00:00", "09:04:00")]
+
+
+@pytest.mark.parametrize("network", BONDS)
+def test_a_port_that_stays_down_remains_a_fault(network):
+    case = RedundantCluster(network).nic("09:00:00", "eno2", "Down").case()
+    assert spans(case, "bond-member-down") == [("09:00:00", None)]
+    assert case.summary.status == "ongoing"
+    assert not cut_off(case)
+
+
+def test_a_port_stays_down_after_its_bond_has_returned():
+    case = dead_bond("active-backup").nic("09:08:00", "eno2", "Up").case()
+    assert cut_off(case) == [("09:00:00", "09:08:00")]
+    assert [each.subject for each in case.findings if each.rule == "bond-member-down"] == ["card:eno1@alpha"]
+
+
+@pytest.mark.parametrize(("has_link", "is_open"), [(False, True), (True, False)])
+def test_a_port_stays_down_across_a_boot_that_does_not_bring_it_up(has_link, is_open):
+    cluster = RedundantCluster("802.3ad").nic("08:00:00", "eno1", "Down").reset("09:00:00", "09:04:00")
+    cluster.log("09:04:05", "kernel: bond0: (slave eno1): Enslaving as a backup interface with a down link")
+    if has_link:
+        cluster.nic("09:04:09", "eno1", "Up")
+    assert bool(spans(cluster.case(), "bond-member-down")) is is_open
+
+
+@pytest.mark.parametrize("back", ["09:25:00", "11:30:00"])
+@pytest.mark.parametrize(
+    "line", ["i40e 0000:3b:00.1 eno1: NIC Link is Up", "vmbr0: port 1(eno1) entered forwarding state"]
+)
+def test_a_link_that_returns_late_has_returned(back, line):
+    case = RedundantCluster("single").nic("09:00:00", "eno1", "Down").log(back, f"kernel: {line}").case()
+    assert cut_off(case) == [("09:00:00", back)]
+    assert case.summary.status == "recovered"
+
+
+def test_the_return_of_another_nic_ends_nothing():
+    case = RedundantCluster("single").nic("09:00:00", "eno1", "Down").nic("09:25:00", "eno2", "Up").case()
+    assert guests_out(case) == {"vm:100"}
+
+
+def isolate(cluster, link):
+    cluster.knet("09:00:02", link, "down", is_last=True).log("09:00:04", TOKEN_LOST)
+    return cluster.membership("09:00:09", "1a8", is_whole=False)
+
+
+def rejoin(cluster, link):
+    return cluster.knet("09:03:00", link, "up").membership("09:03:01", "1b0", is_whole=True)
+
+
+@pytest.mark.parametrize(("dead", "since"), [(1, "07:00:00"), (0, "08:59:20")])
+def test_an_isolation_is_dated_by_the_last_link_and_names_the_dead_one(dead, since):
+    cluster = RedundantCluster(links=2).knet(since, dead, "down")
+    case = rejoin(isolate(cluster, 1 - dead), 1 - dead).case()
+    assert spans(case, "node-cut-off") == [("09:00:02", "09:03:01")]
+    assert spans(case, "flapping-link") == [(since, None)]
+    assert states(case, "link_down_before") == states(case, "link_still_down") == [("alpha", str(dead), since)]
+
+
+def test_a_node_can_return_over_the_link_that_failed_first():
+    case = rejoin(isolate(RedundantCluster(links=2).knet("07:00:00", 1, "down"), 0), 1).case()
+    assert spans(case, "node-cut-off") == [("09:00:02", "09:03:01")]
+    assert states(case, "link_still_down") == [("alpha", "0", "09:00:02")]
+
+
+@pytest.mark.parametrize(("second_return", "still_down"), [("09:03:02", []), ("", [("alpha", "1", "09:00:01")])])
+def test_links_that_fail_together_are_one_isolation(second_return, still_down):
+    cluster = rejoin(isolate(RedundantCluster(links=2).knet("09:00:01", 1, "down"), 0), 0)
+    case = (cluster.knet(second_return, 1, "up") if second_return else cluster).case()
+    assert [start for start, end in spans(case, "node-cut-off") if end] == ["09:00:01"]
+    assert not states(case, "link_down_before")
+    assert states(case, "link_still_down") == still_down
+
+
+def test_one_dead_link_isolates_nobody():
+    case = RedundantCluster(links=2).knet("07:00:00", 1, "down").case()
+    assert {each.rule for each in case.findings if each.class_ == "network_failure"} == {"flapping-link"}
+    assert {node.state for node in case.at_end.nodes} == {"online"}
+
+
+@pytest.mark.parametrize("peer", ["beta", "gamma"])
+def test_a_later_drop_to_one_peer_stays_with_the_node_that_lost_all(peer):
+    cluster = isolate(RedundantCluster(), 0)
+    for at, part, state in (("09:01:30", "rx", "up"), ("09:01:35", "link", "down")):
+        for node, other in (("alpha", peer), (peer, "alpha")):
+            cluster.log(at, f"corosync[15]:   [KNET  ] {part}: host: {IDS[other]} link: 0 is {state}", node=node)
+    case = rejoin(cluster, 0).case()
+    assert {node for each in case.findings if each.class_ == "network_failure" for node in each.nodes} == {"alpha"}
+
+
+def lost_tail(cluster, last_line="09:00:04", booted="09:04:10"):
+    return isolate(cluster, 0).reset(last_line, booted).knet("09:30:00", 0, "up")
+
+
+def fences(case):
+    return {node: each.confidence for each in case.findings if each.class_ == "fencing" for node in each.nodes}
+
+
+@pytest.mark.parametrize("last_line", ["09:00:00", "09:00:02", "09:00:04"])
+def test_an_armed_node_whose_log_ends_with_its_links_was_likely_fenced(last_line):
+    cluster = RedundantCluster("single").arm("alpha").nic("09:00:00", "eno3", "Down")
+    assert LIKELY <= fences(lost_tail(cluster, last_line).case())["alpha"] < CONFIRMED
+
+
+@pytest.mark.parametrize("armed", [tuple(IDS), ("alpha", "beta")])
+def test_the_loss_of_the_switch_fences_each_armed_node(armed):
+    cluster = RedundantCluster().arm(*armed).knet("09:00:02", 0, "down", is_last=True, nodes=IDS)
+    for node in armed:
+        cluster.reset("09:00:03", f"09:04:1{IDS[node]}", node=node)
+    case = cluster.knet("09:06:00", 0, "up", nodes=IDS).case()
+    assert set(fences(case)) == set(armed)
+    assert all(LIKELY <= confidence < CONFIRMED for confidence in fences(case).values())
+    assert spans(case, "cluster-split-completely")
+
+
+def released_watchdog():
+    texts = ("HA disarm requested, releasing agent lock and watchdog", "watchdog closed (disabled)")
+    return RedundantCluster().arm("alpha").log("08:00:00", *(f"pve-ha-lrm[19]: {text}" for text in texts))
+
+
+def rack_without_power():
+    cluster = RedundantCluster().arm(*IDS).knet("09:00:02", 0, "down", is_last=True)
+    for node, last_line in (("alpha", "09:00:03"), ("beta", "08:59:59"), ("gamma", "08:59:59")):
+        cluster.reset(last_line, "09:06:00", node=node)
+    return cluster
+
+
+NOT_FENCED = {
+    "no HA": lambda: lost_tail(RedundantCluster()),
+    "disarmed HA": lambda: lost_tail(released_watchdog()),
+    "a boot before the watchdog was due": lambda: lost_tail(RedundantCluster().arm("alpha"), booted="09:00:40"),
+    "one link of two": lambda: (
+        RedundantCluster(links=2).arm("alpha").knet("09:00:02", 1, "down").reset("09:00:04", "09:04:10")
+    ),
+    "the peers lose power first": rack_without_power,
+}
+
+
+@pytest.mark.parametrize("name", NOT_FENCED)
+def test_lost_links_alone_are_no_fence(name):
+    assert not fences(NOT_FENCED[name]().case())
+
+
+def disarmed(order):
+    cluster = RedundantCluster().arm("alpha").reset("09:00:00", "09:04:10")
+    return cluster.log("08:00:00", f"pve-ha-crm[18]: {order}", "pve-ha-crm[18]: all LRMs disarmed, HA", node="beta")
+
+
+def commands_that_start(case):
+    steps = (step.command for repair in case.repairs if repair.stage == "guests" for step in repair.steps)
+    return [command for command in steps if command and ("start" in command or "arm-ha" in command)]
+
+
+FREEZE = "disarm: freezing service 'vm:100' (was 'started')"
+ARM_AND_START = ["ha-manager crm-command arm-ha", "ha-manager set vm:100 --state started"]
+
+
+@pytest.mark.parametrize(
+    ("order", "commands"),
+    [(FREEZE, ARM_AND_START), ("disarm: suspending HA tracking for service 'vm:100'", ["qm start 100"])],
+)
+def test_disarmed_ha_is_why_a_guest_stays_down(order, commands):
+    case = disarmed(order).case()
+    assert [row.stays_down for row in case.impact] == ["ha_disarmed"]
+    assert commands_that_start(case) == commands
+
+
+def test_a_disarm_that_has_ended_explains_nothing():
+    case = disarmed(FREEZE).log("08:20:00", "pve-ha-lrm[19]: watchdog active").case()
+    assert "ha_disarmed" not in {row.stays_down for row in case.impact}
+    assert ARM_AND_START[0] not in commands_that_start(case)
