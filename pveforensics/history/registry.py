@@ -44,6 +44,8 @@ from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, 
 from pveforensics.history.jobs.backup_hangs import find_hung_backups
 from pveforensics.history.jobs.failed_tasks import find_unreplicated_disks
 from pveforensics.history.network import (
+    bonds,
+    dead_links,
     links,
     network_cards,
     network_episodes,
@@ -95,6 +97,7 @@ TRACKERS = (
     links.track,
     network_episodes.track,
     network_cards.track,
+    bonds.track,
     network_cards.track_link_speeds,
     failed_joins.track,
     undated_losses.track,
@@ -160,6 +163,7 @@ _EFFECT_TRACKERS = (
     halted_guests.track,
     lock_holders.track,
     recorded_paths.track,
+    dead_links.track,
     implied_arming.track,
     missing_shares.track,
     taken_controllers.track,
