@@ -15,7 +15,7 @@ from pveforensics.model.guest_logs import BOOT_KINDS, READ_KINDS, SOURCE_KIND, U
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.logs.unit_errors import find_last_errors
 from pveforensics.sources.readings import GuestScan, NodeNames, ScannedLog
-from pveforensics.timebase import MINUTE, SECOND, WEEK, Instant, load_zone
+from pveforensics.timebase import HOUR, MINUTE, SECOND, WEEK, Instant, load_zone
 
 _LONGEST_BOOT_US = 3 * MINUTE
 
@@ -69,7 +69,7 @@ def _is_excerpt(scans: Sequence[GuestScan], events: Sequence[Event]) -> bool:
 def _date_in_likely_zone(
     scans: Sequence[GuestScan], node: str, timeline: Timeline, year: int | None
 ) -> tuple[Timeline, bool]:
-    """Date local times in the zone of the node, unless the boots show that the guest has kept its default of UTC.
+    """Date local times in the zone of the node, unless the boots show that the guest has UTC or another zone.
 
     The second result is whether the choice matters, and no boot has decided it.
     """
@@ -79,9 +79,20 @@ def _date_in_likely_zone(
     zones = ["UTC"] if has_offsets or not zone or load_zone(zone) is None else [zone, "UTC"]
     starts_us = _times_of_tasks_us(timeline, scans[0].guest)
     choices = [_date_in_zone(scans, name, end, year) for name in zones]
+    if not has_offsets and not any(_count_boots_after(choice.events, starts_us) for choice in choices):
+        choices += [_date_in_zone(scans, name, end, year) for name in _zones_by_boots(choices[-1].events, starts_us)]
     likely = max(choices, key=lambda choice: _count_boots_after(choice.events, starts_us))
     ends_us = {tuple(source.last.us for source in choice.sources if source.last) for choice in choices}
     return likely, len(ends_us) > 1 and not _count_boots_after(likely.events, starts_us)
+
+
+def _zones_by_boots(events_in_utc: Sequence[Event], starts_us: Sequence[int]) -> list[str]:
+    """Return the only zone of whole hours in which the boots of a guest follow its tasks, or none if several fit."""
+    boots_us = (event.at.us for event in events_in_utc if event.at and event.kind in BOOT_KINDS)
+    offsets = (divmod(boot_us - start_us, HOUR) for boot_us in boots_us for start_us in starts_us)
+    # The sign in these names is the opposite of the usual one.
+    names = {f"Etc/GMT{-hours:+d}" for hours, rest_us in offsets if rest_us <= _LONGEST_BOOT_US and -12 <= hours <= 14}
+    return list(names) if len(names) == 1 else []
 
 
 def _times_of_tasks_us(timeline: Timeline, guest: str) -> list[int]:

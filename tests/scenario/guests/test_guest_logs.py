@@ -149,6 +149,14 @@ def test_a_container_that_logs_in_utc_is_dated_by_its_boot():
     assert periods(report, SERVICE) == [(600, 900)]
 
 
+@pytest.mark.parametrize(("offset_s", "first_s"), [(-5 * 3600, 600), (2 * 3600, 600), (-1800, -1200)])
+def test_a_guest_in_a_zone_of_its_own_is_dated_by_its_boot_if_that_fits_its_start(offset_s, first_s):
+    lines = ((5, BOOT[1]), *started(10), *failed(600), *started(900))
+    syslog = "".join(f"{stamp(second + offset_s):%b %d %H:%M:%S} b {text}\n" for second, text in lines)
+    report = analyzed(*task(0, "vzstart", 201), files={"b.log": syslog, "alpha/etc/timezone": "Etc/UTC\n"})
+    assert periods(report, SERVICE) == [(first_s, first_s + 300)]
+
+
 @pytest.fixture
 def bundle(tmp_path):
     programs = ("systemd[1]", "CRON[70]", "sshd[71]", "pvedaemon[80]")
