@@ -47,7 +47,7 @@ from pveforensics.history.guests.guest_witnesses import (
 )
 from pveforensics.history.guests.listed_changes import listed_returns
 from pveforensics.history.guests.migration_losses import losses_in_migrations
-from pveforensics.history.guests.moves import find_stays, last_migrations
+from pveforensics.history.guests.moves import find_stays, last_migrations, moves_of
 from pveforensics.history.guests.running_guests import listed_at_end, running_at_end
 from pveforensics.history.guests.sampled_guests import SampledGuest
 from pveforensics.history.guests.second_copies import remaining_starts, without_second_copies
@@ -274,6 +274,8 @@ def _apply_witness(view: TimelineIndex, guest: TrackedGuest, configured_on: str,
         return
     # HA moves a guest without a task, so its configuration does not show where it was.
     home = guest.home or ("" if _was_managed(view, guest.name, death.at) else configured_on)
+    if home and not guest.home:
+        home = moves_of(view, guest.name).node_at(death.at, "") or home  # It may have been migrated since.
     if witness := find_run_until(view, guest.name, home, death):
         guest.goes_down_with_node(death)
         guest.is_presumed = not witness.evidence or not view.covered(death.node, witness.at, death.at)

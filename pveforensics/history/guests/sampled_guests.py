@@ -14,6 +14,7 @@ from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_changes import find_second_instances
 from pveforensics.history.guests.guest_requests import is_in_failed_start, requests_between
+from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
@@ -148,6 +149,12 @@ class SampledGuest:
 
     def _node_at(self, at: Instant) -> str:
         """Return the node that had the guest at a time, or an empty string if that is unknown."""
+        first_start = self._stays[0].start if self._stays else None
+        first_end = self._stays[0].end if self._stays else None
+        is_before_lines = at.us < (first_start or first_end or Instant(FOREVER_US)).us
+        # The task list can show a migration that is older than the first line about the guest.
+        if is_before_lines and (source := moves_of(self._view, self._guest).node_at(at, "")):
+            return source
         for stay in self._stays:
             if stay.start is not None and at.us < stay.start.us:
                 return stay.fields["node" if stay.fields["arrived_by"] == "start" else "came_from"]
