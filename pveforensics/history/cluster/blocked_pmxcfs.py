@@ -163,12 +163,21 @@ def _how_it_fails(view: TimelineIndex, node: str, at: Instant | None, event: Eve
         return ""
     if _is_ha_refused(event):
         return "refused"
-    if event.kind in _HA_ERRORS or is_starting(view, node, at):
+    if event.kind in _HA_ERRORS or _is_coming_up(view, node, at):
         return ""
     if event.kind == REFUSED:
         # Clients get these errors if pmxcfs is not running (pve-cluster:src/PVE/IPCC.xs).
         return "refused" if event.fields.get("error") in _NO_PMXCFS else ""
     return "stuck" if at is not None and _had_working_cluster(view, node, at) else ""
+
+
+def _is_coming_up(view: TimelineIndex, node: str, at: Instant | None) -> bool:
+    """Return whether pmxcfs may not be ready yet after a boot. One that has been stopped since was ready."""
+    if at is None or not is_starting(view, node, at):
+        return False
+    boot = view.boot_at(node, at)
+    booted_us = boot.start.us if boot and boot.start else at.us
+    return not view.times_of(node, "pmxcfs_stopping").any_between(booted_us, at.us)
 
 
 def _had_working_cluster(view: TimelineIndex, node: str, at: Instant) -> bool:
