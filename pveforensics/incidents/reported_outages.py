@@ -181,7 +181,13 @@ def _find_outages(failure: Finding, outages: Outages) -> list[Outage]:
     if failure.end is None and (at is None or at.meaning is Meaning.OUTPUT):
         # Collected state shows that the last outage is not over.
         found += map(outages.unrecovered, named)
-    return [outage for outage in dict.fromkeys(filter(None, found)) if _can_report(failure, outage)]
+    reportable = [outage for outage in dict.fromkeys(filter(None, found)) if _can_report(failure, outage)]
+    if at is None or failure.class_ not in ("task_failure", "stuck_lock"):
+        return reportable
+    # A request that fails just before a node goes down is no sign of what the node takes with it.
+    later = (outage for outage in reportable if outage.start_us > at.us)
+    with_node = [each for each in later if outages.during(Capability(Aspect.ONLINE, node=each.node), each.start_us)]
+    return [outage for outage in reportable if outage not in with_node]
 
 
 def _can_report(failure: Finding, outage: Outage) -> bool:

@@ -63,6 +63,9 @@ def _dependent_pairs(outages: Sequence[Outage], history: History) -> Iterator[tu
             needed = [cause for cause in causes if _needs(failure, cause, history)]
             if _is_service_without_pmxcfs(failure, needed):
                 needed = [cause for cause in needed if depth_of(cause.capability) is not Depth.STORAGE]
+            if any(depth_of(cause.capability) is Depth.NODE for cause in needed):
+                # A guest goes down with its node whether or not it is locked.
+                needed = [cause for cause in needed if cause.capability.aspect is not Aspect.UNLOCKED]
             yield from ((cause, effect) for cause in needed)
 
 
