@@ -1242,6 +1242,16 @@
   after_recovery: 30m
   because: a replica falls behind while its replication is not working
 
+- causes: ha_replication_mismatch
+  effects: ha_replication_mismatch
+  cause_rules: ran-on-old
+  effect_rules: [came-back, newer-data]
+  shared: guest
+  within: 1m
+  after_recovery: 1m
+  only_related: true
+  because: a guest that returns from a replica to its original disks leaves its newer data behind
+
 - causes: [replication_failure, replication_divergence]
   effects: ha_replication_mismatch
   effect_rules: [came-back, ran-on-old, newer-data]

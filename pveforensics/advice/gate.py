@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import fill_shell
-from pveforensics.incidents.failures import is_failed_container_migration, is_likely_overwritten
+from pveforensics.incidents.failures import is_failed_container_migration, is_likely_overwritten, storage_waited_for
 from pveforensics.incidents.health import is_shown_working
 from pveforensics.model import (
     AdvisedStep,
@@ -135,6 +135,8 @@ class RepairGate:
 
     def _needs_step(self, finding: Finding, step: AdvisedStep) -> bool:
         """Return whether a finding still calls for a step. The class decides for a fix that declares no aim."""
+        if storage_waited_for(finding) and _is_fix(step) and "retry backup" not in step.remedy.acts:
+            return False  # The start of its guest shows that the storage works again.
         if step.remedy.aim is None:
             # The return of a node does not show that the reason for its loss is gone.
             may_recur = finding.is_node_end or may_return_by_itself(finding)

@@ -153,6 +153,12 @@ def has_held_up_guest(finding: Finding) -> bool:
     return any(match.first.fields.get("kept_down") for match in finding.facts)
 
 
+def storage_waited_for(finding: Finding) -> str:
+    """Return the storage that a task missed while its stopped guest waited for it. The guest has started since."""
+    waiting = (match.first.fields for match in finding.facts if match.first.fields.get("kept_down") == "storage")
+    return next((task["unavailable_storage"] for task in waiting), "")
+
+
 def is_failed_start(failure: Finding) -> bool:
     """Return whether a failure is over only once its guest is running."""
     return failure.breaks(Aspect.RUNNING)

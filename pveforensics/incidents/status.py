@@ -10,6 +10,7 @@ from pveforensics.incidents.failures import (
     is_failure,
     is_likely_overwritten,
     is_orderly_shutdown,
+    storage_waited_for,
 )
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.incident_view import IncidentView
@@ -69,7 +70,7 @@ def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow])
     """Return whether a failure is over. A migration that stopped its container need not be repeated to end that outage."""
     if has_recovered(index, failure) or is_likely_overwritten(failure):
         return True
-    if not is_failed_container_migration(failure):
+    if not is_failed_container_migration(failure) and not storage_waited_for(failure):
         return False
     returns = (row for row in downtimes if row.end and row.end.us >= start_us(failure))
     return {row.guest for row in returns}.issuperset(failure.guests)

@@ -33,6 +33,23 @@ def has_kept_guest_down(view: TimelineIndex, task: NodeTask) -> bool:
     return not is_new and _is_started_after_work(task.type, failed, later)
 
 
+def has_waited_for_storage(view: TimelineIndex, task: NodeTask, storage: str) -> bool:
+    """Return whether a task missed a storage with disks of its guest, between a stop and a start of that guest.
+
+    Any start at that time would have failed in the same way.
+    """
+    failed = task.end or task.start
+    if failed is None or not storage or task.type in STARTING_TASKS:
+        return False
+    earlier = requests_between(view, task.guest, failed.us - PREPARATION_US, failed.us)
+    later = requests_between(view, task.guest, failed.us + 1, failed.us + PREPARATION_US)
+    last, following = (next(filter(_has_switched, requests), None) for requests in (reversed(earlier), later))
+    if last is None or following is None or last.type not in STOPPING_TASKS or following.type not in STARTING_TASKS:
+        return False
+    guest = setup_of(view).guest(task.guest, failed).value
+    return guest is not None and storage in guest.storages
+
+
 def _has_switched(request: GuestRequest) -> bool:
     return request.type in _POWER_TASKS and request.has_succeeded
 

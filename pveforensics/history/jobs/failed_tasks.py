@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_ids import name_guest
-from pveforensics.history.guests.held_guests import has_kept_guest_down
+from pveforensics.history.guests.held_guests import has_kept_guest_down, has_waited_for_storage
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.jobs.lock_refusals import blocking_locks
 from pveforensics.history.jobs.tasks import (
@@ -146,8 +146,12 @@ def _explained_starts(view: TimelineIndex) -> Mapping[str, list[NodeTask]]:
 
 
 def _with_waiting_guest(view: TimelineIndex, task: NodeTask) -> NodeTask:
-    """Set the detail `kept_down` if the guest of a failed task was stopped and waited for it."""
-    return replace(task, details={**task.details, "kept_down": "yes"}) if has_kept_guest_down(view, task) else task
+    """Set the detail `kept_down` if the guest of a failed task was stopped and waited for it, or for its `storage`."""
+    if has_kept_guest_down(view, task):
+        return replace(task, details={**task.details, "kept_down": "yes"})
+    if has_waited_for_storage(view, task, _unavailable_storage(task.reason)):
+        return replace(task, details={**task.details, "kept_down": "storage"})
+    return task
 
 
 def _with_errors_of_retries(view: TimelineIndex, failures: list[NodeTask]) -> list[NodeTask]:
@@ -412,10 +416,16 @@ def _full_backup_storage(task: NodeTask) -> str:
     return task.target if any(_ARCHIVE_WRITER.search(line.text) for line in task.evidence) else ""
 
 
+_ACTIVATION = LazyPattern(r"(?:could not|unable to) activate storage '([^']+)'")
+"""These words precede the error of any type of storage, which may name only a path, a pool or a server."""
+
+
 def _unavailable_storage(reason: str) -> str:
     """Return the storage that an error reports as unavailable. Such a backup fails before it logs its target."""
+    if activation := _ACTIVATION.search(reason):
+        return activation[1]
     known = look_up_error(reason)
-    return known.fields.get("storage", "") if known and what_error_means(reason) == "unavailable" else ""
+    return known.fields.get("storage", "") if known and known.meaning.means in ("unavailable", "disabled") else ""
 
 
 def _quotable_error(task: NodeTask, reason: str) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping
+from itertools import pairwise
 from typing import NamedTuple
 
 from msgspec import Struct
@@ -15,7 +16,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, pid_of_line
 from pveforensics.index.row_times import from_node_clock
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import NO_FIELDS, Event, Evidence, Snapshot
+from pveforensics.model import NO_FIELDS, BootManner, Event, Evidence, Snapshot
 from pveforensics.resources import read_table
 from pveforensics.rulepack.reasons import is_bare_timeout, is_vague, unwrap_reason
 from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS
@@ -130,7 +131,7 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
             tasks[key].add(task)
         elif key not in tasks or mention.status:
             tasks[key] = task
-    for mention in _failed_bulk_starts(view, node):
+    for mention in (*_failed_bulk_starts(view, node), *_backups_cut_off(view, node)):
         task = task_of_mention(view, node, mention)
         if task.upid not in tasks or not tasks[task.upid].status:
             tasks[task.upid] = task
@@ -320,7 +321,7 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
     starts = {event.fields["upid"]: event for event in view.events_of(node, "task.start") if "upid" in event.fields}
     # The starts at boot get nearly the same PIDs after every reboot.
     running = group_by_key((int(start.fields["pid"], 16), start) for upid, start in starts.items() if upid not in ended)
-    for error in view.events_of(node, *_REFUSALS, _MISSING_VOLUME) if running else ():
+    for error in view.events_of(node, *_REFUSALS, _MISSING_VOLUME, *_BEFORE_BACKUP) if running else ():
         pid = pid_of_line(error.text)
         candidates = running.get(int(pid), ()) if pid else ()
         begun = next((start for start in reversed(candidates) if _has_ended_task(error, start)), None)
@@ -337,6 +338,22 @@ def _failed_bulk_starts(view: TimelineIndex, node: str) -> Iterator[TaskMention]
         if begun := _start_by_bulk_action(view, node, failure.fields["vmid"], at):
             lines = (*failure.evidence[:1], *begun.evidence[:1])
             yield TaskMention(begun.fields, failure.fields["error"], begun.at, at, lines)
+
+
+def _backups_cut_off(view: TimelineIndex, node: str) -> Iterator[TaskMention]:
+    """Yield the backups that were at work on a guest when their node crashed. Only a task list has an end for them."""
+    for boot, following in pairwise(view.boots_of(node)):
+        if boot.manner is not BootManner.UNCLEAN or boot.end is None or following.start is None:
+            continue
+        span = max(boot.end.us - LONGEST_TASK_US, boot.start.us if boot.start else 0), boot.end.us
+        steps = view.events_between(node, *span, *_STEPS_OF_BACKUP)
+        at, last = steps[-1] if steps else (None, None)
+        if at is None or last is None or last.kind != "backup.guest_start" or not view.covered(node, at, boot.end):
+            continue
+        starts = view.events_between(node, span[0], at.us, "task.start")
+        for begun_at, begun in starts:
+            if begun.fields["type"] == "vzdump" and str(int(begun.fields["pid"], 16)) == pid_of_line(last.text):
+                yield TaskMention(begun.fields, "unexpected status", begun_at, following.start, begun.evidence[:1])
 
 
 def _start_by_bulk_action(view: TimelineIndex, node: str, vmid: str, failed_at: Instant) -> Event | None:
@@ -356,6 +373,8 @@ def _has_ended_task(error: Event, begun: Event) -> bool:
     """Return whether an error with the PID of a task is its result. A backup job goes on without a missing volume."""
     if error.kind == _MISSING_VOLUME and PURPOSES.get(begun.fields["type"]) != "start":
         return False
+    if error.kind in _BEFORE_BACKUP and not (begun.fields["type"] == "vzdump" and _END_OF_JOB.search(error.text)):
+        return False
     # Another process may reuse the PID later, so the error must follow within a day.
     return begun.at is None or error.at is None or 0 <= error.at.us - begun.at.us <= DAY
 
@@ -364,6 +383,7 @@ _GUEST = LazyPattern(
     r"/lxc/(\d{3,9})\b|\b(?:vm|subvol|base)--?(\d{3,9})--?disk|\b(?:VM|CT|qm|pct|[Cc]ontainer(?: ID is)?|-id|guest|vmid) (\d{3,9})\b"
 )
 
+_STEPS_OF_BACKUP = ("backup.guest_start", "backup.guest_end", "backup.guest_failed", "backup.job_end")
 _MISSING_VOLUME = "guest.volume_missing"
 _REFUSALS = (
     "guest.start_refused",
@@ -373,6 +393,17 @@ _REFUSALS = (
     "guest.snapshot_failed",
     "migration.failed",
 )
+_BEFORE_BACKUP = (
+    "lock.file_lock_open_error",
+    "storage.mount_failed",
+    "storage.not_mounted",
+    "storage.offline",
+    "storage.pbs_error",
+    "storage.pool_missing",
+    "storage.unreachable",
+)
+_END_OF_JOB = LazyPattern(r"\]: (?:could not activate storage |can't ac?quire lock '(?:/var)?/run/vzdump\.lock')")
+"""A backup job gives up with these words before it reaches any guest. The scheduler logs no other end of its task."""
 
 LONGEST_TASK_US = 24 * HOUR
 

@@ -3,12 +3,13 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import CauseBasis, Change, Criticality, Evidence, Finding, GuestOutage
+from pveforensics.model import CauseBasis, Change, Criticality, Evidence, Finding, GoodBackup, GuestOutage
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import DAY, HOUR, MINUTE, Instant, Meaning
 
@@ -59,6 +60,14 @@ class SilentPeriod(NamedTuple):
     booted: Instant
 
 
+class InterruptedBackup(NamedTuple):
+    """The backup of a guest that was running when its node went down, with the next one that succeeded."""
+
+    abort: Finding
+    guest: str
+    repeat: GoodBackup | None
+
+
 class Particulars(NamedTuple):
     """What the bundle shows of an incident beyond its findings. Most incidents have none of it."""
 
@@ -70,6 +79,7 @@ class Particulars(NamedTuple):
     unmanaged: Sequence[UnmanagedGuest] = ()
     """The guests that waited for their node, while HA recovered others."""
     silence: SilentPeriod | None = None
+    interrupted_backups: Sequence[InterruptedBackup] = ()
 
 
 def find_particulars(index: CaseIndex, view: IncidentView, cause: RootCause, holdup: Holdup | None) -> Particulars:
@@ -81,7 +91,20 @@ def find_particulars(index: CaseIndex, view: IncidentView, cause: RootCause, hol
         lost_qdevice=_find_lost_qdevice(index, holdup),
         unmanaged=list(_find_unmanaged(index, view)),
         silence=_find_silence(index, view),
+        interrupted_backups=list(_find_interrupted_backups(index, view)),
     )
+
+
+def _find_interrupted_backups(index: CaseIndex, view: IncidentView) -> Iterator[InterruptedBackup]:
+    """Yield the backups that the end of a node cut off, unless one of them is the main failure."""
+    for abort in (problem for problem in view.problems if problem.start and problem not in view.group):
+        for run in (match.first.fields for match in abort.facts):
+            if run.get("how") != "node_down" or not run.get("interrupted"):
+                continue
+            vmid = run["interrupted"].partition(":")[2]
+            own = (backup for backup in index.case.history.backups if backup.vmid == vmid)
+            repeat = next((backup for backup in own if backup.at.us > start_us(abort)), None)
+            yield InterruptedBackup(abort, run["interrupted"], repeat)
 
 
 def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:

@@ -87,6 +87,17 @@ def tell_unmanaged_guests(incident: AssessedIncident) -> Iterator[Statement]:
     yield Statement(kinds.STAYED_DOWN, text, lines, "did not manage")
 
 
+def tell_interrupted_backups(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield which backup the end of a node cut off, and when it was made up for."""
+    for abort, guest, repeat in incident.particulars.interrupted_backups:
+        text = f"The outage interrupted a backup of {list_guests([guest])}."
+        lines = lines_of([abort])
+        if repeat:
+            text += f" Its next successful backup began {sentence_time(repeat.at)}."
+            lines += repeat.evidence[:1]
+        yield Statement(kinds.RELATED_EVENT, text, lines, "interrupted", abort.start)
+
+
 def tell_lost_alert(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield that the notification about an outage was not delivered."""
     if alert := incident.lost_alert:

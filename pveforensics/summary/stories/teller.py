@@ -64,7 +64,7 @@ class Storyteller:
         by_text: dict[str, NarrativeSentence] = {}
         found = self._finder.circumstances_of(index, incident)
         for statement in _Narration(self, index, incident, found, headline).write():
-            # With a ticket, a requested stop has a list of steps, which has the start of the guest.
+            # A requested stop has a list of steps, which has the start of the guest.
             if not (incident.is_undone_stop and incident.response and statement.role is NarrativeRole.RECOVERY):
                 by_text.setdefault(statement.text, statement.finish())
         return (*by_text.values(), *tell_answers(index, incident), *tell_later_stops(index, incident))
@@ -214,6 +214,7 @@ class _Narration:
         end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
         disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
         afterward = (
+            *particulars.tell_interrupted_backups(incident),
             *background.tell_ended_instance(incident),
             *background.tell_overwritten_data(incident),
             *background.tell_related(index, incident),
