@@ -262,8 +262,8 @@ states:
     frozen_by_backup: {fields: guest why closed_by}
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed operation hook_of}
-    started_again: {fields: guest actor requester managed why closed_by operation hook_of}
-    missed: {fields: guest managed why actor usual former actual waits_for delay_s closed_by}
+    started_again: {fields: guest actor requester managed why closed_by operation hook_of unsaved}
+    missed: {fields: guest managed why actor prepared usual former actual waits_for delay_s closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

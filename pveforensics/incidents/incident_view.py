@@ -286,9 +286,9 @@ def _are_all_side_effects(index: CaseIndex, view: IncidentView, stops: Mapping[s
 
 
 def _is_quorum_given_up(index: CaseIndex, view: IncidentView) -> bool:
-    """Return whether reboots alone took too many votes away, as that of one of two nodes does, and no task met that."""
+    """Return whether restarts alone took too many votes away, as that of one of two nodes does, and no task met that."""
     stops = [finding for finding in view.findings if finding.class_ == "planned_shutdown"]
-    if not all(map(_is_prompt_reboot, stops)) or any(problem.class_ == "task_failure" for problem in view.problems):
+    if not all(map(_is_prompt_restart, stops)) or any(problem.class_ == "task_failure" for problem in view.problems):
         return False
     size = index.count_nodes(view.start)
     has_spare_vote = bool(index.case.history.cluster_at(view.start).qdevice)
@@ -297,8 +297,12 @@ def _is_quorum_given_up(index: CaseIndex, view: IncidentView) -> bool:
     return size > 0 and not has_spare_vote and all(2 * len(nodes) >= size for nodes in away)
 
 
-def _is_prompt_reboot(stop: Finding) -> bool:
-    return is_reboot(stop) and stop.end is not None and stop.end.us - start_us(stop) <= _LONGEST_REBOOT_US
+def _is_prompt_restart(stop: Finding) -> bool:
+    """Return whether a node or its corosync was right back. A watchdog would not outlast a longer stop of corosync."""
+    if stop.end is None:
+        return False
+    length_us = stop.end.us - start_us(stop)
+    return length_us < MINUTE if stop.is_about("service") else is_reboot(stop) and length_us <= _LONGEST_REBOOT_US
 
 
 def _is_side_effect(problem: Finding, stops: Iterable[Finding]) -> bool:

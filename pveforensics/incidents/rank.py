@@ -147,6 +147,8 @@ class _Order:
                 return key._replace(gives_way=self._has_outage_of_an_hour and not standing.is_long)
             case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
                 return key._replace(mildness_in_excerpt=mildness)
+            case Tier.TRIFLE:
+                return key._replace(gives_way=standing.is_futile_request)
             case Tier.RECENT_FAILURE if incident.is_stopped_daemon and self._is_guest_held_up:
                 return key._replace(gives_way=True)
             case Tier.RECENT_FAILURE:
@@ -160,7 +162,7 @@ class _Order:
 
     def _gives_way_to_last_week(self, incident: AssessedIncident, standing: IncidentStanding) -> bool:
         if standing.tier is Tier.REQUESTED:
-            return self._has_loss_of_last_week and not standing.is_long
+            return self._has_loss_of_last_week and not standing.is_long and not incident.has_failed
         if standing.tier is Tier.OLDER_FAILURE and not incident.long_standing:
             return self._has_outage_of_last_week and _is_past_loss_of_spare_storage(incident)
         return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)

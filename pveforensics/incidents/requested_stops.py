@@ -18,7 +18,7 @@ from pveforensics.model.outages import PREPARATION_US, Aspect
 from pveforensics.sources.task_types import REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
-_EARLY_S = 5.0
+EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
 _POLL_S = 10.0
 """pvestatd queries each VM this often, so an older timeout does not belong to the round in which a stop began."""
@@ -233,7 +233,7 @@ def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Find
             return failure
         is_failing = failure.impact.effect in ("hung", "unreachable")
         # A guest with a lock or with old data still works, so a stop that lasts may be meant to.
-        is_stuck = is_failing or (_hampers_guest(failure) and stop.down_to is not None)
+        is_stuck = is_failing or (_hampers_guest(failure, stop) and stop.down_to is not None)
         if is_stuck and _precedes_stop(failure, stop):
             return failure
     return None
@@ -256,8 +256,10 @@ def _precedes_stop(failure: Finding, stop: GuestOutage) -> bool:
     return had_hung or stop.down_from.us - failure.start.us >= MINUTE
 
 
-def _hampers_guest(failure: Finding) -> bool:
+def _hampers_guest(failure: Finding, stop: GuestOutage) -> bool:
     """Return whether a guest was locked, did not react to a shutdown, or ran on old data until it was moved back."""
+    if failure.impact.effect != "data_lost" and stop.kind_of_stop == "rollback":
+        return False  # It is refused while the guest is locked, and nobody discards data just to stop a guest.
     is_inoperable = any(seen.capability.aspect is Aspect.OPERABLE for seen in failure.observations)
     had_old_data = failure.impact.effect == "data_lost" and failure.end is not None
     return failure.class_ == "stuck_lock" or is_inoperable or had_old_data
@@ -316,7 +318,7 @@ def _has_waited_for(loss: Finding, stop: GuestOutage) -> bool:
         return False
     if stop.down_to is None or loss.end is None:
         return stop.down_to == loss.end
-    return -_EARLY_S <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S - _EARLY_S
+    return -EARLY_S <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S - EARLY_S
 
 
 def _failed_operation(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | None:
@@ -339,7 +341,7 @@ def _failed_reboot(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | N
     """Return the reboot that could not start a container again. Its task can end before systemd logs the stop."""
     if not stop.planned or stop.down_from is None or stop.interval.fields.get("request") != "reboot":
         return None
-    near = naming.around(stop.down_from, round(_EARLY_S * SECOND))
+    near = naming.around(stop.down_from, round(EARLY_S * SECOND))
     return next((task for task in near if is_failed_start(task) and "vzreboot" in _types_of_tasks(task)), None)
 
 
@@ -347,7 +349,7 @@ def _failed_move(stop: GuestOutage, naming: SpanIndex[Finding]) -> Finding | Non
     """Return the failed migration for which a guest was stopped in vain."""
     if not stop.planned or stop.down_from is None or stop.node_after not in ("", stop.node_before):
         return None
-    near = naming.around(stop.down_from, round(_EARLY_S * SECOND))
+    near = naming.around(stop.down_from, round(EARLY_S * SECOND))
     return next((failure for failure in near if failure.rule == "migration-failed"), None)
 
 

@@ -4,6 +4,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
     interrupts_web_interface,
@@ -31,6 +32,7 @@ from pveforensics.model.outages import Depth
 from pveforensics.model.response import ActionResult
 from pveforensics.outages.ages import is_spare_service
 from pveforensics.outages.known_problems import is_spare_storage
+from pveforensics.rulepack.errors import what_error_means
 from pveforensics.timebase import DAY, MINUTE, SECOND, WEEK, Meaning
 
 _WEEKEND_US = 3 * DAY
@@ -54,6 +56,8 @@ class IncidentStanding(NamedTuple):
     """Whether a stopped guest is still waiting for one of its tasks."""
     is_inherited: bool = False
     """Whether something that no guest needs has failed throughout logs that are too short to show it as old."""
+    is_futile_request: bool = False
+    """Whether one request timed out or was refused, changed nothing and left no lock."""
 
     @property
     def is_long(self) -> bool:
@@ -94,6 +98,8 @@ def _with_tier(
         return standing._replace(tier=tier, is_news=not incident.long_standing)
     if standing.is_of_unknown_age and not is_excerpt and _is_inherited(index, incident):
         return standing._replace(tier=Tier.OLDER_FAILURE, is_inherited=True)
+    if not is_excerpt and not standing.is_long and _is_futile_request(incident):
+        return standing._replace(tier=Tier.TRIFLE, is_futile_request=True, is_news=standing.age_us <= WEEK)
     tier = _tier_of_failure(index, incident, standing, now_us)
     if tier is Tier.HABIT or _was_only_retried(incident):
         return standing._replace(tier=tier)
@@ -215,6 +221,10 @@ def _tier_of_failure(index: CaseIndex, incident: AssessedIncident, standing: Inc
     if _was_only_retried(incident):
         return Tier.TRIFLE
     is_recent = standing.age_us <= DAY and not incident.long_standing
+    # A backup, a deletion and a restore are work on request, even if the guest ran on for a while after its backup.
+    prepared = (any(match.first.fields.get("prepared") for match in each.facts) for each in incident.view.problems)
+    if is_recent and all(prepared):
+        return Tier.REQUESTED
     if _counts_as_outage(index, incident, standing):
         if is_recent and _is_newly_down(index, incident, now_us - DAY):
             return Tier.URGENT
@@ -336,6 +346,20 @@ def _has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:
             if is_unstarted and index.has_current_log(record.last_node):
                 return True
     return False
+
+
+def _is_futile_request(incident: AssessedIncident) -> bool:
+    """Return whether nothing failed but one request, after which its guest was as before."""
+    problems = incident.view.problems
+    if incident.ongoing or incident.is_outage or any(row.kind != "lock" for row in incident.rows):
+        return False
+    tasks = [problem for problem in problems if problem.class_ != "stuck_lock"]
+    if len(tasks) != 1 or not _is_minor_operation(tasks[0]) or is_failed_start(tasks[0]) or tasks[0].intermittent:
+        return False
+    if incident.rows:
+        return all(row.end for row in incident.rows)
+    errors = [match.first.fields.get("reason", "") for match in tasks[0].facts]
+    return len(errors) == 1 and (what_error_means(errors[0]) == "timed_out" or lock_in_error(errors[0]) == LOCK_FILE)
 
 
 def _was_only_retried(incident: AssessedIncident) -> bool:

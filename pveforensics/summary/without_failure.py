@@ -19,7 +19,7 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_waits_after_start,
 )
 from pveforensics.incidents.failures import is_orderly_shutdown
-from pveforensics.incidents.length_words import joint_duration
+from pveforensics.incidents.length_words import describe_length, joint_duration
 from pveforensics.incidents.network_restarts import (
     find_network_restart,
     find_restarted_guests,
@@ -33,6 +33,7 @@ from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.standing import is_dispensable, is_mere_message
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
 from pveforensics.incidents.system_logs import lacks_system_logs
+from pveforensics.incidents.totals import sum_by_subject
 from pveforensics.incidents.unanswered_commands import UnansweredCommand, find_unanswered_commands
 from pveforensics.model import (
     Case,
@@ -568,7 +569,7 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
         remark = Phrase(f" The report also lists {count_words(outdated, 'unrelated failure')}.")
         # The status is that of the planned work, so a node that is back leaves nothing unknown.
         status = Status.RECOVERED if all(stop.end for stop in stops) else Status.NO_FAILURE
-        return Opening((*statement, remark), status, findings=stops, planned_work=work)
+        return Opening(_with_downtime(statement, work, (remark,)), status, findings=stops, planned_work=work)
     if others:
         headline = _with_downtime(statement, work, (Phrase(" The errors around that time were side effects."),))
         return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
@@ -614,13 +615,16 @@ def _with_downtime(statement: Sentence, work: AssessedIncident | None, warning: 
 
 
 def _planned_downtime(work: AssessedIncident | None) -> Iterator[Phrase]:
-    """Yield a sentence on how long the guests were down for some planned work, if they all are back, and a shorter one."""
+    """Yield a sentence on how long the guests, or else quorum, were out for work that is over, and a shorter one."""
     rows = work.planned_downtimes if work else ()
     duration = joint_duration(rows) if all(row.end for row in rows) else ""
     if duration:
         verb = "was" if len(rows) == 1 else "were"
         yield Phrase(f" {list_guests((row.guest for row in rows), 1)} {verb} down for {duration}.")
         yield Phrase(f" Guest downtime was {duration}.")
+    losses = [row for row in work.rows if row.kind == "quorum"] if work and not rows else []
+    if losses and all(row.end for row in losses) and (length := describe_length(sum_by_subject(losses))):
+        yield Phrase(f" Quorum was lost for {length}.")
 
 
 def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Opening | None:

@@ -14,6 +14,7 @@ from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_U
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.missed_guests import (
+    find_backup_for_restore,
     find_delayed_start,
     find_missed_boot,
     find_renamed_boot,
@@ -40,7 +41,7 @@ from pveforensics.sources.task_types import (
     STOPPING_TASKS,
     noun_of_task,
 )
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, duration_words
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
 _LEAVE_PROCESS_ALONE = ("qmclone", "qmresume")
@@ -367,7 +368,17 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     elif why := _why_started_again(view, down, setup):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
         fields |= {"requester": actor} if why == "request" else {"requester": "", "operation": ""}
-        yield replace(down, subject=subject, state="started_again", fields=fields)
+        yield replace(down, subject=subject, state="started_again", fields=fields | _describe_restore(view, down))
+
+
+def _describe_restore(view: TimelineIndex, down: Interval) -> dict[str, str]:
+    """Return the fields of a stop for a deletion and a restore. `unsaved` is how long its guest ran during the backup."""
+    backup = find_backup_for_restore(view, down)
+    if backup is None or down.start is None:
+        return {"unsaved": ""}
+    has_run = down.start.us - backup.at.us > SAME_END_US
+    unsaved = duration_words(down.start.seconds_since(backup.at)) if has_run else ""
+    return {"operation": "restore", "requester": "", "unsaved": unsaved}
 
 
 def _with_signal(view: TimelineIndex, exited: Interval) -> Interval:

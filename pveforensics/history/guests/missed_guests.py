@@ -7,12 +7,15 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.guests.startup_delays import find_startup_delay
+from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
+from pveforensics.model import ClosedBy, Event, Evidence, GoodBackup, Interval, Snapshot
+from pveforensics.model.outages import PREPARATION_US
 from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS, STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant, duration_words
 
@@ -20,6 +23,8 @@ _CORRECTION_S = 86_400.0
 """A setting that is changed on the day of a manual start belongs to the repair. A later one is a new decision."""
 _SHORTEST_ABSENCE_S = 60
 """A guest that is restored sooner after its deletion was deleted for that purpose."""
+_NEXT_COMMAND_S = 5
+"""A script has started its next task within this time, because the tool has to load first."""
 _CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")
 _SHORTEST_STALL_S = 60
 _STALL_FACTOR = 10
@@ -74,13 +79,41 @@ def find_delayed_start(view: TimelineIndex, down: Interval) -> Interval | None:
 
 
 def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None:
-    """Return a whole downtime if its guest was deleted and then restored."""
+    """Return a whole downtime if its guest was deleted and then restored, and that lost data.
+
+    It is `prepared` if a backup had just been made.
+    """
+    backup = find_backup_for_restore(view, down)
+    if backup and not _has_run_after(view, down, backup):
+        return None
     for removal, restore in _replacements(view, down):
         is_undone = _is_same_guest(view, removal, restore)
         if down.start and is_undone and restore.at.seconds_since(removal.at) >= _SHORTEST_ABSENCE_S:
             lines = (*removal.evidence, *restore.evidence)
-            return _missed_since(down, down.start, lines, why="deleted", actor=removal.requester or "a task")
+            fields = {"actor": removal.requester or "a task", "prepared": "yes" if backup else ""}
+            return _missed_since(down, down.start, lines, why="deleted", **fields)
     return None
+
+
+def find_backup_for_restore(view: TimelineIndex, down: Interval) -> GoodBackup | None:
+    """Return the backup that prepared the deletion and the restore of a guest, if all of that work succeeded."""
+    if down.start is None or down.end is None:
+        return None
+    if any(task.has_failed for task in requests_between(view, down.subject_name, down.start.us, down.end.us)):
+        return None
+    for removal, restore in _replacements(view, down)[:1]:
+        backups = good_backups_of(view, down.subject_name.partition(":")[2]) if restore.type in REPLACING_TASKS else ()
+        for backup in [backup for backup in backups if backup.at < removal.at][-1:]:
+            if (backup.end or backup.at).us >= down.start.us - PREPARATION_US:
+                return backup
+    return None
+
+
+def _has_run_after(view: TimelineIndex, down: Interval, backup: GoodBackup) -> bool:
+    """Return whether a guest was neither stopped for its backup nor asked to stop as soon as that had ended."""
+    request = stop_request_at(view, down.subject_name, down.start) if down.start else None
+    asked = request.at if request else down.start
+    return asked is None or asked.seconds_since(backup.end or backup.at) > _NEXT_COMMAND_S
 
 
 def is_id_reused(view: TimelineIndex, down: Interval) -> bool:

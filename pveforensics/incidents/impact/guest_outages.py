@@ -25,7 +25,7 @@ from pveforensics.incidents.impact.guest_surroundings import (
 from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
 from pveforensics.incidents.impact.hung_guests import word_as_hang
 from pveforensics.incidents.impact.last_backups import backups_by_guest, last_backups, lasting_losses
-from pveforensics.incidents.requested_stops import RequestedStops, with_forgotten_guests, with_moves_back
+from pveforensics.incidents.requested_stops import EARLY_S, RequestedStops, with_forgotten_guests, with_moves_back
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
     Case,
@@ -55,8 +55,6 @@ _SAME_END_US = round(_SAME_END_S * SECOND)
 
 _RECOVERY_S = 600.0
 """The time that fence delay, lock expiry and recovery can take together."""
-_EARLY_S = 5.0
-"""An effect may be logged this long before the first line about its cause."""
 _SHUTDOWN_US = 3 * MINUTE
 """A guest that HA asks to stop may take this long to do so."""
 _SAME_START_US = 15 * MINUTE
@@ -269,7 +267,7 @@ class _OutageFinder:
     def _guest_ends(self, outage: GuestOutage, naming: SpanIndex[Finding]) -> list[Finding]:
         """Return the findings that name a guest and took it down: those that cite its end, then those of that time."""
         if outage.planned:
-            return [stop for stop in self._requested_stops[outage.guest] if _distance_s(stop, outage) <= _EARLY_S]
+            return [stop for stop in self._requested_stops[outage.guest] if _distance_s(stop, outage) <= EARLY_S]
         is_killed = outage.state == "killed"
         with_line = (failure for line in outage.interval.evidence[:1] for failure in self._fatal_by_line[line])
         citing = [failure for failure in with_line if outage.guest in failure.guests]
@@ -363,7 +361,7 @@ def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Findi
     recent = naming.touching(moment.us - _SHUTDOWN_US, moment.us)
     by_ha = [failure for failure in recent if failure.class_ == "ha_failure"]
     affecting = []
-    for failure in (*by_ha, *naming.around(moment, round(_EARLY_S * SECOND))):
+    for failure in (*by_ha, *naming.around(moment, round(EARLY_S * SECOND))):
         is_job = failure.class_ in SPARE_RUNNING_GUESTS or failure.traits.harm is FailureHarm.COPIES_ONLY
         is_one_task = failure.class_ == "task_failure" and failure.course is Course.EVENT and not failure.intermittent
         if failure.start is not None and (is_one_task or not is_job):

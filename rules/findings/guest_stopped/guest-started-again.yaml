@@ -7,6 +7,7 @@ phrases:
     "*": "{stop.fields.actor} stopped it"
     hibernation: "{stop.fields.actor} hibernated it"
     rollback: "{stop.fields.actor} rolled it back to a snapshot"
+    restore: "{stop.fields.actor} stopped it before its deletion and restore"
     "": "“Start at boot” was not enabled when the node booted"
 headline:
   subject: "{guests}"
@@ -18,6 +19,7 @@ headline:
   recovered: "was started again"
   because: "{stop.fields.operation}"
   because_many: "[[{stop.fields.requester} stopped them]]"
+  lead: "[[It had run for {stop.fields.unsaved} since its last backup began, and the restore discarded those changes.]]"
 check: {name: "Stops that somebody undid", fallback: true}
 course: outage
 criticality: info
