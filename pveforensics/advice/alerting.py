@@ -15,7 +15,7 @@ _MOST_NAMED = 3
 
 def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
     """Return the step that sets up alerts, if none was sent and the wait alone made the outage a long one."""
-    if lead is None or lead.response is None or lead.long_standing or lead.rests_on_tickets:
+    if lead is None or lead.response is None or lead.long_standing or lead.rests_on_tickets or not lead.has_failed:
         return []
     milestones, notification = lead.response.milestones, lead.response.notification
     has_no_target = notification is not None and notification.delivery is Delivery.NO_TARGET

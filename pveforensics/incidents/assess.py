@@ -68,7 +68,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import find_lasting_failures, status_of_incident, status_of_rows
-from pveforensics.incidents.tickets.actions import find_response_to_tickets
+from pveforensics.incidents.tickets.actions import find_response_to_stops, find_response_to_tickets
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.incidents.tickets.missed_rows import is_any_guest_missed, list_missed_rows, with_impact_of_tickets
 from pveforensics.incidents.totals import (
@@ -229,7 +229,9 @@ def assess_incident(
     origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
     cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
-    if _is_dated_by_tickets(view, missed):
+    if view.head.class_ == "guest_stopped":
+        response = find_response_to_stops(index, view.group)
+    elif _is_dated_by_tickets(view, missed):
         response = find_response_to_tickets(index, tickets)
     rated = with_impact_of_tickets(view.incident.id, impact, tickets, missed)
     may_deny_downtime = not is_any_guest_missed(rated, tickets)

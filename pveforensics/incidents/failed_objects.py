@@ -149,6 +149,12 @@ def _running_tasks(index: CaseIndex, failed: FailedObject) -> list[Action]:
             running.clear()
         elif is_unfinished_task(action) and index.has_current_log(action.node):
             running.append(action)
+    # The scheduler logs no end for its tasks, but vzdump reports each guest that it has finished.
+    vmid = failed.name.partition(":")[2]
+    saved_us = max(
+        (backup.end.us for backup in index.case.history.backups if backup.vmid == vmid and backup.end), default=0
+    )
+    running = [task for task in running if task.verb is not Verb.BACK_UP or task.at.us > saved_us]
     return [task for task in running if not index.returns_of(task.node).any_between(task.at.us, FOREVER_US)]
 
 

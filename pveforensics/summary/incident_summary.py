@@ -100,7 +100,8 @@ def summarize_incident(
     summary = add_response(summary, incident.response, incident.totals, fix.actions)
     # Without a logged failure, there is no first sign to detect and no fault to remove.
     has_fault = is_failure(view.head) and not is_only_ticket(view.head)
-    return summary if has_fault or not incident.tickets else replace(summary, detection="", resolution="")
+    is_stop = view.head.class_ == "guest_stopped"
+    return summary if has_fault or not (is_stop or incident.tickets) else replace(summary, detection="", resolution="")
 
 
 def _chart_label(incident: AssessedIncident) -> str:

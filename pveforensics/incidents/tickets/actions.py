@@ -2,20 +2,23 @@
 
 from collections.abc import Sequence
 
+from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.action_results import JudgedAction, grade_actions, list_action
 from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.change_search import ChangeSearch, SubjectScope
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.response import IncidentResponse
-from pveforensics.incidents.tickets.matching import TicketMatch
+from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
+from pveforensics.incidents.tickets.signs import find_running_backup
+from pveforensics.model import Finding, OutageRow
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.incidents import LITTLE_TRAFFIC
-from pveforensics.model.outages import Aspect
+from pveforensics.model.outages import Aspect, Effect
 from pveforensics.model.response import ResponseMilestones
-from pveforensics.model.tickets import LATE_US
+from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant
 
 _BEFORE_FALL_US = 2 * MINUTE
@@ -35,12 +38,25 @@ def find_earlier_changes(index: CaseIndex, match: TicketMatch) -> list[Action]:
         since_us = min(first.start_us, match.start_us) - (LATE_US if match.ticket.start else HOUR)
     found = _find_changes(index, match, since_us, _first_step_us(match) - 1)
     carried_out = (action for action in found if action.has_succeeded is not False or action.verb is Verb.START)
+    # A backup that was still running is told with its period.
+    backup = find_running_backup(index, match) if match.ticket.guest else None
+    carried_out = (action for action in carried_out if not (backup and action.verb is Verb.BACK_UP))
     # A boot and its starts leave everything as it should be. The request for a reboot is listed.
     return [action for action in carried_out if not (action.is_harmless or _is_of_boot(action))]
 
 
 def _is_of_boot(action: Action) -> bool:
     return action.verb is Verb.BOOT or action.actor == START_AT_BOOT
+
+
+def find_response_to_stops(index: CaseIndex, stops: Sequence[Finding]) -> IncidentResponse | None:
+    """Return what was done while guests were stopped on request. It is the same whether or not a ticket names one."""
+    dated = sorted((stop for stop in stops if stop.start), key=time_order)
+    rows = (
+        OutageRow(guest, Effect.DOWN.value, "logged", stop.start, stop.end) for stop in dated for guest in stop.guests
+    )
+    matches = [TicketMatch(Ticket(row.subject, row.start), TicketVerdict.CONFIRMED, row.start, [row]) for row in rows]
+    return find_response_to_tickets(index, matches) if matches else None
 
 
 def find_response_to_tickets(index: CaseIndex, tickets: Sequence[TicketMatch]) -> IncidentResponse:

@@ -201,6 +201,10 @@ def _with_skipped_guests(rows: Sequence[OutageRow], answers: Iterable[AssessedIn
 
 
 def _answer_with(match: TicketMatch, related: RelatedIncident) -> tuple[TicketMatch, str]:
+    own = [row for row in related.incident.rows if match.ticket.is_about(row.subject)]
+    if own and match.ticket.kind == "backup":
+        # People state when a backup was due, whereas its row begins when it gave up.
+        return replace(match, verdict=TicketVerdict.CONFIRMED, measured=own, reported=()), related.incident.id
     return replace(match, verdict=TicketVerdict.RELATED_FAILURE, measured=related.rows), related.incident.id
 
 

@@ -151,7 +151,9 @@ def bears_on(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
     has_begun = earliest_start_us(row, now_us) <= (match.end_us if match.ticket.end else _last_onset_us(match))
     # What is still out at the end of the logs says nothing about a much later time.
     may_be_reported_late = row.ongoing or (_is_failure(row) and not _is_mere_restart(row))
-    return has_begun and last_us >= (match.earliest_end_us if may_be_reported_late else match.first_minute_us)
+    # A time without seconds may have been rounded up.
+    typed_us = match.first_minute_us - (MINUTE // 2 if match.start_us == match.first_minute_us else 0)
+    return has_begun and last_us >= (match.earliest_end_us if may_be_reported_late else typed_us)
 
 
 def _last_onset_us(match: TicketMatch) -> int:

@@ -17,6 +17,7 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Effect
 from pveforensics.model.tickets import LATE_US, OVERNIGHT_US, SERVICES_OF_WEB_INTERFACE, Ticket
 from pveforensics.resources import read_table
+from pveforensics.rulepack.errors import what_error_means
 from pveforensics.setup.dependencies.node_defects import NodeFunction
 from pveforensics.setup.service_table import COROSYNC, SERVICES
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
@@ -210,17 +211,22 @@ def _uses_other_nics(index: CaseIndex, match: TicketMatch, nic: Resource) -> boo
 
 
 def _names_subject(index: CaseIndex, failure: Finding, match: TicketMatch) -> bool:
-    """Return whether a failure is about the subject of a ticket. A failed job or task does not impair a running guest."""
+    """Return whether a failure is about the subject of a ticket. A failed job does not impair a running guest."""
     ticket = match.ticket
     if ticket.kind == "storage":
         return ticket.name in failure.storages and ticket.node in ("", *failure.nodes)
+    if ticket.kind == "backup" and ticket.name in failure.guests:
+        return failure.traits.interrupts == "backups"
     if not ticket.guest:
         return ticket.kind != "node" and ticket.is_about(failure.subject)
     if ticket.guest not in failure.guests:
         return False
     if failure.breaks(Aspect.GUEST_SERVICE):
         return not ticket.is_unrelated_to_service(failure.start, failure.end or failure.recovered_by)
-    return not are_operations([failure]) or _had_to_start(index, match)
+    # A guest that hangs lets its shutdown or reboot time out.
+    errors = (each.first.fields.get("reason", "") for each in failure.facts)
+    is_unanswered = failure.traits.interrupts != "backups" and "timed_out" in map(what_error_means, errors)
+    return is_unanswered or not are_operations([failure]) or _had_to_start(index, match)
 
 
 def _can_reach(failure: Finding, ticket: Ticket, nodes: Sequence[str]) -> bool:

@@ -51,7 +51,7 @@ def choose_follow_ups(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
 
 def _choose_goals(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
     report, incident = view.report, view.incident
-    if not report.is_failure(view.id):
+    if not (report.is_failure(view.id) or view.is_requested_stop):
         checks = _find_checks_of_status(report) if view.is_lead else []
         return _for_reader(view, [*checks, *_find_leftovers(report, incident)])
     is_cause_open = has_question or (incident.cause.basis == CauseBasis.UNKNOWN and not incident.cause.brief)

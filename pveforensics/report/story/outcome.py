@@ -33,6 +33,8 @@ def find_outcome(view: Viewpoint, rows: Sequence[schema.StoryImpact], *, must_sa
         name = "Running again, but with data at risk"
     elif view.status == Status.ONGOING and _is_only_suspected(view, rows):
         name = "Possibly ongoing"
+    elif view.status == Status.RECOVERED and view.head and is_undone_stop(view.head):
+        name = "Running again"  # A ticket makes it an outage, but nothing had failed.
     is_undone = report.may_be_mistake(view.id) and not report.is_still_stopped
     return _ended(view, name) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
 

@@ -35,6 +35,8 @@ def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
     if view.is_failure:
         # The report of an early release has no narrative, and its key facts take that place.
         return fact.topic in _ALWAYS or not view.incident.narrative
+    if view.is_requested_stop and fact.topic in ("not_checked", "working"):
+        return False
     if fact.topic == "missing_evidence":
         return not has_no_system_logs(view.report.doc)  # The headline says that, and the repair what to collect.
     if fact.topic == "changes":

@@ -23,7 +23,7 @@ _STATEMENTS = {
 
 def tell_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     """Yield the actions that the logs show, in order of time."""
-    if not _has_response(view.incident):
+    if not _has_response(view):
         return
     own = [step for step in view.incident.response if view.concerns_reader(step.text, step.evidence)]
     # The events have the retries of HA and systemd, and the table has the starts that follow from a boot.
@@ -36,13 +36,14 @@ def tell_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 def name_steps(view: Viewpoint) -> str:
     """Return the heading of the steps."""
-    is_unfinished = _has_response(view.incident) and not (_is_repaired(view.incident) or view.is_only_reported)
+    is_unfinished = _has_response(view) and not (_is_repaired(view.incident) or view.is_only_reported)
     return "Actions so far" if is_unfinished else "What was done"
 
 
-def _has_response(incident: schema.IncidentSummary) -> bool:
-    """Return whether people acted on a failure, or an outage has ended without them."""
-    if incident.long_standing or incident.category == IncidentCategory.PLANNED:
+def _has_response(view: Viewpoint) -> bool:
+    """Return whether people acted on a failure or a stopped guest, or an outage has ended without them."""
+    incident = view.incident
+    if incident.long_standing or (incident.category == IncidentCategory.PLANNED and not view.is_requested_stop):
         return False
     is_past_outage = _is_repaired(incident) and incident.category == IncidentCategory.OUTAGE
     return is_past_outage or any(not step.automatic for step in incident.response)

@@ -64,6 +64,8 @@ class Viewpoint:
         self.has_own_opening = (self.is_failure or not self.is_lead) and not self.guest
         self.status = self.incident.status if self.has_own_opening else report.summary.status
         self.head = report.findings.get(self.incident.head)
+        self.is_requested_stop = self.head is not None and self.head.class_ == "guest_stopped"
+        """Whether it is about guests that were stopped on request, which is neither a failure nor an all-clear."""
         self.findings = {key for role in self.incident.roles for key in role.findings}
         if self.is_lead and not self.is_failure:
             self.findings.update(report.summary.findings)

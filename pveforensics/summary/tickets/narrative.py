@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
-from pveforensics.incidents.failures import is_failed_start, is_skipped_at_boot
+from pveforensics.incidents.failures import failure_time, is_failed_start, is_skipped_at_boot
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.network_restarts import as_network_restart, guests_running_through
 from pveforensics.incidents.record import AssessedIncident
@@ -31,7 +31,7 @@ from pveforensics.model.actions import Action, Verb
 from pveforensics.model.guest_logs import GuestLog
 from pveforensics.model.outages import Effect
 from pveforensics.model.subject_labels import label_subject, start_with_label
-from pveforensics.model.tickets import LATE_US, Ticket
+from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import guest_label, name_guests
 from pveforensics.summary.clauses import describe
 from pveforensics.summary.stories import kinds
@@ -168,6 +168,7 @@ def _without_login(action: Action) -> Action:
 def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -> Iterator[NarrativeSentence]:
     guest = guest_label(match.ticket.guest)
     activity = signs.find_guest_activity(index, match)
+    yield from _tell_operations(index, match)
     yield from _tell_fall(match.ticket)
     if inside.unanswered_command:
         # The metrics also count a process that hangs as running.
@@ -187,6 +188,20 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -
     yield from _tell_own_log(index, match)
     for process in inside.started_processes[-_MOST_PROCESSES:]:
         yield _fact(f"The process {process.name} in {guest} was started at {process.at.utc_words()}.", process.evidence)
+
+
+def _tell_operations(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield the backup that was running at the time of a ticket, and the tasks and jobs of its guest that failed then."""
+    backup = signs.find_running_backup(index, match)
+    if backup and backup.end:
+        period = f"from {backup.at.utc_words()} to {backup.end.utc_words()}"
+        yield _fact(f"A backup of {guest_label(match.ticket.guest)} ran {period}.", backup.evidence)
+        if match.ticket.kind == "vm":
+            yield _fact("Without fleecing, a slow backup target can stall the writes of a VM.", backup.evidence)
+    for failure in signs.find_failed_operations(index, match)[-_MOST_PROCESSES:]:
+        if at := failure_time(failure):
+            because = f" because {name_guests(failure.headline.because)}" if failure.headline.because else ""
+            yield _fact(f"At {at.utc_words()}, {describe([failure], index)}{because}.", failure.proof)
 
 
 def _tell_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
@@ -270,12 +285,11 @@ def _is_blind_edit(action: Action) -> bool:
 
 
 def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
-    """Yield what its tickets add to a measured incident, and what that leaves open of them."""
+    """Yield what a measured incident leaves open of its tickets. One that it confirms only selects it."""
     for match in incident.tickets[:_MOST_TICKETS]:
         label = label_ticket(index, match.ticket)
-        yield from _tell_further_stops(label, match)
         yield from _tell_start_at_boot(index, incident, match)
-        if match.verdict is not TicketVerdict.CONFIRMED:
+        if match.verdict not in (TicketVerdict.CONFIRMED, TicketVerdict.SHORTER_FAILURE):
             yield from _tell_fall(match.ticket)
         if match.verdict is TicketVerdict.RELATED_FAILURE and not any(map(_is_loss_of_node, match.measured)):
             question = _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
@@ -284,8 +298,6 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
             yield from _tell_last_downtime(label, match)
             yield from _tell_reported_time(index, match)
             yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
-        elif match.verdict is TicketVerdict.SHORTER_FAILURE and _has_unexplained_time(match):
-            yield _ask_about_rest(label, match)
     if incident.tickets and incident.rank == 1:
         yield from _tell_other_subjects(index, incident)
 
@@ -311,26 +323,6 @@ def _tell_reported_time(index: CaseIndex, match: TicketMatch) -> Iterator[Narrat
         yield from _tell_own_log(index, as_reported)
 
 
-def _has_unexplained_time(match: TicketMatch) -> bool:
-    """Return whether a ticket has time beside its failure. One with an open edge can have lasted all of that time."""
-    first, last = match.measured[0], match.measured[-1]
-    was_noticed_late = first.start_bound == "latest" and not first.start_close
-    may_have_lasted = last.end_bound == "earliest" and not last.end_close
-    rest = (row for row in match.reported if not (was_noticed_late and row.end_us <= first.start_us))
-    return any(not (may_have_lasted and row.start_us >= last.end_us) for row in rest)
-
-
-def _ask_about_rest(label: str, match: TicketMatch) -> NarrativeSentence:
-    """Return what is open about the time that only a ticket states. People may notice a recovery late."""
-    end, over_us = match.ticket.end, match.measured[-1].end_us
-    is_only_afterward = all(row.start_us >= over_us for row in match.reported)
-    if end and is_only_afterward and end.us - over_us <= LATE_US:
-        return _unknown(
-            f"Whether {label} stayed unavailable until {end.utc_words()}, or its recovery was noticed late."
-        )
-    return _unknown(f"Why {label} was reported unavailable for longer,{_stated_period(match)}.")
-
-
 def _is_loss_of_node(row: OutageRow) -> bool:
     """Return whether a node was down, which leaves no doubt about anything on it."""
     return row.kind == "node" and row.effect == Effect.DOWN
@@ -344,28 +336,17 @@ def _tell_other_subjects(index: CaseIndex, incident: AssessedIncident) -> Iterat
         yield _unknown(f"Why {join_names(labels, _MOST_TICKETS)} {verb} also reported unavailable.")
 
 
-def _tell_further_stops(label: str, match: TicketMatch) -> Iterator[NarrativeSentence]:
-    """Yield the other stops just before a ticket about a requested stop, because it may as well mean one of them."""
-    further = [stop for stop in match.recent_stops if stop not in match.measured][-_MOST_STOPS:]
-    if further and match.measured and all(row.planned for row in match.measured):
-        times = join_names([f"at {stop.start.utc_words()}" for stop in further if stop.start], None)
-        yield _fact(f"{start_with_label(label)} had also been stopped on request {times}.", further[-1].evidence)
-
-
 def _tell_start_at_boot(
     index: CaseIndex, incident: AssessedIncident, match: TicketMatch
 ) -> Iterator[NarrativeSentence]:
     """Yield why a planned reboot of its node became an outage for the guest of a ticket."""
+    if is_skipped_at_boot(incident.view.head):
+        return  # The headline has the reason.
     starts = {row.start for row in match.measured if row.planned and row.subject == match.ticket.guest}
     for down in index.outages_of(match.ticket.guest):
-        if down.down_from not in starts or "left_out" not in down.interval.fields:
-            continue
-        label = guest_label(down.guest)
-        if is_skipped_at_boot(incident.view.head):  # The headline has the reason.
-            text = f"{label} was shut down with {down.node_before} as planned, but the next boot did not start it."
-        else:
-            text = f"{label} had to be started manually, because “Start at boot” was not enabled."
-        yield _fact(text, down.interval.evidence[-1:])
+        if down.down_from in starts and "left_out" in down.interval.fields:
+            text = f"{guest_label(down.guest)} had to be started manually, because “Start at boot” was not enabled."
+            yield _fact(text, down.interval.evidence[-1:])
 
 
 def _tell_failed_start(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> NarrativeSentence | None:

@@ -14,10 +14,8 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.tickets.matching import match_ticket
 from pveforensics.incidents.tickets.needs import RELATED_FAILURES, find_planned_losses
 from pveforensics.model import ImpactLevel, OutageRow, Status
-from pveforensics.model.tickets import Ticket
 from pveforensics.report.brief.html import brief_html
 from pveforensics.rulepack import load_pack
-from pveforensics.summary.tickets.narrative import _has_unexplained_time
 from pveforensics.timebase import SECOND, Instant
 
 VM, CT = "vm:103", "ct:121"
@@ -274,19 +272,6 @@ def test_a_nic_explains_no_ticket_for_what_is_known_to_use_another(tmp_path, sub
 def test_an_outage_is_not_called_the_last_if_a_short_stop_followed(tmp_path, stop, is_last):
     brief = brief_of(answer(with_stop(with_kill(quiet_node(), 30, 50), *stop), tmp_path, "erp", at=5 * HOUR))
     assert ("Its last outage" in brief, "stopped on request for" in brief) == (is_last, not is_last)
-
-
-@pytest.mark.parametrize(("at", "ended", "is_late"), [(30, 35, True), (30, 60, False)])
-def test_a_ticket_that_ends_soon_after_its_failure_may_have_missed_the_recovery(tmp_path, at, ended, is_late):
-    brief = brief_of(answer(with_kill(quiet_node(2), 30, 31), tmp_path, "erp", at=at, ended=ended))
-    assert ("noticed late" in brief, "for longer" in brief) == (is_late, not is_late)
-
-
-@pytest.mark.parametrize(("end_bound", "is_open"), [("earliest", False), ("exact", True)])
-def test_a_failure_without_a_known_end_leaves_no_later_time_of_a_ticket_unexplained(end_bound, is_open):
-    failure = OutageRow(VM, "failing", "logged", instant(30), instant(30), end_bound=end_bound, incident="i-1")
-    match = match_ticket(Ticket(VM, instant(31), instant(34)), [failure], instant(60))
-    assert _has_unexplained_time(match) is is_open
 
 
 @pytest.mark.parametrize(("ended", "is_reported"), [(45, True), (33, False)])

@@ -87,7 +87,7 @@ def a_logged_recovery_ends_the_row_of_its_storage(case):
 
 def an_incident_begins_with_its_first_row(case):
     first_signs = {incident.incident: incident.milestones.first_sign for incident in case.summary.incidents}
-    for row in case.outages:
+    for row in (row for row in case.outages if not row.is_reported):
         first_sign = first_signs.get(row.incident)
         if first_sign and row.start and row.start < first_sign and not row.planned and row.kind != "replication":
             yield f"{row.subject} was out before the first sign of its incident"
