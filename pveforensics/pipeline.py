@@ -104,13 +104,14 @@ def make_case(
         sources = separate_guest_logs(sources)
         names = name_nodes(sources.logs, sources.documents)
         options = resolve_clock_options(options, names)
-        dated = date_events(sources, names, options)
+        dated = date_events(sources, names, options, keeps_earlier=True)
         if any(log.routine for log in sources.logs):
             # The routine lines that matter are now events, and the others take more memory than the rest of the logs.
             sources = sources._replace(logs=tuple(replace(log, routine=None) for log in sources.logs))
             return_free_memory()
         from pveforensics.stages.fallback import admit_lesser_errors
         from pveforensics.stages.tell import add_excerpts
+        from pveforensics.stages.time_range import drop_earlier_records
         from pveforensics.summary.annotations import make_annotations
 
         given = date_input(sources, names, dated, options)
@@ -121,7 +122,8 @@ def make_case(
         if redactor:
             redactor.learn_sentences(partial(_conclude_with_placeholders, given, pack, case.options, entries))
         case = add_excerpts(case, sources, names, dated, pack)
-        return ids.publish(admit_lesser_errors(case))
+        since, _ = given.timeline.window
+        return ids.publish(admit_lesser_errors(drop_earlier_records(case, since)))
 
 
 def _conclude_with_placeholders(

@@ -29,12 +29,16 @@ class DatedEvents(NamedTuple):
     clocks: Mapping[str, FileClock]
 
 
-def date_events(sources: Sources, names: NodeNames, options: Options = Options()) -> DatedEvents:
-    """Date every line and snapshot that was read, first on its node's own clock and then on the common clock."""
+def date_events(
+    sources: Sources, names: NodeNames, options: Options = Options(), *, keeps_earlier: bool = False
+) -> DatedEvents:
+    """Date every line and snapshot that was read, first on its node's own clock and then on the common clock.
+
+    With `keeps_earlier`, the lines before `--since` stay in the timeline, and the caller applies that option.
+    """
     options = resolve_clock_options(options, names)
-    own, clocks = date_stamps(
-        sources.logs, sources.documents, names, options, functools.partial(_add_routine_lines, sources, names, options)
-    )
+    recall = functools.partial(_add_routine_lines, sources, names, options)
+    own, clocks = date_stamps(sources.logs, sources.documents, names, options, recall, keeps_earlier=keeps_earlier)
     common, shifts = align_clocks(own, options)
     common = replace(common, metric_store=make_metric_store(sources.documents, names, shifts))
     return DatedEvents(common, shifts, clocks)
@@ -83,7 +87,7 @@ def date_alarming_lines(
 ) -> tuple[Event, ...]:
     """Return the lines that look like errors as events on the common clock.
 
-    With `--since` or `--until`, only the lines that overlap that window are returned.
+    If `--since` or `--until` has cut the timeline, only the lines that overlap it are returned.
     """
     events = [
         put_on_common_clock(_date_alarming_line(log, one, dated.clocks[log.path], names), dated.shifts)

@@ -37,6 +37,7 @@ def _date_log(scans: Sequence[GuestScan], names: NodeNames, dated: DatedEvents, 
         """A container has the clock of its node, and a VM has its own."""
         return on_common_clock(at, node, dated.shifts) if guest.startswith("ct:") else at
 
+    _, until = dated.common.window
     events = [
         replace(
             event,
@@ -46,7 +47,7 @@ def _date_log(scans: Sequence[GuestScan], names: NodeNames, dated: DatedEvents, 
             evidence=tuple(replace(line, node="", at=moved(line.at)) for line in event.evidence),
         )
         for event in own.events
-        if event.at and is_in_window(event.at.us, *dated.common.window, event.last)
+        if event.at and is_in_window(event.at.us, None, until)
     ]
     ends = [moved(source.last) for source in own.sources]
     ends += (Instant(int(scan.log.mtime) * SECOND) for scan in scans if scan.log.mtime)

@@ -69,6 +69,18 @@ def write_checks(
     return [Check(rule.id, Outcome.COULD_NOT_CHECK, reason)]
 
 
+def recount_checks(checks: Iterable[Check], findings: Iterable[Finding]) -> tuple[Check, ...]:
+    """Return the checks for the findings that `--since` has left. A rule without any has found nothing in that range."""
+    by_rule = group_by_key((finding.rule, finding) for finding in findings)
+    return tuple(_recount(check, by_rule[check.rule]) if check.outcome is Outcome.FOUND else check for check in checks)
+
+
+def _recount(check: Check, findings: Sequence[Finding]) -> Check:
+    if findings:
+        return replace(check, reason=_found_reason(findings))
+    return replace(check, outcome=Outcome.NOT_APPLICABLE, reason="Found only before the analyzed period")
+
+
 def _beyond_model(rule: Rule, index: FactIndex) -> dict[str, str]:
     """Return a reason for each node with a setting that the rule cannot evaluate."""
     settings = (setting for setting in index.unevaluated if setting.model == rule.check_conditions.evaluates)

@@ -25,6 +25,7 @@ from pveforensics.model import Case, Finding, Options
 from pveforensics.rulepack import RulePack
 from pveforensics.stages.explain import Explained, facts_of
 from pveforensics.stages.read import DatedInput
+from pveforensics.stages.time_range import drop_earlier_matters, limit_coverage
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import settle_case
 
@@ -40,14 +41,15 @@ def decide(
     given: DatedInput, explained: Explained, pack: RulePack, options: Options, entries: Sequence[AcceptEntry]
 ) -> Decided:
     """Form the incidents, and assess those that the `entries` do not accept."""
-    case = _date_incident_time(form_incidents(given, explained, pack, options))
+    since, _ = given.timeline.window
+    case = drop_earlier_matters(_date_incident_time(form_incidents(given, explained, pack, options)), since)
     if entries:
         case = accept_findings(case, entries, findings_of_outages(case))
     history = explained.history
     findings, steps = give_advice(drop_node_steps(case.findings, history.backup_servers), history, case.at_end)
     background, _ = give_advice(case.background, history, case.at_end)
     case = settle_case(replace(case, findings=findings, background=background, steps=steps))
-    decided = Decided(case, assess_case(without_accepted(case)))
+    decided = Decided(*limit_coverage(case, assess_case(without_accepted(case)), since))
     return _answer_tickets(given, explained, decided, pack) if history.tickets else decided
 
 

@@ -69,6 +69,8 @@ def date_stamps(
     naming: NodeNames,
     options: Options,
     recall: Recall = lambda scans, _: scans,
+    *,
+    keeps_earlier: bool = False,
 ) -> tuple[Timeline, dict[str, FileClock]]:
     """Date everything that was read, and return the timeline and the clock of each log by path.
 
@@ -105,7 +107,7 @@ def date_stamps(
     drafts = merge_copies(draft_events(scans, places, clocks_with_start, naming), rotation_sets(scans))
     coverage = [span for scan in scans for span in _coverage(scan, clocks[scan.path], naming, places[scan.path])]
     node_clocks = _node_clocks(scans, naming, years_by_path, zoned)
-    selected = _select_window(drafts, coverage, options, zone_of_cluster(node_clocks))
+    selected = _select_window(drafts, coverage, options, zone_of_cluster(node_clocks), keeps_earlier=keeps_earlier)
     timeline = Timeline(
         events=tuple(draft.event() for draft in selected.drafts),
         coverage=selected.coverage,
@@ -157,7 +159,12 @@ class _Selection(NamedTuple):
 
 
 def _select_window(
-    drafts: Sequence[EventDraft], coverage: Sequence[Coverage], options: Options, zone: dt.tzinfo
+    drafts: Sequence[EventDraft],
+    coverage: Sequence[Coverage],
+    options: Options,
+    zone: dt.tzinfo,
+    *,
+    keeps_earlier: bool,
 ) -> _Selection:
     """Limit the events and the coverage to the window that `--since` and `--until` select.
 
@@ -171,7 +178,8 @@ def _select_window(
     since, until = parse_window(options, last, zone, first)
     notes: tuple[str, ...] = ()
     if since is not None or until is not None:
-        windows = {node: shift_window(since, until, offsets.get(node, 0.0)) for node in _nodes_of(drafts, coverage)}
+        cut_at = None if keeps_earlier else since
+        windows = {node: shift_window(cut_at, until, offsets.get(node, 0.0)) for node in _nodes_of(drafts, coverage)}
         drafts = [draft for draft in drafts if _is_draft_in_window(draft, *windows[draft.node])]
         coverage = [
             span for node, window in windows.items() for span in _spans_in_window(node, coverage, drafts, *window)

@@ -6,11 +6,12 @@ The process on the target starts paused, and that on the source is ended even if
 from collections.abc import Iterator
 
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.jobs.tasks import NodeTask, all_tasks, is_outside_window
+from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.signs_of_use import first_resumed_write, has_kept_writing
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
@@ -29,7 +30,7 @@ _FORCING_PROGRAMS = ("pve-guests", "pve-ha-lrm")
 def track(view: TimelineIndex) -> Iterator[Interval]:
     """Yield `guest:<sid>@<n>` left_paused, on the target of the migration."""
     for task in all_tasks(view):
-        if "left_paused" not in task.details or is_outside_window(view, task):
+        if "left_paused" not in task.details or is_after_window(view, task.start or task.end):
             continue
         if task.guest and task.end and (pause := _pause_after(view, task, task.end)):
             yield pause

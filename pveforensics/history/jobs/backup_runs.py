@@ -10,14 +10,13 @@ from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.jobs.tasks import (
     LONGEST_TASK_US,
     NodeTask,
-    is_outside_window,
     killed_at,
     lines_of_backup,
     tasks_of_node,
 )
 from pveforensics.index.by_node import first_lines, remembered
 from pveforensics.index.evidence import distinct_lines, pid_of_line
-from pveforensics.index.row_times import newest_time
+from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval, NodeClock
 from pveforensics.model.wording import count_words, list_guests
@@ -124,7 +123,7 @@ def track_aborted_runs(view: TimelineIndex, _: Sequence[Interval]) -> Iterator[I
         runs = runs_of_node(view, node)
         last_success_us = max((run.start.us for run in runs if run.task.has_succeeded), default=0)
         for run in runs:
-            if not _has_ended_early(run) or is_outside_window(view, run.task):
+            if not _has_ended_early(run) or is_after_window(view, run.task.start or run.task.end):
                 continue
             # The task list reaches back for months. Without its log, a run matters only until the next success.
             if run.start.us > last_success_us or run.lines("backup.guest_start"):

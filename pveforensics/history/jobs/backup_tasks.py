@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.evidence import lines_of_rows
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import is_after_window, row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.sources.documents.dumps.tasks.backup_server_tasks import LIST, LOG
@@ -109,7 +109,7 @@ def find_server_tasks(view: TimelineIndex, node: str) -> list[ServerTask]:
     for path, log in logs.items():
         tasks += _tasks_of_log(view, log, by_log.get(path, ()))
     tasks += _tasks_without_log(view, node, logs.values())
-    in_window = (task for task in tasks if _is_in_window(view, task.end))
+    in_window = (task for task in tasks if not is_after_window(view, task.end))
     return sorted(in_window, key=lambda task: (task.end is None, task.end.us if task.end else 0))
 
 
@@ -118,12 +118,6 @@ def _tasks_without_log(view: TimelineIndex, node: str, logs: Iterable[Snapshot])
     logged = {_identity(log.fields) for log in logs if any("error" in row for row in log.rows)}
     for listing in view.snapshots_of(node, LIST):
         yield from (_listed_task(view, listing, row) for row in listing.rows if _identity(row) not in logged)
-
-
-def _is_in_window(view: TimelineIndex, at: Instant | None) -> bool:
-    """Return whether a time is between `--since` and `--until`. Task lists are read in full."""
-    since, until = view.timeline.window
-    return at is None or ((since is None or since.us <= at.us) and (until is None or at.us <= until.us))
 
 
 def _identity(upid: Mapping[str, str]) -> tuple[str, ...]:

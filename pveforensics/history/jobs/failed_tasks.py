@@ -21,7 +21,6 @@ from pveforensics.history.jobs.tasks import (
     TASK_TABLE,
     NodeTask,
     TaskMention,
-    is_outside_window,
     lines_of_backup,
     storage_of_backup_job,
     task_of_mention,
@@ -31,6 +30,7 @@ from pveforensics.history.jobs.tasks import (
 )
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
@@ -73,7 +73,11 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 def _backups_without_restart(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield each successful backup that could not start its guest again. vzdump only warns of that."""
     for task in tasks_of_node(view, node):
-        if task.details.get("left_stopped") and task.has_succeeded and not is_outside_window(view, task):
+        if (
+            task.details.get("left_stopped")
+            and task.has_succeeded
+            and not is_after_window(view, task.start or task.end)
+        ):
             fields = fields_of_failed_restart(task.details["left_stopped"], task.details.get("restart_reason", ""))
             subject = f"task:{task.type}:{task.tid}@{node}"
             yield Interval(subject, "left_guest_off", task.start, task.end, fields, task.evidence)
@@ -84,7 +88,7 @@ def _partial_resizes(view: TimelineIndex, node: str) -> Iterator[Interval]:
     sizing = (task for task in tasks_of_node(view, node) if task.type in _SIZING_TASKS and task.has_succeeded)
     newest = {task.tid: task for task in sorted(sizing, key=lambda task: task.start or Instant(0))}
     for task in newest.values():
-        if "resize_error" in task.details and not is_outside_window(view, task):
+        if "resize_error" in task.details and not is_after_window(view, task.start or task.end):
             fields = {"guest": f"ct:{task.tid}", "error": task.details["resize_error"]}
             yield Interval(f"task:resize:{task.tid}@{node}", "partial", task.start, task.end, fields, task.evidence)
 
@@ -117,7 +121,7 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failure = replace(failure, reason=_error_of_hook(view, node, failure) or task.reason)
         if PURPOSES.get(task.type) == "migration" and is_vague(task.reason):
             failure = _with_error_of_target(view, failure)
-        if not is_outside_window(view, failure):
+        if not is_after_window(view, failure.start or failure.end):
             failures.append(mark_ordinary_work(view, _with_waiting_guest(view, failure)))
     failures = _with_errors_of_retries(view, failures)
     parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]

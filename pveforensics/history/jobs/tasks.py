@@ -231,15 +231,6 @@ def names_in_backup_logs(view: TimelineIndex) -> dict[str, str]:
     return {settle_guest_types(view, guest): name for guest, _, name in pairs}
 
 
-def is_outside_window(view: TimelineIndex, task: NodeTask) -> bool:
-    """Return whether a task ended before `--since` or began after `--until`. Task lists are read in full."""
-    since, until = view.timeline.window
-    first, last = task.start or task.end, task.end or task.start
-    if first is None or last is None:
-        return False
-    return (since is not None and last.us < since.us) or (until is not None and first.us > until.us)
-
-
 def upid_of(fields: Mapping[str, str]) -> str:
     """Return the parts of a UPID that identify a task in every source."""
     return ":".join([fields.get(key, "") for key in ("node", "pid", "pstart", "starttime", "type", "tid")])

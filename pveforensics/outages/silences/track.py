@@ -8,6 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import open_span
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import History, Interval
 from pveforensics.model.actions import Action
@@ -49,12 +50,8 @@ def add_silences(view: TimelineIndex, history: History) -> History:
 
 
 def _in_window(view: TimelineIndex, states: Iterable[Interval]) -> Iterator[Interval]:
-    """Yield the states that overlap `--since` and `--until`. Metrics, tasks and collected edits are read in full."""
-    since_us, until_us = open_span(*view.timeline.window)
-    for state in states:
-        first_us, last_us = open_span(state.start, state.end)
-        if first_us <= until_us and since_us <= last_us:
-            yield state
+    """Return the states that began by `--until`. Metrics, tasks and collected edits are read in full."""
+    return (state for state in states if not is_after_window(view, state.start))
 
 
 def _judge(view: TimelineIndex, defect: HeldDefect) -> Interval:
