@@ -116,7 +116,8 @@ def restore_rows(rows: Iterable[schema.OutageRow]) -> list[model.OutageRow]:
     return [restorer.twin(model.OutageRow, row, evidence=()) for row in rows]
 
 
-def _instant(time: str | None) -> Instant | None:
+def restore_time(time: str | None) -> Instant | None:
+    """Return a stored time, or None if it is missing or invalid."""
     try:
         return parse_moment(time) if time else None
     except ValueError:  # The schema accepts dates such as 31 February.
@@ -150,9 +151,10 @@ class _Restorer:
 
     def node(self, stored: schema.Node) -> model.NodeInfo:
         """Return a node with its boots, its coverage and its clock offsets."""
-        spans = [(_instant(span.start), _instant(span.end)) for span in stored.coverage]
+        spans = [(restore_time(span.start), restore_time(span.end)) for span in stored.coverage]
         offsets = (
-            model.ClockOffset(_instant(each.start), each.offset_s, each.error_s, {}) for each in stored.clock_offsets
+            model.ClockOffset(restore_time(each.start), each.offset_s, each.error_s, {})
+            for each in stored.clock_offsets
         )
         return self.twin(
             model.NodeInfo,
@@ -164,7 +166,7 @@ class _Restorer:
 
     def finding(self, stored: schema.Finding) -> model.Finding:
         """Return a finding. The report stores the meaning of its start under a separate key."""
-        start = _instant(stored.start)
+        start = restore_time(stored.start)
         if start is not None:
             start = start.meant_as(self._value(Meaning, stored.start_meaning))
         return self.twin(StoredFinding, stored, start=start, traits=shipped_traits(stored.rule), stored_id=stored.id)
@@ -189,7 +191,7 @@ class _Restorer:
 
     def event(self, stored: schema.Event) -> model.Event:
         """Return an event. The report stores the error and the basis of its time under separate keys."""
-        at = _instant(stored.at)
+        at = restore_time(stored.at)
         if at is not None:
             at = Instant(at.us, round((stored.error_s or 0) * SECOND), self._value(TimeBasis, stored.basis))
         return self.twin(model.Event, stored, at=at)
@@ -204,7 +206,7 @@ class _Restorer:
             "relevance": stored.relevance,
             "no_effect": "yes" if stored.no_effect else "",
         }
-        return self.twin(model.Event, stored, kind="", node="", at=_instant(stored.start), fields=fields)
+        return self.twin(model.Event, stored, kind="", node="", at=restore_time(stored.start), fields=fields)
 
     def _value(self, kind: Any, stored: Any) -> Any:
         """Convert a stored value to the type `kind` of its field in the model.
@@ -213,7 +215,7 @@ class _Restorer:
         member of its enum. Any other value is returned unchanged.
         """
         if kind == _OPTIONAL_INSTANT:
-            return _instant(stored)
+            return restore_time(stored)
         if typing.get_origin(kind) is tuple and isinstance(stored, list):
             return self._items(typing.get_args(kind)[0], stored)
         if isinstance(kind, enum.EnumType):

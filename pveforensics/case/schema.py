@@ -703,6 +703,13 @@ class ResponseMilestones(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     restored: Time = None
 
 
+class IncidentOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    status: str = "unconfirmed"
+    end: Time = None
+    end_bound: str = "exact"
+    basis: str = "unknown"
+
+
 class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incident: str
     title: str = ""
@@ -734,6 +741,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False
+    outcome: IncidentOutcome | None = None  # It is None in the report of an earlier release.
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):

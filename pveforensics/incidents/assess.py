@@ -63,11 +63,18 @@ from pveforensics.incidents.outages import (
     is_outage,
     outages_of_incident,
 )
+from pveforensics.incidents.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
-from pveforensics.incidents.status import find_lasting_failures, status_of_incident, status_of_rows
+from pveforensics.incidents.status import (
+    confirm_status,
+    find_lasting_failures,
+    find_recovery_of,
+    status_of_incident,
+    status_of_rows,
+)
 from pveforensics.incidents.tickets.actions import find_response_to_tickets
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.incidents.tickets.missed_rows import is_any_guest_missed, list_missed_rows, with_impact_of_tickets
@@ -213,8 +220,8 @@ def assess_incident(
     """
     if impact is None:
         impact = _sum_effects(view, find_effects(index, view), table)
-    outcome = _judge_outcome(index, view, impact, status, tickets)
-    category, status, missed = outcome
+    is_stored = status is not None
+    category, status, missed = _judge_course(index, view, impact, status, tickets)
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
     holdup = find_holdup(index, view)
@@ -222,6 +229,12 @@ def assess_incident(
     rows = [*table.rows_of(view.incident.id), *filter(attrgetter("is_reported"), missed)]
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
+    totals = sum_missed_rows(missed) if _is_dated_by_tickets(view, missed) else sum_rows(rows, main_end)
+    if is_stored or missed:
+        recovery = Recovery(date_return(rows, totals.end))
+    else:
+        recovery = find_recovery_of(index, view, rows, totals.end)
+    status = confirm_status(status, recovery)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
     ongoing = find_lasting_failures(index, view)
@@ -237,6 +250,7 @@ def assess_incident(
         view=view,
         category=category,
         status=status,
+        outcome=decide_outcome(status, category, view.head, rows, recovery),
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
@@ -244,7 +258,7 @@ def assess_incident(
         is_without_downtime=may_deny_downtime and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=_sum_incident(view, outcome, rows, main_end),
+        totals=_end_with_recovery(totals, status, recovery),
         rating=rate_impact(index, view.findings, rated, status, is_reported=bool(tickets)),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
@@ -280,7 +294,7 @@ def assess_incident(
     )
 
 
-class _IncidentOutcome(NamedTuple):
+class _IncidentCourse(NamedTuple):
     """How an incident went. If nothing failed in it, `missed` has the rows of its tickets."""
 
     category: IncidentCategory
@@ -288,21 +302,21 @@ class _IncidentOutcome(NamedTuple):
     missed: Sequence[OutageRow] = ()
 
 
-def _judge_outcome(
+def _judge_course(
     index: CaseIndex,
     view: IncidentView,
     impact: Sequence[ImpactRow],
     status: Status | None,
     tickets: Sequence[TicketMatch],
-) -> _IncidentOutcome:
+) -> _IncidentCourse:
     status = status or status_of_incident(index, view, impact)
     category = _categorize(index, view, impact, status)
     has_failed = category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING) and not is_only_ticket(view.head)
     if has_failed or not tickets:
-        return _IncidentOutcome(category, status)
+        return _IncidentCourse(category, status)
     missed = list_missed_rows(tickets)
     category = IncidentCategory.OUTAGE if tickets[0].measured else IncidentCategory.WARNING
-    return _IncidentOutcome(category, status_of_rows(missed), missed)
+    return _IncidentCourse(category, status_of_rows(missed), missed)
 
 
 def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> bool:
@@ -310,11 +324,13 @@ def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> boo
     return bool(missed) and not any(map(is_orderly_shutdown, view.findings))
 
 
-def _sum_incident(
-    view: IncidentView, outcome: _IncidentOutcome, rows: Sequence[OutageRow], main_end: Instant | None
-) -> Totals:
-    totals = sum_missed_rows(outcome.missed) if _is_dated_by_tickets(view, outcome.missed) else sum_rows(rows, main_end)
-    return totals if outcome.status is Status.RECOVERED else totals._replace(end=None)
+def _end_with_recovery(totals: Totals, status: Status, recovery: Recovery | None) -> Totals:
+    """Return totals that have an end only if it is that of a recovery, so that no milestone precedes the last error."""
+    if status is not Status.RECOVERED or recovery is None:
+        return totals._replace(end=None)
+    if totals.end and recovery.last_error and totals.end < recovery.last_error:
+        return totals._replace(end=recovery.sign)
+    return totals
 
 
 def _find_candidates(index: CaseIndex, view: IncidentView, root: Finding) -> Sequence[CandidateChange]:

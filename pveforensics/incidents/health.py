@@ -4,7 +4,7 @@ The outages that a failure states decide that it is over. One without an outage,
 or the finding of a stored report, has only its own end.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 
 from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.incidents.case_index import CaseIndex
@@ -80,9 +80,35 @@ def is_shown_working(finding: Finding, outages: Outages, at_end: AtEnd, dated_at
     return has_own_recovery or _are_outages_over(finding, outages)
 
 
+def find_last_error(index: CaseIndex, failure: Finding) -> Instant | None:
+    """Return when a failure last showed. Its end is that time, unless it is a recovery or the next boot."""
+    has_ended_with_error = failure.ending in (Ending.LAST_MESSAGE, Ending.SILENCE, Ending.LAPSED)
+    times = [failure.start, failure.end if has_ended_with_error else None]
+    # The failures of a tracked state last until its end, so only an outage without a dated end adds anything.
+    ends = (outage.end for outage in _outages_of(failure, index.outages))
+    times += (end for end in ends if end and end.meaning.is_earliest)
+    return max(filter(None, times), default=None)
+
+
+def find_sign_of_work(index: CaseIndex, failure: Finding) -> Instant | None:
+    """Return by when all that a failure had stopped is shown to have worked again, or its nodes were removed."""
+    signs = [failure.recovered_by, failure.end if failure.ending is Ending.RECOVERY else None]
+    signs += (outage.worked_again.at for outage in _outages_of(failure, index.outages) if outage.worked_again)
+    signs += (node.since for node in index.case.at_end.nodes if node.removed and node.name in failure.nodes)
+    if failure.start and _ends_with_return_of_node(failure):
+        nodes = (Capability(Aspect.PRESENT, node=name) for name in failure.nodes)
+        returns = (index.outages.first_success(node, failure.start.us - 1) for node in nodes)
+        signs += (back.at for back in returns if back)
+    return max(filter(None, signs), default=None)
+
+
+def _outages_of(failure: Finding, outages: Outages) -> Sequence[Outage]:
+    return find_stated_outages(failure, outages) or outages.of_findings([failure])
+
+
 def _are_outages_over(failure: Finding, outages: Outages) -> bool:
     """Return whether all that a failure stopped has worked again. A guest that runs twice works, and still does harm."""
-    own = find_stated_outages(failure, outages) or outages.of_findings([failure])
+    own = _outages_of(failure, outages)
     return bool(own) and not runs_twice(failure) and all(map(_is_proven_over, own))
 
 

@@ -44,6 +44,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.actions import Action, Delivery, Notification
 from pveforensics.model.outages import Outage
+from pveforensics.model.outcomes import IncidentOutcome
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -67,6 +68,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     view: IncidentView
     category: IncidentCategory
     status: Status
+    outcome: IncidentOutcome
     cause: RootCause
     roles: tuple[FindingRole, ...]
     guests: tuple[GuestOutage, ...]

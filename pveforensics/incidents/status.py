@@ -10,15 +10,19 @@ from pveforensics.incidents.failures import (
     is_failure,
     is_likely_overwritten,
     is_orderly_shutdown,
+    is_undone_stop,
 )
-from pveforensics.incidents.health import has_recovered
+from pveforensics.incidents.health import find_last_error, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
+from pveforensics.incidents.outcome import Recovery, date_return, find_recovery
 from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
-from pveforensics.timebase import FOREVER_US, MINUTE
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
+
+_JOBS = ("backup", "replication")
 
 
 def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
@@ -31,6 +35,33 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     return Status.RECOVERED if _is_shown_over(index, view, impact) else Status.UNKNOWN
+
+
+def find_recovery_of(
+    index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], main_end: Instant | None
+) -> Recovery | None:
+    """Return the sign of work after the last error of an incident. Where its rows have none, a later one is a bound."""
+    if is_undone_stop(view.head):
+        return Recovery(max(filter(None, (stop.end for stop in view.group))))
+    awaited = _list_awaited(view)
+    # A job fails until its next run, however long ago its cause was over.
+    losses = [row for row in rows if not (row.planned or row.is_reported) and row.kind not in _JOBS]
+    errors = [row.end if row.end_bound == "earliest" else row.start for row in losses]
+    errors += (find_last_error(index, failure) for failure in awaited)
+    signs = [row.end for row in losses if row.end_bound != "earliest"]
+    signs += (find_sign_of_work(index, failure) for failure in awaited)
+    last_error = max(filter(None, errors), default=None)
+    bound = max(filter(None, signs), default=None)
+    if bound is None or bound < (last_error or bound):
+        bound = max(filter(None, (find_sign_of_work(index, problem) for problem in view.problems)), default=None)
+    if bound and not bound.meaning.is_latest:
+        bound = bound.meant_as(Meaning.DETECTED)
+    return find_recovery(last_error, date_return(rows, main_end), bound)
+
+
+def confirm_status(status: Status, recovery: Recovery | None) -> Status:
+    """Return a status, unless it claims a recovery for which no sign of work follows the last error."""
+    return Status.UNKNOWN if status is Status.RECOVERED and recovery is None else status
 
 
 def status_of_rows(rows: Sequence[OutageRow]) -> Status:
@@ -56,13 +87,17 @@ def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[Impact
     downtimes = [row for row in impact if row.effect == "down"]
     is_guest_missing = any(row.end is None for row in downtimes)
     is_data_in_doubt = any(map(_leaves_data_in_doubt, view.findings))
-    # A running guest does not show that its network was repaired.
-    cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
-    awaited = (*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE))
-    are_over = all(_is_over(index, failure, downtimes) for failure in awaited)
+    are_over = all(_is_over(index, failure, downtimes) for failure in _list_awaited(view))
     if is_guest_missing or is_data_in_doubt or not are_over:
         return False
     return not _may_have_detached_guests(index, view)
+
+
+def _list_awaited(view: IncidentView) -> list[Finding]:
+    """Return the failures that must be over for an incident to have recovered."""
+    # A running guest does not show that its network was repaired.
+    cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
+    return [*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE)]
 
 
 def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow]) -> bool:

@@ -15,6 +15,7 @@ from pveforensics.model.incidents import (
     ImpactRow,
     Status,
 )
+from pveforensics.model.outcomes import IncidentOutcome
 from pveforensics.model.response import ResponseMilestones, ResponseStep
 from pveforensics.timebase import Instant
 
@@ -293,6 +294,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False
+    outcome: IncidentOutcome | None = None
 
 
 class OtherProblem(Struct, frozen=True):

@@ -18,8 +18,9 @@ from pveforensics.incidents.failures import (
     is_orderly_shutdown,
     is_undone_stop,
 )
+from pveforensics.incidents.outcome import restore_outcome
 from pveforensics.incidents.selection import assign_own_times
-from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_bound, join_restarts, sum_rows
+from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_bound, join_restarts
 from pveforensics.model import (
     FindingRole,
     IncidentCategory,
@@ -29,7 +30,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
-from pveforensics.model.incidents import REPORTED
+from pveforensics.model.outcomes import OutcomeBasis
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import clock_of, timestamp
@@ -292,9 +293,7 @@ class ReportContent:
     def is_only_reported(self, incident: str) -> bool:
         """Return whether nothing but a ticket states that anything was out in an incident."""
         summary = self.summaries.get(incident)
-        head = self.findings.get(summary.head) if summary else None
-        rows = self.outages.get(incident, ())
-        return bool(head and head.needs_ticket and rows) and all(row.basis == REPORTED for row in rows)
+        return summary is not None and self.outcome_of(summary).basis == OutcomeBasis.REPORTED
 
     @property
     def is_still_stopped(self) -> bool:
@@ -342,16 +341,21 @@ class ReportContent:
         """Return the same outages for a table that shows seconds, in which no bound of an end is close enough."""
         return list(map(as_estimate_with_end_bound, join_restarts(restore_rows(self.outages_of(incident)))))
 
+    def outcome_of(self, incident: schema.IncidentSummary) -> schema.IncidentOutcome:
+        """Return the stored outcome of an incident. That of an earlier release follows from its stored rows."""
+        return incident.outcome or restore_outcome(
+            incident,
+            self.findings.get(incident.head),
+            self.outages_of(incident.incident),
+            is_of_one_guest=self.doc.guest_story is not None,
+        )
+
     def recovery_of(self, incident: schema.IncidentSummary | None) -> Instant | None:
-        """Return when an incident was over. For the owner of a guest that was out, only its return counts."""
-        if incident is None:
-            return None
-        rows = [row for row in self.rows_of(incident.incident) if not row.is_reported]
-        if self.doc.guest_story and (own := [row for row in rows if row.kind == "guest"]):
-            return sum_rows(own).end
-        # The report stores no bound for this time, so it is exact only if a row says so.
-        restored_us = time_us(incident.milestones.restored)
-        return sum_rows(rows, Instant(restored_us, meaning=Meaning.DETECTED) if restored_us else None).end
+        """Return the end that the outcome of an incident has, with its bound."""
+        outcome = self.outcome_of(incident) if incident else schema.IncidentOutcome()
+        end_us = time_us(outcome.end)
+        meaning = Meaning.DETECTED if outcome.end_bound == "latest" else Meaning.ITSELF
+        return None if end_us is None else Instant(end_us, meaning=meaning)
 
     @property
     def status_text(self) -> str:

@@ -92,6 +92,7 @@ def summarize_incident(
         rank=incident.rank,
         long_standing=incident.long_standing,
         is_of_unknown_age=incident.is_of_unknown_age,
+        outcome=incident.outcome,
     )
     if incident.response is None:
         return summary

@@ -7,8 +7,9 @@ from msgspec.structs import replace
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_level import rate_impact
+from pveforensics.incidents.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.status import status_of_incident
+from pveforensics.incidents.status import confirm_status, find_recovery_of, status_of_incident
 from pveforensics.incidents.totals import sum_rows
 from pveforensics.model import (
     Case,
@@ -62,8 +63,9 @@ def _restrict_incident(
 ) -> AssessedIncident:
     """Return an incident with the status and the rating that follow from the rows and the `problems` of one guest."""
     rows = [row for row in incident.impact if row.guest == guest]
-    status = status_of_incident(scope, incident.view, rows)
     own = _without_other_guests(incident.rows, guest)
+    recovery = _recovery_of_guest(scope, incident, own)
+    status = confirm_status(status_of_incident(scope, incident.view, rows), recovery)
     return replace(
         incident,
         rows=own,
@@ -71,10 +73,17 @@ def _restrict_incident(
         guests=tuple(outage for outage in incident.guests if outage.guest == guest),
         impact=rows,
         status=status,
+        outcome=decide_outcome(status, incident.category, incident.view.head, own, recovery),
         rating=rate_impact(scope, problems, rows, status),
         ongoing=[failure for failure in incident.ongoing if failure.id in of_guest],
         milestones=[milestone for milestone in incident.milestones if milestone.guest in ("", guest)],
     )
+
+
+def _recovery_of_guest(scope: CaseIndex, incident: AssessedIncident, rows: Sequence[OutageRow]) -> Recovery | None:
+    """Return when an incident was over for the owner of a guest. If that was out, only its return counts."""
+    back = date_return([row for row in rows if row.kind == "guest"], None)
+    return Recovery(back) if back else find_recovery_of(scope, incident.view, rows, incident.totals.end)
 
 
 def _without_other_guests(rows: Sequence[OutageRow], guest: str) -> list[OutageRow]:

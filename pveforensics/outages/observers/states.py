@@ -149,11 +149,13 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
     recovery = state.end if ending is Ending.RECOVERY else None
     start = state.start.meant_as(Meaning.DETECTED) if _is_noticed_late(capability, state) else state.start
     failure = failed(capability, effect, start, recovery)
+    # Later output can end an open state, which has then lasted at least until its last failed poll.
+    polls_us = [line.at.us for line in state.evidence if line.at] if capability.is_polled else []
     yield replace(
         failure,
         evidence=state.evidence[:1],
         node=state.node,
-        until_us=failure.until_us or (state.end.us if state.end else lapsed_us),
+        until_us=failure.until_us or (state.end.us if state.end else lapsed_us or max(polls_us, default=None)),
         is_open=state.end is None and lapsed_us is None,
         guests=tuple(state.fields.get("guests", "").split()),
         condition=_condition_of(state),

@@ -15,7 +15,7 @@ from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_oth
 from pveforensics.report.story.mentions import PrivateNames
 from pveforensics.report.story.narration import narrate
 from pveforensics.report.story.other_matters import tell_other_matters
-from pveforensics.report.story.outcome import find_outcome, tell_state
+from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
 from pveforensics.report.story.repair import choose_repair, tell_repair
 from pveforensics.report.story.scope import tell_scope
@@ -106,7 +106,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
         subject=guest_label(view.guest.guest, view.guest.name) if view.guest else "".join(view.report.subject),
         at=at,
         shows_seconds=table.shows_seconds,
-        outcome=find_outcome(view, table.rows, must_save_data=must_save_data),
+        outcome=word_outcome(view, must_save_data=must_save_data),
         statements=sorted(statements, key=lambda statement: _ORDER[statement.part]),
         impact=table.rows,
         steps_title=name_steps(view),

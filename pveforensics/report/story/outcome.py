@@ -1,13 +1,12 @@
-"""The status of an incident as values, the one sentence that words it, and what is true at the end of the logs."""
+"""Words the outcome of an incident, which `incidents/outcome.py` has decided, and what is true at the end of the logs."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.incidents.causes.certainty import is_unconfirmed
-from pveforensics.incidents.failures import is_undone_stop
 from pveforensics.model import Status
+from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import is_unjudged, may_lack_logs
 from pveforensics.report.labels import STATUSES, label_of
@@ -17,24 +16,54 @@ from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.timebase import Instant, Meaning
 
 _NOT_CHECKED = "Applications inside the guests and the external network were not checked."
-_NAMES_OF_FAILURES = {**STATUSES, Status.UNKNOWN.value: "Recovery not confirmed"}
-_EXACT, _LATEST, _REPORTED = "exact", "latest", "reported"
+_NAMES: Mapping[str, str] = {
+    OutcomeStatus.ONGOING: "Ongoing",
+    OutcomeStatus.POSSIBLY_ONGOING: "Possibly ongoing",
+    OutcomeStatus.UNCONFIRMED: "Recovery not confirmed",
+    OutcomeStatus.PARTLY_CONFIRMED: "Recovery not confirmed",
+    OutcomeStatus.RECOVERED: "Recovered",
+    OutcomeStatus.REPORTED_OPEN: "No end reported",
+    OutcomeStatus.REPORTED_OVER: "Over",
+    OutcomeStatus.STILL_STOPPED: "Still stopped",
+    OutcomeStatus.RUNNING_AGAIN: "Running again",
+    OutcomeStatus.PLANNED: "Planned work",
+    OutcomeStatus.RISK: "Risk",
+}
+_STATUSES_OF_FAILURES = {**STATUSES, Status.UNKNOWN.value: _NAMES[OutcomeStatus.UNCONFIRMED]}
+_WITH_DATA_AT_RISK = "Running again, but with data at risk"
+_ENDED = (OutcomeStatus.RECOVERED, OutcomeStatus.RUNNING_AGAIN, OutcomeStatus.REPORTED_OVER)
+_WITHOUT_TIME = (OutcomeStatus.PLANNED, OutcomeStatus.RISK)
+_LATEST, _REPORTED = "latest", "reported"
 
 
-def find_outcome(view: Viewpoint, rows: Sequence[schema.StoryImpact], *, must_save_data: bool) -> schema.StoryOutcome:
-    """Return the status of this incident alone, with its times."""
+def word_outcome(view: Viewpoint, *, must_save_data: bool) -> schema.StoryOutcome:
+    """Return the stored outcome of an incident with its name. Without a failure, the lead has the report's status."""
+    outcome = view.report.outcome_of(view.incident)
+    if view.is_lead and not view.is_failure:
+        return _of_whole_report(view, outcome)
+    name = _NAMES.get(outcome.status, _NAMES[OutcomeStatus.UNCONFIRMED])
+    if outcome.status in _WITHOUT_TIME:
+        return schema.StoryOutcome(status=view.status, name=name)
+    # The owner of a guest is also told what another incident still costs them.
+    if view.status != view.incident.status and outcome.basis != OutcomeBasis.REPORTED:
+        return _of_whole_report(view, outcome)
+    if must_save_data and outcome.status == OutcomeStatus.PARTLY_CONFIRMED:
+        name = _WITH_DATA_AT_RISK
+    return _ended(view, name, outcome) if outcome.status in _ENDED else _without_end(view, name)
+
+
+def _of_whole_report(view: Viewpoint, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
     report = view.report
-    if view.is_only_reported:
-        return _as_reported(view)
-    if not (view.is_failure or view.is_lead):
-        return _of_requested_work(view)
-    name = label_of(_NAMES_OF_FAILURES, view.status) if view.is_failure else report.status_name
-    if must_save_data and _is_only_data_in_doubt(view):
-        name = "Running again, but with data at risk"
-    elif view.status == Status.ONGOING and _is_only_suspected(view, rows):
-        name = "Possibly ongoing"
+    name = label_of(_STATUSES_OF_FAILURES, view.status) if view.is_failure else report.status_name
     is_undone = report.may_be_mistake(view.id) and not report.is_still_stopped
-    return _ended(view, name) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
+    return _ended(view, name, outcome) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
+
+
+def _ended(view: Viewpoint, name: str, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
+    ended = schema.StoryOutcome(status=view.status, name=name, is_over=True, end=outcome.end)
+    if outcome.basis == OutcomeBasis.REPORTED:
+        return replace(ended, end_bound=_REPORTED)
+    return replace(ended, end_bound=outcome.end_bound, checked_at=view.report.doc.at_end.at)
 
 
 def _without_end(view: Viewpoint, name: str) -> schema.StoryOutcome:
@@ -45,48 +74,6 @@ def _status_as_told(view: Viewpoint) -> str:
     """Return the status, which is never an all-clear without system logs."""
     is_in_doubt = view.status == Status.NO_FAILURE and is_unjudged(view.report.doc)
     return Status.UNKNOWN if is_in_doubt else view.status
-
-
-def _ended(view: Viewpoint, name: str) -> schema.StoryOutcome:
-    recovery = view.report.recovery_of(view.incident)
-    return schema.StoryOutcome(
-        status=view.status,
-        name=name,
-        is_over=True,
-        end=recovery.iso() if recovery else None,
-        end_bound=_LATEST if recovery and recovery.meaning.is_latest else _EXACT,
-        checked_at=view.report.doc.at_end.at,
-    )
-
-
-def _as_reported(view: Viewpoint) -> schema.StoryOutcome:
-    """Return the status of an incident that only a ticket states."""
-    end = next((ticket.end for ticket in view.report.tickets_of(view.id)), None)
-    if end is None:
-        return _without_end(view, "No end reported")
-    return schema.StoryOutcome(status=view.status, name="Over", is_over=True, end=end.iso(), end_bound=_REPORTED)
-
-
-def _of_requested_work(view: Viewpoint) -> schema.StoryOutcome:
-    """Return the status of work that does not lead. It says nothing about the rest of the cluster."""
-    stop = view.report.requested_stop(view.incident)
-    if stop is None:
-        return schema.StoryOutcome(status=view.status, name="Planned work" if view.has_happened else "Risk")
-    return _ended(view, "Running again") if is_undone_stop(stop) else _without_end(view, "Still stopped")
-
-
-def _is_only_suspected(view: Viewpoint, rows: Sequence[schema.StoryImpact]) -> bool:
-    """Return whether the headline calls the failure unconfirmed, and no row shows that anything is still out."""
-    return view.head is not None and is_unconfirmed(view.head) and not any(row.ongoing for row in rows)
-
-
-def _is_only_data_in_doubt(view: Viewpoint) -> bool:
-    """Return whether all guests, nodes and storages are shown to be back, although the status is unknown."""
-    if view.status != Status.UNKNOWN:
-        return False
-    outages = [row for row in view.report.rows_of(view.id) if row.kind != "replication"]
-    are_over = all(row.end is not None and row.end_bound != "earliest" for row in outages)
-    return are_over and any(row.kind == "guest" and row.effect == "down" for row in outages)
 
 
 def describe_outcome(outcome: schema.StoryOutcome, clock: ReportClock) -> str:

@@ -1,0 +1,121 @@
+"""The one outcome of each incident: its status, when it was over, how exact that time is, and what it rests on.
+
+The report of an earlier release stores no outcome, and gets it from the same rows here.
+"""
+
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from pveforensics.case import schema
+from pveforensics.case.restore import restore_rows, restore_time
+from pveforensics.incidents.causes.certainty import is_unconfirmed
+from pveforensics.incidents.failures import is_lasting_stop, is_undone_stop
+from pveforensics.incidents.totals import as_estimate, join_restarts, sum_rows
+from pveforensics.model import Finding, IncidentCategory, OutageRow, Status
+from pveforensics.model.outcomes import IncidentOutcome, OutcomeBasis, OutcomeStatus
+from pveforensics.timebase import Instant, Meaning
+
+
+class Recovery(Struct, frozen=True):
+    """A sign of work after the last error. It lacks a time only if no error has one, as in an undated excerpt."""
+
+    sign: Instant | None
+    last_error: Instant | None = None
+
+    def __post_init__(self) -> None:
+        if self.last_error is not None and self.sign is None:
+            raise ValueError("A dated error needs a dated sign of work.")
+        if self.sign is not None and (self.sign.meaning.is_earliest or self.sign < (self.last_error or self.sign)):
+            raise ValueError("A sign of work must follow the last error.")
+
+
+def find_recovery(last_error: Instant | None, *signs: Instant | None) -> Recovery | None:
+    """Return the recovery by the first of these signs that follows the last error, or None if none does."""
+    for sign in filter(None, signs):
+        if not sign.meaning.is_earliest and sign >= (last_error or sign):
+            return Recovery(sign, last_error)
+    return Recovery(None) if last_error is None else None
+
+
+def date_return(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant | None:
+    """Return when the subjects of these rows worked again. That time is exact only if a row says so.
+
+    `main_end` is the recovery of the main failure, which may have no row.
+    """
+    measured = (row for row in join_restarts(rows) if not row.is_reported)
+    # However close the last error is to the end, it is no sign of work.
+    estimated = [row if row.end_bound == "earliest" else as_estimate(row) for row in measured]
+    return sum_rows(estimated, main_end.meant_as(Meaning.DETECTED) if main_end else None).end
+
+
+def decide_outcome(
+    status: str,
+    category: str,
+    head: Finding | schema.Finding | None,
+    rows: Sequence[OutageRow],
+    recovery: Recovery | None,
+) -> IncidentOutcome:
+    """Return the outcome of an incident from its rows. Without a `recovery`, nothing has recovered."""
+    if category in (IncidentCategory.PLANNED, IncidentCategory.RISK):
+        return _outcome_without_failure(category, head, recovery)
+    if head and head.needs_ticket and rows and all(row.is_reported for row in rows):
+        return _outcome_as_reported(rows)
+    if status == Status.ONGOING:
+        return _outcome_while_ongoing(head, rows)
+    if status == Status.RECOVERED and recovery is not None:
+        return _ended(OutcomeStatus.RECOVERED, recovery)
+    outages = [row for row in rows if row.kind != "replication"]
+    are_over = all(row.end and (row.end_bound != "earliest" or row.end_close) for row in outages)
+    if are_over and any(row.kind == "guest" and row.effect == "down" for row in outages):
+        return IncidentOutcome(OutcomeStatus.PARTLY_CONFIRMED, basis=OutcomeBasis.LOGGED)
+    return IncidentOutcome(OutcomeStatus.UNCONFIRMED)
+
+
+def restore_outcome(
+    incident: schema.IncidentSummary,
+    head: schema.Finding | None,
+    stored_rows: Sequence[schema.OutageRow],
+    *,
+    is_of_one_guest: bool,
+) -> schema.IncidentOutcome:
+    """Return the outcome for the report of an earlier release, whose status stands."""
+    rows = restore_rows(stored_rows)
+    of_guest = [row for row in rows if is_of_one_guest and row.kind == "guest" and not row.is_reported]
+    restored = restore_time(incident.milestones.restored)
+    back = date_return(of_guest, None) if of_guest else date_return(rows, restored)
+    outcome = decide_outcome(incident.status, incident.category, head, rows, Recovery(back))
+    end = outcome.end.iso() if outcome.end else None
+    return schema.IncidentOutcome(status=outcome.status, end=end, end_bound=outcome.end_bound, basis=outcome.basis)
+
+
+def _outcome_without_failure(
+    category: str, head: Finding | schema.Finding | None, recovery: Recovery | None
+) -> IncidentOutcome:
+    if head and is_undone_stop(head):
+        return _ended(OutcomeStatus.RUNNING_AGAIN, recovery or Recovery(None))
+    if head and is_lasting_stop(head):
+        return IncidentOutcome(OutcomeStatus.STILL_STOPPED, basis=OutcomeBasis.LOGGED)
+    if category == IncidentCategory.RISK:
+        return IncidentOutcome(OutcomeStatus.RISK, basis=OutcomeBasis.INFERRED)
+    return IncidentOutcome(OutcomeStatus.PLANNED, basis=OutcomeBasis.LOGGED)
+
+
+def _outcome_as_reported(rows: Sequence[OutageRow]) -> IncidentOutcome:
+    end = rows[0].end
+    status = OutcomeStatus.REPORTED_OVER if end else OutcomeStatus.REPORTED_OPEN
+    return IncidentOutcome(status, end, basis=OutcomeBasis.REPORTED)
+
+
+def _outcome_while_ongoing(head: Finding | schema.Finding | None, rows: Sequence[OutageRow]) -> IncidentOutcome:
+    lasting = [row for row in rows if row.ongoing]
+    if head and is_unconfirmed(head) and not lasting:
+        return IncidentOutcome(OutcomeStatus.POSSIBLY_ONGOING, basis=OutcomeBasis.INFERRED)
+    basis = OutcomeBasis.LOGGED if any(row.basis == "logged" for row in lasting) else OutcomeBasis.INFERRED
+    return IncidentOutcome(OutcomeStatus.ONGOING, basis=basis)
+
+
+def _ended(status: OutcomeStatus, recovery: Recovery) -> IncidentOutcome:
+    meaning = recovery.sign.meaning if recovery.sign else Meaning.ITSELF
+    basis = OutcomeBasis.OUTPUT if meaning is Meaning.OUTPUT else OutcomeBasis.LOGGED
+    return IncidentOutcome(status, recovery.sign, "latest" if meaning.is_latest else "exact", basis)

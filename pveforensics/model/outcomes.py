@@ -1,0 +1,44 @@
+"""How an incident ended, or where it stood at the end of the logs."""
+
+import enum
+
+from msgspec import Struct
+
+from pveforensics.timebase import Instant
+
+
+class OutcomeStatus(enum.StrEnum):
+    """The status of one incident, more exactly than `Status` has it."""
+
+    ONGOING = "ongoing"
+    POSSIBLY_ONGOING = "possibly_ongoing"
+    """The failure itself is not confirmed, and no row shows that anything is still out."""
+    UNCONFIRMED = "unconfirmed"
+    PARTLY_CONFIRMED = "partly_confirmed"
+    """All guests, nodes and storages are back, but something else is in doubt, such as the newest data of a guest."""
+    RECOVERED = "recovered"
+    REPORTED_OPEN = "reported_open"
+    REPORTED_OVER = "reported_over"
+    STILL_STOPPED = "still_stopped"
+    RUNNING_AGAIN = "running_again"
+    PLANNED = "planned"
+    RISK = "risk"
+
+
+class OutcomeBasis(enum.StrEnum):
+    """What an outcome rests on."""
+
+    LOGGED = "logged"
+    OUTPUT = "output"
+    REPORTED = "reported"
+    INFERRED = "inferred"
+    UNKNOWN = "unknown"
+
+
+class IncidentOutcome(Struct, frozen=True):
+    """The result of `decide_outcome`. `end_bound` is `exact`, or `latest` if the incident was over by its `end`."""
+
+    status: OutcomeStatus
+    end: Instant | None = None
+    end_bound: str = "exact"
+    basis: OutcomeBasis = OutcomeBasis.UNKNOWN
