@@ -89,6 +89,7 @@ from pveforensics.incidents.totals import (
 )
 from pveforensics.model import (
     Case,
+    Course,
     Criticality,
     Ending,
     Finding,
@@ -258,7 +259,7 @@ def assess_incident(
         is_without_downtime=may_deny_downtime and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=_end_with_recovery(totals, status, recovery),
+        totals=_end_with_recovery(view, totals, status, recovery),
         rating=rate_impact(index, view.findings, rated, status, is_reported=bool(tickets)),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
@@ -324,13 +325,13 @@ def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> boo
     return bool(missed) and not any(map(is_orderly_shutdown, view.findings))
 
 
-def _end_with_recovery(totals: Totals, status: Status, recovery: Recovery | None) -> Totals:
+def _end_with_recovery(view: IncidentView, totals: Totals, status: Status, recovery: Recovery | None) -> Totals:
     """Return totals that have an end only if it is that of a recovery, so that no milestone precedes the last error."""
     if status is not Status.RECOVERED or recovery is None:
         return totals._replace(end=None)
-    if totals.end and recovery.last_error and totals.end < recovery.last_error:
-        return totals._replace(end=recovery.sign)
-    return totals
+    is_too_early = totals.end is not None and totals.end < (recovery.last_error or totals.end)
+    has_outlasted_logs = totals.end is None and view.head.course is Course.OUTAGE and view.head.end is None
+    return totals._replace(end=recovery.sign) if is_too_early or has_outlasted_logs else totals
 
 
 def _find_candidates(index: CaseIndex, view: IncidentView, root: Finding) -> Sequence[CandidateChange]:

@@ -29,7 +29,7 @@ SAME_SPAN_US = 15 * SECOND
 
 def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageRow]) -> list[OutageRow]:
     """Return the rows of the main failure of an incident in order of time. `table` has all rows of that incident."""
-    periods = _list_periods(index, view, table) if is_failure(view.head) else []
+    periods = _list_periods(index, view, table) if is_failure(view.head) else _rows_of_reboots(index, view.group)
     if len(periods) > 1:
         return periods
     if view.first_report and view.first_report.start and view.head.headline.since:
@@ -85,6 +85,19 @@ def _differs_from_table(row: OutageRow, table: Sequence[OutageRow]) -> bool:
 def _has_one_finished_downtime(view: IncidentView) -> bool:
     is_of_one_guest = len(view.guests) == len({failure.guests for failure in view.group}) == 1
     return is_of_one_guest and view.guests[0].down_to is not None
+
+
+def list_periods_of(logs: LogContext, group: Sequence[Finding]) -> list[OutageRow]:
+    """Return the rows of findings that one sentence states together: one for each reboot, or else one for all."""
+    return _rows_of_reboots(logs, group) or [row_of_failures(logs, group)]
+
+
+def _rows_of_reboots(logs: LogContext, group: Sequence[Finding]) -> list[OutageRow]:
+    """Return a row for each time that one node was shut down. Their span would read as one long absence."""
+    are_shutdowns = all(stop.class_ == "planned_shutdown" for stop in group)
+    is_of_one_node = len({stop.nodes for stop in group}) == 1
+    rows = list(_rows_of_repeats(logs, sorted(group, key=time_order))) if are_shutdowns and is_of_one_node else []
+    return rows if len(rows) > 1 else []
 
 
 def row_of_failures(logs: LogContext, group: Sequence[Finding]) -> OutageRow:

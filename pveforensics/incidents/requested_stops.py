@@ -16,7 +16,7 @@ from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.outages import PREPARATION_US, Aspect
 from pveforensics.sources.task_types import REPLACING_TASKS
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
@@ -228,15 +228,23 @@ def _failure_at_stop(index: CaseIndex, stop: GuestOutage, naming: SpanIndex[Find
         return None
     if stop.interval.fields.get("request") not in ("stop", "reboot", "migration"):
         return None
+    requested = _time_of_request(stop, stop.down_from)
     for failure in naming.touching(stop.down_from.us - MINUTE, stop.down_from.us):
         if index.guest_reports.disk_losses(stop.guest, [failure]) or _has_hung_until(index, failure, stop):
             return failure
+        over = failure.end if has_logged_recovery(failure) else failure.recovered_by
+        if over and over < requested:
+            continue  # The guest worked again, so it did not need this stop.
         is_failing = failure.impact.effect in ("hung", "unreachable")
         # A guest with a lock or with old data still works, so a stop that lasts may be meant to.
         is_stuck = is_failing or (_hampers_guest(failure) and stop.down_to is not None)
         if is_stuck and _precedes_stop(failure, stop):
             return failure
     return None
+
+
+def _time_of_request(stop: GuestOutage, down_from: Instant) -> Instant:
+    return min((line.at for line in stop.interval.evidence if line.at), default=down_from)
 
 
 def _has_hung_until(index: CaseIndex, failure: Finding, stop: GuestOutage) -> bool:
@@ -251,7 +259,7 @@ def _precedes_stop(failure: Finding, stop: GuestOutage) -> bool:
     """Return whether a failure is too old to be an effect of a stop. A guest misses some queries while it shuts down."""
     if failure.start is None or stop.down_from is None:
         return False
-    requested = min((line.at for line in stop.interval.evidence if line.at), default=stop.down_from)
+    requested = _time_of_request(stop, stop.down_from)
     had_hung = failure.impact.effect == "hung" and requested.seconds_since(failure.start) > _POLL_S
     return had_hung or stop.down_from.us - failure.start.us >= MINUTE
 

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.failure_rows import row_of_failures
+from pveforensics.incidents.failure_rows import list_periods_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -27,7 +27,7 @@ def state_main_failure(
 
 def state_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> HeadlinePart:
     """Return the same for other findings."""
-    return _state(logs, group, sum_periods([row_of_failures(logs, group)]), times, with_duration=True)
+    return _state(logs, group, sum_periods(list_periods_of(logs, group)), times, with_duration=True)
 
 
 def _select_counted(logs: LogContext, incident: AssessedIncident) -> Sequence[Finding]:

@@ -138,12 +138,19 @@ def _starts_at_boot(view: TimelineIndex, logged: Sequence[GuestChange]) -> Itera
         next_boot = _next_boot(view, request.node, request.at)
         if next_boot is not None:
             until_us = min(until_us, next_boot.us)
+        until_us = _until_next_stop_us(view, request, until_us)
         on_same_node = starts.get(f"{request.guest}@{request.node}")
         is_logged = on_same_node is not None and on_same_node.any_between(request.at.us, until_us)
         if not is_logged and _has_started(view, request):
             at, lines = _completion_of_start(view, request, until_us)
             starter = "boot" if request.is_start_at_boot else "user"
             yield GuestChange(at, request.guest, GuestChangeKind.STARTED, request.node, to=starter, evidence=lines)
+
+
+def _until_next_stop_us(view: TimelineIndex, start: GuestRequest, until_us: int) -> int:
+    """Return until when a line can belong to a start. After the next task that stops the guest, it is another one."""
+    later = requests_between(view, start.guest, start.at.us + 1, until_us)
+    return next((task.at.us for task in later if task.definition.downtime and not task.has_failed), until_us)
 
 
 def _restarts_of_containers(view: TimelineIndex, logged: Sequence[GuestChange]) -> Iterator[GuestChange]:

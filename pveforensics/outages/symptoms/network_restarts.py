@@ -71,6 +71,39 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     for guest in configuration.guests.values():
         if restart := restarts.get(guest.node):
             yield from _lost_ports(view, guest, records[guest.sid], restart)
+    for node, restart in restarts.items():
+        if not network_of(view, node).live:
+            local = [(guest, records[guest.sid]) for guest in configuration.guests.values() if guest.node == node]
+            yield from _restarted_ports(view, node, local, restart)
+
+
+def _restarted_ports(
+    view: TimelineIndex, node: str, guests: Sequence[tuple[Guest, GuestRecord]], restart: NetworkRestartPeriod
+) -> list[Interval]:
+    """Return the losses of a node without a list of its ports, if all its guests have since been started again.
+
+    Any other guest may still be detached, or may have been attached by hand, so that the outage has no known end.
+    """
+    if view.events_of(node, "bridge_port_state"):
+        return []  # The kernel has logged what became of the ports.
+    losses = []
+    for guest, record in guests:
+        bridges = dict.fromkeys(bridge_of(guest.options[key]) for key in network_devices(guest))
+        was_running = record.was_running_at(restart.stopped)
+        if not bridges or was_running is False or record.node_at(restart.stopped) != node:
+            continue
+        start = _next_start(view, record, restart.started)
+        if start is None:
+            return []
+        if was_running:
+            losses += (_loss_until_start(guest, bridge, restart, start) for bridge in bridges)
+    return losses
+
+
+def _loss_until_start(guest: Guest, bridge: str, restart: NetworkRestartPeriod, start: _GuestStart) -> Interval:
+    fields = {"bridge": bridge, "guest": guest.sid, "restarted": _UNIT, "closed_by": ClosedBy.STARTED}
+    lines = distinct_lines(*restart.event.evidence[:1], *start.evidence)
+    return Interval(f"bridge:{bridge}@{guest.node}", "lost_guest", restart.stopped, start.at, fields, lines)
 
 
 def _lost_ports(
@@ -86,8 +119,7 @@ def _lost_ports(
         subject = f"bridge:{bridge}@{guest.node}"
         fields = {"bridge": bridge, "guest": guest.sid, "restarted": _UNIT}
         if start and record.was_running_at(restart.stopped) and record.node_at(restart.stopped) == guest.node:
-            lines = distinct_lines(*restart.event.evidence[:1], *start.evidence)
-            yield Interval(subject, "lost_guest", restart.stopped, end, fields | {"closed_by": ClosedBy.STARTED}, lines)
+            yield _loss_until_start(guest, bridge, restart, start)
         elif start is None and _is_older_than_bridge(network, port.name, bridge):
             lines = distinct_lines(*restart.event.evidence[:1], network.live[bridge].evidence, port.evidence)
             shown = end.meant_as(Meaning.OUTPUT)
