@@ -130,6 +130,9 @@ def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[Outage
     # Output shows only that an outage was over, which may have been long before.
     if row.end is None or row.end.meaning is Meaning.OUTPUT or row.end_us - row.start_us < SECOND:
         return None
+    if row.end_bound == "earliest" and any(outage.failures[-1].is_open for outage in outages):
+        # It outlasted the logs, so it is told by its least length. Two close edges would read as its whole extent.
+        return replace(row, start_close=False)
     is_continuous = not head.intermittent or (interrupts_web_interface(head) and head.course is Course.FAULT)
     return row if is_continuous and not _is_worded_as_state(head, row) else replace(row, condition=ONLY_EDGES)
 

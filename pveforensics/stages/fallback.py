@@ -42,6 +42,7 @@ from pveforensics.model.wording import count_words, guest_label, name_guests
 from pveforensics.rulepack import RulePack
 from pveforensics.stages.explain import Explained
 from pveforensics.stages.read import DatedInput
+from pveforensics.stages.time_range import drop_earlier_matters
 
 _HEADLINE = "The analysis is incomplete because of an internal error in pveforensics."
 _LOSS = "The incidents, their causes, the downtimes and the repairs are missing from this report."
@@ -68,6 +69,8 @@ def compile_findings(
     verdicts, history, timeline, _ = explained
     options = replace(options, at=None, outages=(), ended=None)
     case = compile_case(given.sources, given.names, timeline, history, verdicts, (), options, pack.sha256)
+    since, _ = timeline.window
+    case = drop_earlier_matters(case, since)
     # Any failure may be part of an outage, which cannot be accepted. That is not the fault of its entry.
     with warnings.catch_warnings(action="ignore", category=AcceptWarning):
         case = accept_findings(case, entries, {finding.id for finding in case.findings})

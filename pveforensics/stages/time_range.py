@@ -37,6 +37,7 @@ def drop_earlier_matters(case: Case, since: Instant | None) -> Case:
         guest_outages=tuple(
             down for down in case.guest_outages if down.incident in owners or _end_us(down.down_to) >= since.us
         ),
+        requirements=tuple(need for need in case.requirements if need.finding is None or need.finding in current),
         checks=recount_checks(case.checks, case.all_findings),
         unexplained=_events_since(case.unexplained, since),
         benign=tuple(line for line in case.benign if _last_line_us(line.evidence) >= since.us),

@@ -5,6 +5,7 @@ from itertools import takewhile
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
@@ -110,6 +111,12 @@ def _stranded_guests(view: TimelineIndex, node: str, name: str) -> Sequence[Gues
 
 def _name_in_use(view: TimelineIndex, node: str) -> tuple[str, Instant | None, tuple[Evidence, ...]]:
     """Return the name under which pmxcfs runs, and since when. It reads the host name only when it starts."""
+    collected = view.snapshots_of(node, "members")[-1:]
+    if collected and is_after_window(view, newest_time(view)):
+        # The directories are those of the collection, by when the name in the analyzed logs may have been changed back.
+        name = collected[0].fields.get("nodename", "")
+        if not _stranded_guests(view, node, name):
+            return name, None, collected[0].evidence[:1]
     starts = [event for event in view.events_of(node, "pmxcfs_started") if event.fields.get("node")]
     if starts:
         name = starts[-1].fields["node"]
@@ -120,6 +127,6 @@ def _name_in_use(view: TimelineIndex, node: str) -> tuple[str, Instant | None, t
         booted = view.starts_of_boots(node).after(at.us - 1)
         if booted and event.fields["name"].partition(".")[0] == node:
             return node, booted, event.evidence[:1]
-    for dump in view.snapshots_of(node, "members")[-1:]:
+    for dump in collected:
         return dump.fields.get("nodename", ""), None, dump.evidence[:1]
     return "", None, ()
