@@ -30,7 +30,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
-from pveforensics.model.outcomes import OutcomeBasis
+from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import clock_of, timestamp
@@ -59,6 +59,7 @@ from pveforensics.timebase import SECOND, Instant, Meaning
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
+_OF_REQUESTED_STOPS = (OutcomeStatus.STILL_STOPPED, OutcomeStatus.RUNNING_AGAIN)
 _PROOF_LINES = 3
 _SEPARATE_INCIDENTS_US = 300 * SECOND
 
@@ -459,7 +460,8 @@ class ReportContent:
         """Return whether an incident is a stop that a user requested, but may not have meant."""
         if incident == self.lead_id:
             return self._is_about_requested_stop
-        return self.requested_stop(self.summaries.get(incident)) is not None
+        summary = self.summaries.get(incident)
+        return summary is not None and self.outcome_of(summary).status in _OF_REQUESTED_STOPS
 
     def is_failure(self, incident: str) -> bool:
         """Return whether something failed in an incident, unlike in a risk or in planned work."""
@@ -469,11 +471,6 @@ class ReportContent:
     def is_planned_work(self, incident: str) -> bool:
         """Return whether the stops of an incident may be called planned. Any other stop was merely requested."""
         return not self.is_failure(incident) and not self.may_be_mistake(incident)
-
-    def requested_stop(self, incident: schema.IncidentSummary | None) -> schema.Finding | None:
-        """Return the finding of an incident that is only the stop of a guest by a user."""
-        head = self.findings.get(incident.head) if incident and incident.status == Status.NO_FAILURE else None
-        return head if head and (is_lasting_stop(head) or is_undone_stop(head)) else None
 
     @property
     def other_outages(self) -> list[schema.IncidentSummary]:

@@ -86,6 +86,8 @@ def _restarted_ports(
     """
     if view.events_of(node, "bridge_port_state"):
         return []  # The kernel has logged what became of the ports.
+    if any(at > restart.started for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped")):
+        return []  # Its bridges are gone again.
     losses = []
     for guest, record in guests:
         bridges = dict.fromkeys(bridge_of(guest.options[key]) for key in network_devices(guest))

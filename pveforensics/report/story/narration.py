@@ -75,7 +75,9 @@ def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
     kind = StatementKind.CAUSE if sentence.kind == kinds.CAUSE.name else StatementKind.EVENT
     # An older report has no basis, but cites lines for each of these sentences.
     basis = _BASES.get(sentence.basis if sentence.kind else "", StoryBasis.DERIVED)
-    return state(StoryPart.EVENTS, kind, basis, sentence.text, sentence.evidence)
+    # A later stop is no event of the outage, but those who read its downtimes have noticed that one too.
+    part = StoryPart.IMPACT if sentence.kind == kinds.LATER_STOP.name else StoryPart.EVENTS
+    return state(part, kind, basis, sentence.text, sentence.evidence)
 
 
 def _basis_of(confidence: float | None) -> StoryBasis:

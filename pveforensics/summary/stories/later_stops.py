@@ -11,7 +11,7 @@ from pveforensics.model.wording import count_words, list_guests
 from pveforensics.summary.planned_stops import describe_downtime, is_script
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
-from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.summary.times import sentence_time
 
 _MOST_NAMES = 4
 _DEEDS = {
@@ -38,9 +38,9 @@ def _has_moved(outage: GuestOutage) -> bool:
 
 
 def _describe_one(stop: LaterStop) -> str:
-    """Return a sentence that begins with what was done, so that the stop does not read like a relapse."""
+    """Return a sentence that sets the stop apart, so that it reads neither as a relapse nor as part of the outage."""
     outage = stop.outage
-    opening = opening_time(stop.start)
+    opening = f"In a separate interruption {sentence_time(stop.start)}"
     guest = list_guests([outage.guest])
     length = describe_downtime(stop.row)
     if stop.was_restored:
@@ -75,7 +75,7 @@ def _describe_several(stops: Sequence[LaterStop]) -> str:
     restored = {stop.outage.guest for stop in stops if stop.was_restored}
     deed = "moved between nodes" if all(_has_moved(stop.outage) for stop in stops) else "stopped deliberately"
     count = count_words(len(stops), "stop")
-    statement = f"Starting {sentence_time(stops[0].start)}, {_name_with_verb(guests)} {deed}, with {count} in all"
+    statement = f"In separate interruptions starting {sentence_time(stops[0].start)}, {_name_with_verb(guests)} {deed}, with {count} in all"
     if not restored:
         return f"{statement}."
     return f"{statement}, and {_name_with_verb(restored)} restored from a backup."

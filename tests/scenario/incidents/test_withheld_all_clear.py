@@ -130,12 +130,12 @@ def test_a_restart_of_the_network_soon_after_the_log_begins_is_not_its_boot():
 
 
 @pytest.mark.parametrize("is_rebooted", [False, True])
-def test_a_reboot_of_the_guest_settles_only_whether_it_is_attached_again(tmp_path, is_rebooted):
+def test_a_reboot_of_the_guest_attaches_it_again(tmp_path, is_rebooted):
     reboot = [*task("10:20:00", "qmstop"), *start("10:20:10")] if is_rebooted else []
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *reboot])
-    assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "10:10:00")
+    expected = (Status.RECOVERED, "10:10:02") if is_rebooted else (Status.UNKNOWN, "10:10:00")
+    assert (case.summary.status, time_of_day(case.summary.at)) == expected
     assert ("bridge link show" in commands(case)) is not is_rebooted
-    assert ("since been restarted" in case.summary.headline) is is_rebooted
 
 
 @pytest.mark.parametrize("kinds", [("qmreset",), ("qmpause", "qmresume")])
@@ -152,7 +152,7 @@ def test_a_guest_that_kept_its_process_is_not_attached_again(tmp_path, kinds):
 def test_a_later_stop_of_the_network_undoes_the_restart_of_a_guest(tmp_path, verbs, is_attached):
     later = [f"10:25:00 {NETWORK.format(verbs[0])}..", f"10:25:02 {NETWORK.format(verbs[1])}"]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), *start("10:20:10"), *later])
-    assert ("since been restarted" in case.summary.headline) is is_attached
+    assert case.summary.status is (Status.RECOVERED if is_attached else Status.UNKNOWN)
     assert ("bridge link show" in commands(case)) is not is_attached
 
 
