@@ -10,6 +10,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from support.recordings.cuts import CUTS
 from support.recordings.known_changes import LISTED_SEED, read_known_changes
 from support.recordings.rewrite_trials import (
     PAIRS,
@@ -28,7 +29,7 @@ ALL_RECORDINGS = find_recordings()
 RECORDINGS = ("fenced-after-corosync-stop", "nas-dies", "wrong-guest-destroyed")
 _CHANCE = random.Random(LISTED_SEED)
 SAMPLE = sorted((_CHANCE.choice(RECORDINGS), names) for names in (*zip(COMBINABLE), *_CHANCE.sample(PAIRS, 2)))
-SAMPLE += (("nas-dies", (name,)) for name in REWRITES if name not in COMBINABLE)
+SAMPLE += (("nas-dies", (name,)) for name in (*REWRITES, *CUTS) if name not in COMBINABLE)
 SAMPLE += (("fenced-after-corosync-stop", (name,)) for name in ("earlier", "unrelated", "noise", "uptime"))
 SAMPLE += ((recording, ("uptime",)) for recording in ("disk-stall-hung-tasks", "vm-killed"))
 

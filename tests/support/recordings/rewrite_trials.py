@@ -5,6 +5,7 @@ import json
 import random
 import re
 import tempfile
+from collections.abc import Sequence
 from itertools import combinations, product
 from pathlib import Path
 from typing import NamedTuple
@@ -16,6 +17,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from support.checks.case_facts import cause_rule, leading_impact, leading_incident, leading_rows, main_failure
 from support.checks.less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
+from support.recordings.cuts import CUTS, MeasuredOutage, RecordingToCut, read_measured_outages
 from support.recordings.index import RECORDINGS, names_with_file, recording_file, recording_path
 from support.recordings.rewrites import COMBINABLE, REWRITES, UNRELATED_VMID, VAIN_ADMIN
 from support.recordings.text_episodes import TextEpisode, read_episode
@@ -23,7 +25,7 @@ from support.recordings.text_episodes import TextEpisode, read_episode
 PAIRS = list(combinations(COMBINABLE, 2))
 _LESS_EVIDENCE = ("less",)
 """This rewrite applies to the archive, because the text form already lacks the collected state."""
-SINGLES = [*zip(REWRITES), _LESS_EVIDENCE]
+SINGLES = [*zip(REWRITES), _LESS_EVIDENCE, *zip(CUTS)]
 
 
 class Baseline(NamedTuple):
@@ -33,13 +35,15 @@ class Baseline(NamedTuple):
     episode: TextEpisode
     facts: dict | None
     headline: str
+    outages: Sequence[MeasuredOutage] = ()
 
 
 def read_baseline(archive, truth_file):
     episode = read_episode(archive, truth_file)
     case = analyze_episode(episode)
     is_true_outage = any(row.subject in episode.subjects for row in leading_rows(case))
-    return Baseline(archive, episode, facts_of(case, episode.fault) if is_true_outage else None, case.summary.headline)
+    facts = facts_of(case, episode.fault) if is_true_outage else None
+    return Baseline(archive, episode, facts, case.summary.headline, read_measured_outages(truth_file, episode))
 
 
 def trial_label(recording, names):
@@ -58,6 +62,9 @@ def run_trial(baseline, names, seed):
         return None
     if names == _LESS_EVIDENCE:
         return _find_claims_of_less_evidence(baseline.archive, baseline.episode, seed)
+    if names[0] in CUTS:
+        recording = RecordingToCut(baseline.archive, baseline.episode, baseline.outages, analyze_bundle)
+        return CUTS[names[0]](recording) if baseline.outages else None
     return _find_changes(baseline.episode, baseline.facts, names, seed)
 
 

@@ -1,0 +1,59 @@
+"""An outcome follows from the rows, and a recovery from a sign of work after the last error."""
+
+import pytest
+
+from pveforensics.incidents.outcome import Recovery, date_return, decide_outcome, find_recovery
+from pveforensics.model import IncidentCategory, OutageRow, Status
+from pveforensics.timebase import SECOND, Instant, Meaning
+
+
+def at(second, meaning=Meaning.ITSELF):
+    return Instant(second * SECOND, meaning=meaning)
+
+
+def row(subject, start, end, **fields):
+    return OutageRow(subject, "down", "logged", at(start), end and at(end), **fields)
+
+
+def outcome_of(status, rows=(), recovery=None):
+    return decide_outcome(status, IncidentCategory.OUTAGE, None, rows, recovery)
+
+
+@pytest.mark.parametrize("sign", [None, at(10), at(30, Meaning.LAST_LINE)], ids=["none", "earlier", "a last line"])
+def test_a_recovery_cannot_be_made_without_a_sign_of_work_after_the_last_error(sign):
+    assert find_recovery(at(20), sign) is None
+    with pytest.raises(ValueError, match="sign of work"):
+        Recovery(sign, at(20))
+
+
+def test_the_first_sign_that_follows_the_last_error_dates_the_recovery():
+    assert find_recovery(at(20), at(10), at(25), at(40)).sign == at(25)
+
+
+def test_undated_errors_need_no_dated_sign():
+    assert outcome_of(Status.RECOVERED, recovery=find_recovery(None)).status == "recovered"
+
+
+def test_nothing_has_recovered_without_a_recovery():
+    outcome = outcome_of(Status.RECOVERED, [row("storage:nas@alpha", 10, 20, end_bound="earliest")])
+    assert (outcome.status, outcome.end) == ("unconfirmed", None)
+
+
+@pytest.mark.parametrize(
+    ("meaning", "bound", "basis"),
+    [(Meaning.ITSELF, "exact", "logged"), (Meaning.DETECTED, "latest", "logged"), (Meaning.OUTPUT, "latest", "output")],
+)
+def test_the_sign_of_work_gives_the_bound_and_the_basis(meaning, bound, basis):
+    outcome = outcome_of(Status.RECOVERED, recovery=Recovery(at(30, meaning), at(20)))
+    assert (outcome.end, outcome.end_bound, outcome.basis) == (at(30), bound, basis)
+
+
+def test_a_last_error_dates_no_return_however_close_it_is():
+    assert date_return([row("storage:nas@alpha", 10, 10, end_bound="earliest", end_close=True)], None) is None
+    assert date_return([row("storage:nas@alpha", 10, 20, end_bound="latest", end_close=True)], None) == at(20)
+
+
+def test_guests_that_are_back_confirm_a_part_of_the_recovery():
+    back = row("vm:100", 10, 20)
+    assert outcome_of(Status.UNKNOWN, [back]).status == "partly_confirmed"
+    assert outcome_of(Status.UNKNOWN, [back, row("node:alpha", 10, None)]).status == "unconfirmed"
