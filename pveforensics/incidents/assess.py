@@ -231,10 +231,10 @@ def assess_incident(
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
     totals = sum_missed_rows(missed) if _is_dated_by_tickets(view, missed) else sum_rows(rows, main_end)
-    if is_stored or missed:
-        recovery = Recovery(date_return(rows, totals.end))
-    else:
-        recovery = find_recovery_of(index, view, rows, totals.end)
+    # Neither a stored report nor a ticket has the observations that show a last error.
+    has_only_rows = is_stored or bool(missed)
+    back = date_return(rows, totals.end)
+    recovery = Recovery(back) if has_only_rows else find_recovery_of(index, view, rows, back)
     status = confirm_status(status, recovery)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign

@@ -15,7 +15,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.health import find_last_error, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
-from pveforensics.incidents.outcome import Recovery, date_return, find_recovery
+from pveforensics.incidents.outcome import Recovery, find_recovery
 from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -38,9 +38,9 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
 
 
 def find_recovery_of(
-    index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], main_end: Instant | None
+    index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], back: Instant | None
 ) -> Recovery | None:
-    """Return the sign of work after the last error of an incident. Where its rows have none, a later one is a bound."""
+    """Return the sign of work after the last error of an incident. Unless that is `back`, it is only a bound."""
     if is_undone_stop(view.head):
         return Recovery(max(filter(None, (stop.end for stop in view.group))))
     awaited = _list_awaited(view)
@@ -56,7 +56,7 @@ def find_recovery_of(
         bound = max(filter(None, (find_sign_of_work(index, problem) for problem in view.problems)), default=None)
     if bound and not bound.meaning.is_latest:
         bound = bound.meant_as(Meaning.DETECTED)
-    return find_recovery(last_error, date_return(rows, main_end), bound)
+    return find_recovery(last_error, back, bound)
 
 
 def confirm_status(status: Status, recovery: Recovery | None) -> Status:

@@ -82,8 +82,9 @@ def _restrict_incident(
 
 def _recovery_of_guest(scope: CaseIndex, incident: AssessedIncident, rows: Sequence[OutageRow]) -> Recovery | None:
     """Return when an incident was over for the owner of a guest. If that was out, only its return counts."""
-    back = date_return([row for row in rows if row.kind == "guest"], None)
-    return Recovery(back) if back else find_recovery_of(scope, incident.view, rows, incident.totals.end)
+    if back := date_return([row for row in rows if row.kind == "guest"], None):
+        return Recovery(back)
+    return find_recovery_of(scope, incident.view, rows, date_return(rows, incident.totals.end))
 
 
 def _without_other_guests(rows: Sequence[OutageRow], guest: str) -> list[OutageRow]:

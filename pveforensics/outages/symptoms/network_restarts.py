@@ -88,7 +88,7 @@ def _restarted_ports(
         return []  # The kernel has logged what became of the ports.
     if any(at > restart.started for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped")):
         return []  # Its bridges are gone again.
-    losses = []
+    losses: list[Interval] = []
     for guest, record in guests:
         bridges = dict.fromkeys(bridge_of(guest.options[key]) for key in network_devices(guest))
         was_running = record.was_running_at(restart.stopped)
