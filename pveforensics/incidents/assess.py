@@ -23,6 +23,7 @@ from pveforensics.incidents.causes.root_cause import (
 )
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
 from pveforensics.incidents.circumstances.particulars import find_particulars
+from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
 from pveforensics.incidents.failures import (
     failure_time,
@@ -63,7 +64,6 @@ from pveforensics.incidents.outages import (
     is_outage,
     outages_of_incident,
 )
-from pveforensics.incidents.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
@@ -230,11 +230,8 @@ def assess_incident(
     rows = [*table.rows_of(view.incident.id), *filter(attrgetter("is_reported"), missed)]
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
-    totals = sum_missed_rows(missed) if _is_dated_by_tickets(view, missed) else sum_rows(rows, main_end)
-    # Neither a stored report nor a ticket has the observations that show a last error.
-    has_only_rows = is_stored or bool(missed)
-    back = date_return(rows, totals.end)
-    recovery = Recovery(back) if has_only_rows else find_recovery_of(index, view, rows, back)
+    totals = _sum_incident(view, rows, missed, main_end)
+    recovery = _find_recovery(index, view, rows, totals, has_only_rows=is_stored or bool(missed))
     status = confirm_status(status, recovery)
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
@@ -323,6 +320,20 @@ def _judge_course(
 def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> bool:
     """Return False for a failure, and for a round of shutdowns, which has its own steps and the times of all its stops."""
     return bool(missed) and not any(map(is_orderly_shutdown, view.findings))
+
+
+def _find_recovery(
+    index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], totals: Totals, *, has_only_rows: bool
+) -> Recovery | None:
+    """Return the sign of work. Neither a stored report nor a ticket has the observations that show a last error."""
+    back = date_return(rows, totals.end)
+    return Recovery(back) if has_only_rows else find_recovery_of(index, view, rows, back)
+
+
+def _sum_incident(
+    view: IncidentView, rows: Sequence[OutageRow], missed: Sequence[OutageRow], main_end: Instant | None
+) -> Totals:
+    return sum_missed_rows(missed) if _is_dated_by_tickets(view, missed) else sum_rows(rows, main_end)
 
 
 def _end_with_recovery(view: IncidentView, totals: Totals, status: Status, recovery: Recovery | None) -> Totals:

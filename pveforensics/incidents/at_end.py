@@ -7,11 +7,11 @@ from msgspec.structs import replace
 from pveforensics.findings.time_order import start_us
 from pveforensics.history.nodes.last_period import node_at_end
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.endings.unconfirmed_jobs import is_unconfirmed
 from pveforensics.incidents.failures import is_current_failed_start, is_failure, is_lasting_stop
 from pveforensics.incidents.health import is_failing
 from pveforensics.incidents.impact.guests_at_end import find_guests_at_end, find_nodes_of_guests
 from pveforensics.incidents.start_times import first_seen, mark_starts
-from pveforensics.incidents.unconfirmed_jobs import is_unconfirmed
 from pveforensics.model import AtEnd, Case, Course, Finding, GuestState, NodeAtEnd, NodeState
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, Instant, Meaning

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.endings.outcome import Recovery, find_recovery
 from pveforensics.incidents.failures import (
     HARMLESS_CLASSES,
     is_failed_container_migration,
@@ -15,7 +16,6 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.health import find_last_error, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
-from pveforensics.incidents.outcome import Recovery, find_recovery
 from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind

@@ -12,13 +12,13 @@ from pveforensics.case.restore import restore_rows
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.endings.outcome import restore_outcome
 from pveforensics.incidents.failures import (
     is_failure,
     is_lasting_stop,
     is_orderly_shutdown,
     is_undone_stop,
 )
-from pveforensics.incidents.outcome import restore_outcome
 from pveforensics.incidents.selection import assign_own_times
 from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_bound, join_restarts
 from pveforensics.model import (

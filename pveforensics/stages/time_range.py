@@ -23,25 +23,27 @@ def drop_earlier_matters(case: Case, since: Instant | None) -> Case:
     current = _find_current(case, since)
     incidents = tuple(incident for incident in case.incidents if not current.isdisjoint(incident.findings))
     current.update(key for incident in incidents for key in incident.findings)
+    case = _with_only(replace(case, incidents=incidents), current)
     owners = {incident.id for incident in incidents}
-    case = case.with_all_findings(finding for finding in case.all_findings if finding.id in current)
-    at_end = replace(
-        case.at_end,
-        ongoing=tuple(key for key in case.at_end.ongoing if key in current),
-        unconfirmed=tuple(key for key in case.at_end.unconfirmed if key in current),
-    )
+    downtimes = (down for down in case.guest_outages if down.incident in owners or _end_us(down.down_to) >= since.us)
     return replace(
         case,
-        incidents=incidents,
-        at_end=at_end,
-        guest_outages=tuple(
-            down for down in case.guest_outages if down.incident in owners or _end_us(down.down_to) >= since.us
-        ),
-        requirements=tuple(need for need in case.requirements if need.finding is None or need.finding in current),
-        checks=recount_checks(case.checks, case.all_findings),
+        guest_outages=tuple(downtimes),
         unexplained=_events_since(case.unexplained, since),
         benign=tuple(line for line in case.benign if _last_line_us(line.evidence) >= since.us),
     )
+
+
+def _with_only(case: Case, kept: set[str]) -> Case:
+    """Return the case with only these findings, and without the references to the others."""
+    case = case.with_all_findings(finding for finding in case.all_findings if finding.id in kept)
+    at_end = replace(
+        case.at_end,
+        ongoing=tuple(key for key in case.at_end.ongoing if key in kept),
+        unconfirmed=tuple(key for key in case.at_end.unconfirmed if key in kept),
+    )
+    needs = tuple(need for need in case.requirements if need.finding is None or need.finding in kept)
+    return replace(case, at_end=at_end, requirements=needs, checks=recount_checks(case.checks, case.all_findings))
 
 
 def _find_current(case: Case, since: Instant) -> set[str]:

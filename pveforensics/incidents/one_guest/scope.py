@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_level import rate_impact
-from pveforensics.incidents.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.status import confirm_status, find_recovery_of, status_of_incident
 from pveforensics.incidents.totals import sum_rows

@@ -1,4 +1,4 @@
-"""Words the outcome of an incident, which `incidents/outcome.py` has decided, and what is true at the end of the logs."""
+"""Words the outcome of an incident, which `incidents/endings/outcome.py` has decided, and what is true at the end of the logs."""
 
 from collections.abc import Iterator, Mapping
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from pveforensics.incidents.outcome import Recovery, date_return, decide_outcome, find_recovery
+from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome, find_recovery
 from pveforensics.model import IncidentCategory, OutageRow, Status
 from pveforensics.timebase import SECOND, Instant, Meaning
 

@@ -1,0 +1,1 @@
+"""How incidents and failed jobs ended, as far as the bundle shows that."""
