@@ -130,6 +130,11 @@ def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[Outage
     # Output shows only that an outage was over, which may have been long before.
     if row.end is None or row.end.meaning is Meaning.OUTPUT or row.end_us - row.start_us < SECOND:
         return None
+    return _as_told(head, row, outages)
+
+
+def _as_told(head: Finding, row: OutageRow, outages: Sequence[Outage]) -> OutageRow:
+    """Return a row with the marks that decide whether a sentence gives its length or its edges."""
     if row.end_bound == "earliest" and any(outage.failures[-1].is_open for outage in outages):
         # It outlasted the logs, so it is told by its least length. Two close edges would read as its whole extent.
         return replace(row, start_close=False)

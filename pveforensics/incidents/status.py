@@ -42,21 +42,24 @@ def find_recovery_of(
 ) -> Recovery | None:
     """Return the sign of work after the last error of an incident. Unless that is `back`, it is only a bound."""
     if is_undone_stop(view.head):
-        return Recovery(max(filter(None, (stop.end for stop in view.group))))
+        return Recovery(_latest(stop.end for stop in view.group))
     awaited = _list_awaited(view)
     # A job fails until its next run, however long ago its cause was over.
     losses = [row for row in rows if not (row.planned or row.is_reported) and row.kind not in _JOBS]
     errors = [row.end if row.end_bound == "earliest" else row.start for row in losses]
-    errors += (find_last_error(index, failure) for failure in awaited)
-    signs = [row.end for row in losses if row.end_bound != "earliest"]
-    signs += (find_sign_of_work(index, failure) for failure in awaited)
-    last_error = max(filter(None, errors), default=None)
-    bound = max(filter(None, signs), default=None)
-    if bound is None or bound < (last_error or bound):
-        bound = max(filter(None, (find_sign_of_work(index, problem) for problem in view.problems)), default=None)
-    if bound and not bound.meaning.is_latest:
-        bound = bound.meant_as(Meaning.DETECTED)
-    return find_recovery(last_error, back, bound)
+    last_error = _latest((*errors, *(find_last_error(index, failure) for failure in awaited)))
+    returns = [row.end for row in losses if row.end_bound != "earliest"]
+    of_awaited = _latest((*returns, *(find_sign_of_work(index, failure) for failure in awaited)))
+    of_all = _latest(find_sign_of_work(index, problem) for problem in view.problems)
+    return find_recovery(last_error, back, _as_bound(of_awaited), _as_bound(of_all))
+
+
+def _latest(moments: Iterable[Instant | None]) -> Instant | None:
+    return max(filter(None, moments), default=None)
+
+
+def _as_bound(sign: Instant | None) -> Instant | None:
+    return sign if sign is None or sign.meaning.is_latest else sign.meant_as(Meaning.DETECTED)
 
 
 def confirm_status(status: Status, recovery: Recovery | None) -> Status:

@@ -139,6 +139,12 @@ def failed(capability: Capability, effect: Effect, start: Instant, end: Instant 
     return Observation(capability, start, effect, source=SeenIn.STATE, until_us=end.us - 1 if end else None)
 
 
+def _last_poll_us(capability: Capability, state: Interval) -> int | None:
+    """Return the last failed poll of an open state. It has lasted at least until then, if later output ends it."""
+    polls = state.evidence if capability.is_polled else ()
+    return max((line.at.us for line in polls if line.at), default=None)
+
+
 def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterator[Observation]:
     """Yield the failure that a dated state is, and its recovery if the tracker saw one."""
     if state.start is None:
@@ -149,13 +155,11 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
     recovery = state.end if ending is Ending.RECOVERY else None
     start = state.start.meant_as(Meaning.DETECTED) if _is_noticed_late(capability, state) else state.start
     failure = failed(capability, effect, start, recovery)
-    # Later output can end an open state, which has then lasted at least until its last failed poll.
-    polls_us = [line.at.us for line in state.evidence if line.at] if capability.is_polled else []
     yield replace(
         failure,
         evidence=state.evidence[:1],
         node=state.node,
-        until_us=failure.until_us or (state.end.us if state.end else lapsed_us or max(polls_us, default=None)),
+        until_us=failure.until_us or (state.end.us if state.end else lapsed_us or _last_poll_us(capability, state)),
         is_open=state.end is None and lapsed_us is None,
         guests=tuple(state.fields.get("guests", "").split()),
         condition=_condition_of(state),
