@@ -65,6 +65,10 @@ def decide_outcome(
         return _outcome_while_ongoing(head, rows)
     if status == Status.RECOVERED and recovery is not None:
         return _ended(OutcomeStatus.RECOVERED, recovery)
+    return _outcome_in_doubt(rows)
+
+
+def _outcome_in_doubt(rows: Sequence[OutageRow]) -> IncidentOutcome:
     outages = [row for row in rows if row.kind != "replication"]
     are_over = all(row.end and (row.end_bound != "earliest" or row.end_close) for row in outages)
     if are_over and any(row.kind == "guest" and row.effect == "down" for row in outages):
