@@ -248,7 +248,7 @@ def assess_incident(
         view=view,
         category=category,
         status=status,
-        outcome=decide_outcome(status, category, view.head, rows, recovery),
+        outcome=decide_outcome(status, category, view.head, rows, recovery, [match.ticket for match in tickets]),
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),

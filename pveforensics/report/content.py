@@ -348,6 +348,7 @@ class ReportContent:
             incident,
             self.findings.get(incident.head),
             self.outages_of(incident.incident),
+            self.tickets_of(incident.incident),
             is_of_one_guest=self.doc.guest_story is not None,
         )
 

@@ -14,6 +14,7 @@ from pveforensics.incidents.failures import is_lasting_stop, is_undone_stop
 from pveforensics.incidents.totals import as_estimate, join_restarts, sum_rows
 from pveforensics.model import Finding, IncidentCategory, OutageRow, Status
 from pveforensics.model.outcomes import IncidentOutcome, OutcomeBasis, OutcomeStatus
+from pveforensics.model.tickets import Ticket
 from pveforensics.timebase import Instant, Meaning
 
 
@@ -55,12 +56,13 @@ def decide_outcome(
     head: Finding | schema.Finding | None,
     rows: Sequence[OutageRow],
     recovery: Recovery | None,
+    tickets: Sequence[Ticket] = (),
 ) -> IncidentOutcome:
     """Return the outcome of an incident from its rows. Without a `recovery`, nothing has recovered."""
     if category in (IncidentCategory.PLANNED, IncidentCategory.RISK):
         return _outcome_without_failure(category, head, recovery)
     if head and head.needs_ticket and rows and all(row.is_reported for row in rows):
-        return _outcome_as_reported(rows)
+        return _outcome_as_reported(tickets)
     if status == Status.ONGOING:
         return _outcome_while_ongoing(head, rows)
     if status == Status.RECOVERED and recovery is not None:
@@ -80,6 +82,7 @@ def restore_outcome(
     incident: schema.IncidentSummary,
     head: schema.Finding | None,
     stored_rows: Sequence[schema.OutageRow],
+    tickets: Sequence[Ticket],
     *,
     is_of_one_guest: bool,
 ) -> schema.IncidentOutcome:
@@ -88,7 +91,7 @@ def restore_outcome(
     of_guest = [row for row in rows if is_of_one_guest and row.kind == "guest" and not row.is_reported]
     restored = restore_time(incident.milestones.restored)
     back = date_return(of_guest, None) if of_guest else date_return(rows, restored)
-    outcome = decide_outcome(incident.status, incident.category, head, rows, Recovery(back))
+    outcome = decide_outcome(incident.status, incident.category, head, rows, Recovery(back), tickets)
     end = outcome.end.iso() if outcome.end else None
     return schema.IncidentOutcome(status=outcome.status, end=end, end_bound=outcome.end_bound, basis=outcome.basis)
 
@@ -105,8 +108,9 @@ def _outcome_without_failure(
     return IncidentOutcome(OutcomeStatus.PLANNED, basis=OutcomeBasis.LOGGED)
 
 
-def _outcome_as_reported(rows: Sequence[OutageRow]) -> IncidentOutcome:
-    end = rows[0].end
+def _outcome_as_reported(tickets: Sequence[Ticket]) -> IncidentOutcome:
+    """Return the outcome with the end that a ticket states. Its row lasts only until the logs end."""
+    end = tickets[0].end if tickets else None
     status = OutcomeStatus.REPORTED_OVER if end else OutcomeStatus.REPORTED_OPEN
     return IncidentOutcome(status, end, basis=OutcomeBasis.REPORTED)
 

@@ -7,7 +7,7 @@ from support.bundles.storage_logs import BOOT, CFG, NFS, NODE, THIN, analyzed, p
 from support.checks.case_facts import leading_incident, leading_rows, time_of_day
 from support.recordings.index import recording_path
 from support.recordings.rewrite_trials import analyze_bundle
-from support.shared_cases import recording_case
+from support.shared_cases import recording_case, ticket_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.content import ReportContent
@@ -126,3 +126,9 @@ def test_a_restart_of_the_network_is_over_only_when_all_guests_were_restarted(re
 def test_the_report_of_an_earlier_release_gets_the_same_outcome_from_its_rows(name):
     report = ReportContent(make_document(recording_case(name)))
     assert report.outcome_of(msgspec.structs.replace(report.lead, outcome=None)) == report.lead.outcome
+
+
+def test_an_outage_that_only_a_ticket_states_ends_when_the_ticket_says():
+    case = ticket_case("deployment-loses-page")
+    outcome = leading_incident(case).outcome
+    assert (outcome.status, outcome.basis, time_of_day(outcome.end)) == ("reported_over", "reported", "02:06:00")
