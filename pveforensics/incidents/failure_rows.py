@@ -29,7 +29,7 @@ SAME_SPAN_US = 15 * SECOND
 
 def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageRow]) -> list[OutageRow]:
     """Return the rows of the main failure of an incident in order of time. `table` has all rows of that incident."""
-    periods = _list_periods(index, view, table) if is_failure(view.head) else []
+    periods = _list_periods(index, view, table) if is_failure(view.head) else _rows_of_reboots(index, view.group)
     if len(periods) > 1:
         return periods
     if view.first_report and view.first_report.start and view.head.headline.since:
@@ -87,6 +87,19 @@ def _has_one_finished_downtime(view: IncidentView) -> bool:
     return is_of_one_guest and view.guests[0].down_to is not None
 
 
+def list_periods_of(logs: LogContext, group: Sequence[Finding]) -> list[OutageRow]:
+    """Return the rows of findings that one sentence states together: one for each reboot, or else one for all."""
+    return _rows_of_reboots(logs, group) or [row_of_failures(logs, group)]
+
+
+def _rows_of_reboots(logs: LogContext, group: Sequence[Finding]) -> list[OutageRow]:
+    """Return a row for each time that one node was shut down. Their span would read as one long absence."""
+    are_shutdowns = all(stop.class_ == "planned_shutdown" for stop in group)
+    is_of_one_node = len({stop.nodes for stop in group}) == 1
+    rows = list(_rows_of_repeats(logs, sorted(group, key=time_order))) if are_shutdowns and is_of_one_node else []
+    return rows if len(rows) > 1 else []
+
+
 def row_of_failures(logs: LogContext, group: Sequence[Finding]) -> OutageRow:
     """Return the unpublished row of findings that one sentence states together."""
     if lasting := _row_of_open_state(logs, group):
@@ -117,6 +130,14 @@ def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[Outage
     # Output shows only that an outage was over, which may have been long before.
     if row.end is None or row.end.meaning is Meaning.OUTPUT or row.end_us - row.start_us < SECOND:
         return None
+    return _as_told(head, row, outages)
+
+
+def _as_told(head: Finding, row: OutageRow, outages: Sequence[Outage]) -> OutageRow:
+    """Return a row with the marks that decide whether a sentence gives its length or its edges."""
+    if row.end_bound == "earliest" and any(outage.failures[-1].is_open for outage in outages):
+        # It outlasted the logs, so it is told by its least length. Two close edges would read as its whole extent.
+        return replace(row, start_close=False)
     is_continuous = not head.intermittent or (interrupts_web_interface(head) and head.course is Course.FAULT)
     return row if is_continuous and not _is_worded_as_state(head, row) else replace(row, condition=ONLY_EDGES)
 
