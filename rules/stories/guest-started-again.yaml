@@ -17,9 +17,6 @@ sentences:
     basis: likely
   - text: "HA does not restart a guest that was stopped on request."
     when: stop.fields.managed=yes
-  - role: recovery
-    text: "{restart.at}, {restart}."
-    topic: explanation
 examples:
   - name: another user starts the VM
     lines:
@@ -38,4 +35,4 @@ examples:
         cores: 2
         memory: 2048
         onboot: 1
-    expect: {says: [helpdesk@pve stopped VM 103 on alpha., ops@pve started VM 103 on alpha.]}
+    expect: {says: [helpdesk@pve stopped VM 103 on alpha.]}
