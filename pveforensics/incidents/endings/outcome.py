@@ -59,7 +59,8 @@ def decide_outcome(
     tickets: Sequence[Ticket] = (),
 ) -> IncidentOutcome:
     """Return the outcome of an incident from its rows. Without a `recovery`, nothing has recovered."""
-    if category in (IncidentCategory.PLANNED, IncidentCategory.RISK):
+    # A ticket makes an outage of a stop that somebody undid, but nothing had failed.
+    if category in (IncidentCategory.PLANNED, IncidentCategory.RISK) or (head and is_undone_stop(head)):
         return _outcome_without_failure(category, head, recovery)
     if head and head.needs_ticket and rows and all(row.is_reported for row in rows):
         return _outcome_as_reported(tickets)
