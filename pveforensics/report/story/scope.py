@@ -35,6 +35,8 @@ def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
     if view.is_failure:
         # The report of an early release has no narrative, and its key facts take that place.
         return fact.topic in _ALWAYS or not view.incident.narrative
+    if view.is_requested_stop and fact.topic in ("not_checked", "working"):
+        return False
     if fact.topic == "missing_evidence":
         # The headline says that logs are missing, and the open question of a known problem is no part of this story.
         return not (has_no_system_logs(view.report.doc) or view.is_old_news)
