@@ -64,9 +64,11 @@ def _findings_behind(down: GuestOutage) -> Iterable[str]:
 
 def _last_sign_us(finding: Finding) -> int:
     """Return when a finding last showed. One without a time is a collected state, and belongs to any range."""
-    if finding.start is None:
+    if finding.start is None or finding.end is not None:
         return _end_us(finding.end)
-    return max(moment.us for moment in (finding.start, finding.end, *(line.at for line in finding.evidence)) if moment)
+    # A row of command output has the time of the collection, however old the failure is.
+    lines_us = (min(line.at.us, _end_us(finding.recovered_by)) for line in finding.evidence if line.at)
+    return max((finding.start.us, *lines_us))
 
 
 def _last_line_us(lines: Sequence[Evidence]) -> int:

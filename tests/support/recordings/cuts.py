@@ -97,7 +97,7 @@ def _as_option(moment):
 
 
 def _outages_of_leader(recording, case):
-    subjects = {row.subject for row in leading_rows(case)}
+    subjects = {row.subject for row in leading_rows(case) if not row.planned}
     return [outage for outage in recording.outages if outage.subject in subjects]
 
 
