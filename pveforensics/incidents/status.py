@@ -4,21 +4,26 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.endings.outcome import Recovery, find_recovery
 from pveforensics.incidents.failures import (
     HARMLESS_CLASSES,
     is_failed_container_migration,
     is_failure,
     is_likely_overwritten,
     is_orderly_shutdown,
+    is_undone_stop,
+    storage_waited_for,
 )
-from pveforensics.incidents.health import has_recovered
+from pveforensics.incidents.health import find_last_error, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
 from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
-from pveforensics.timebase import FOREVER_US, MINUTE
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
+
+_JOBS = ("backup", "replication")
 
 
 def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
@@ -31,6 +36,36 @@ def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[Im
     if not is_mishap and not any(map(is_failure, view.findings)):
         return Status.NO_FAILURE
     return Status.RECOVERED if _is_shown_over(index, view, impact) else Status.UNKNOWN
+
+
+def find_recovery_of(
+    index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], back: Instant | None
+) -> Recovery | None:
+    """Return the sign of work after the last error of an incident. Unless that is `back`, it is only a bound."""
+    if is_undone_stop(view.head):
+        return Recovery(_latest(stop.end for stop in view.group))
+    awaited = _list_awaited(view)
+    # A job fails until its next run, however long ago its cause was over.
+    losses = [row for row in rows if not (row.planned or row.is_reported) and row.kind not in _JOBS]
+    errors = [row.end if row.end_bound == "earliest" else row.start for row in losses]
+    last_error = _latest((*errors, *(find_last_error(index, failure) for failure in awaited)))
+    returns = [row.end for row in losses if row.end_bound != "earliest"]
+    of_awaited = _latest((*returns, *(find_sign_of_work(index, failure) for failure in awaited)))
+    of_all = _latest(find_sign_of_work(index, problem) for problem in view.problems)
+    return find_recovery(last_error, back, _as_bound(of_awaited), _as_bound(of_all))
+
+
+def _latest(moments: Iterable[Instant | None]) -> Instant | None:
+    return max(filter(None, moments), default=None)
+
+
+def _as_bound(sign: Instant | None) -> Instant | None:
+    return sign if sign is None or sign.meaning.is_latest else sign.meant_as(Meaning.DETECTED)
+
+
+def confirm_status(status: Status, recovery: Recovery | None) -> Status:
+    """Return a status, unless it claims a recovery for which no sign of work follows the last error."""
+    return Status.UNKNOWN if status is Status.RECOVERED and recovery is None else status
 
 
 def status_of_rows(rows: Sequence[OutageRow]) -> Status:
@@ -56,20 +91,24 @@ def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[Impact
     downtimes = [row for row in impact if row.effect == "down"]
     is_guest_missing = any(row.end is None for row in downtimes)
     is_data_in_doubt = any(map(_leaves_data_in_doubt, view.findings))
-    # A running guest does not show that its network was repaired.
-    cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
-    awaited = (*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE))
-    are_over = all(_is_over(index, failure, downtimes) for failure in awaited)
+    are_over = all(_is_over(index, failure, downtimes) for failure in _list_awaited(view))
     if is_guest_missing or is_data_in_doubt or not are_over:
         return False
     return not _may_have_detached_guests(index, view)
+
+
+def _list_awaited(view: IncidentView) -> list[Finding]:
+    """Return the failures that must be over for an incident to have recovered."""
+    # A running guest does not show that its network was repaired.
+    cuts = (fault for fault in view.problems if fault.course is Course.FAULT and fault.impact.effect == "unreachable")
+    return [*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE)]
 
 
 def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow]) -> bool:
     """Return whether a failure is over. A migration that stopped its container need not be repeated to end that outage."""
     if has_recovered(index, failure) or is_likely_overwritten(failure):
         return True
-    if not is_failed_container_migration(failure):
+    if not is_failed_container_migration(failure) and not storage_waited_for(failure):
         return False
     returns = (row for row in downtimes if row.end and row.end.us >= start_us(failure))
     return {row.guest for row in returns}.issuperset(failure.guests)

@@ -7,6 +7,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import actor_of
+from pveforensics.history.cluster.ha_daemons import guests_set_aside, still_disarmed
 from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is_stopping
 from pveforensics.history.guests.backup_processes import backup_at, is_backup_without_stop
 from pveforensics.history.guests.container_restarts import restarts_of
@@ -14,6 +15,7 @@ from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_U
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.missed_guests import (
+    find_backup_for_restore,
     find_delayed_start,
     find_missed_boot,
     find_renamed_boot,
@@ -40,7 +42,7 @@ from pveforensics.sources.task_types import (
     STOPPING_TASKS,
     noun_of_task,
 )
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, duration_words
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
 _LEAVE_PROCESS_ALONE = ("qmclone", "qmresume")
@@ -311,6 +313,8 @@ def _why_not_started(
     if starts := [request for request in later if request.type in STARTING_TASKS]:
         has_failed = starts[-1].status and not starts[-1].has_succeeded
         return ("start_failed" if has_failed else ""), ()
+    if disarmed := _disarm_that_holds_back(view, down, setup.guest):
+        return "ha_disarmed", disarmed.evidence[:1]
     node = down.fields["node_before"]
     has_booted = view.starts_of_boots(node).any_between(since.us, FOREVER_US)
     if has_booted and not setup.has_ha:
@@ -319,6 +323,14 @@ def _why_not_started(
         return "stopped_on_request", ()
     has_exited = down.fields["state"] in ("ended", "killed", "crashed") and not down.is_planned
     return ("not_restarted" if has_exited and not setup.has_ha else ""), ()
+
+
+def _disarm_that_holds_back(view: TimelineIndex, down: Interval, guest: str) -> Interval | None:
+    """Return the disarm of HA if armed HA would have started a guest. In either mode, it applies no requested state."""
+    resource = setup_of(view).ha_resource(guest, newest_time(view)).value
+    is_wanted = resource.should_run if resource else guest in guests_set_aside(view)
+    is_meant_to_stay_off = down.fields.get("request") == "stop" or down.fields["state"] == "error"
+    return still_disarmed(view) if is_wanted and not is_meant_to_stay_off else None
 
 
 def _why_not_started_at_boot(
@@ -367,7 +379,17 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     elif why := _why_started_again(view, down, setup):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
         fields |= {"requester": actor} if why == "request" else {"requester": "", "operation": ""}
-        yield replace(down, subject=subject, state="started_again", fields=fields)
+        yield replace(down, subject=subject, state="started_again", fields=fields | _describe_restore(view, down))
+
+
+def _describe_restore(view: TimelineIndex, down: Interval) -> dict[str, str]:
+    """Return the fields of a stop for a deletion and a restore. `unsaved` is how long its guest ran during the backup."""
+    backup = find_backup_for_restore(view, down)
+    if backup is None or down.start is None:
+        return {"unsaved": ""}
+    has_run = down.start.us - backup.at.us > SAME_END_US
+    unsaved = duration_words(down.start.seconds_since(backup.at)) if has_run else ""
+    return {"operation": "restore", "requester": "", "unsaved": unsaved}
 
 
 def _with_signal(view: TimelineIndex, exited: Interval) -> Interval:

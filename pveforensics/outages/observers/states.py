@@ -39,6 +39,7 @@ _LOSSES = {
     "bridge.without_port": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "bridge.silent": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", is_inferred=True),
     "card.hung": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests", {"intermittent": _NO}),
+    "card.without_ports": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guests"),
     "ceph.stalled": _Loss(Aspect.IO, Effect.HUNG, "ids"),
     "filesystem.full": _Loss(Aspect.SPACE, Effect.FAILING, "ids"),
     "guest.disconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
@@ -87,6 +88,8 @@ def observe_states(history: History) -> Iterator[Observation]:
             case "service", "stalled" if name in SERVICES_OF_WEB_INTERFACE:
                 yield from of_state(Capability(Aspect.WEB, node=state.node), Effect.FAILING, state)
             case "bridge", "without_port" | "not_created" if state.fields.get("address"):
+                yield from of_state(Capability(Aspect.REACHABLE, node=state.node), Effect.UNREACHABLE, state)
+            case "card", "without_ports" if state.fields["has_gateway"]:
                 yield from of_state(Capability(Aspect.REACHABLE, node=state.node), Effect.UNREACHABLE, state)
             case "filesystem", "damaged":
                 for capability in capabilities_of_file_system(state):
@@ -139,6 +142,12 @@ def failed(capability: Capability, effect: Effect, start: Instant, end: Instant 
     return Observation(capability, start, effect, source=SeenIn.STATE, until_us=end.us - 1 if end else None)
 
 
+def _last_poll_us(capability: Capability, state: Interval) -> int | None:
+    """Return the last failed poll of an open state. It has lasted at least until then, if later output ends it."""
+    polls = state.evidence if capability.is_polled else ()
+    return max((line.at.us for line in polls if line.at), default=None)
+
+
 def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterator[Observation]:
     """Yield the failure that a dated state is, and its recovery if the tracker saw one."""
     if state.start is None:
@@ -153,7 +162,7 @@ def of_state(capability: Capability, effect: Effect, state: Interval) -> Iterato
         failure,
         evidence=state.evidence[:1],
         node=state.node,
-        until_us=failure.until_us or (state.end.us if state.end else lapsed_us),
+        until_us=failure.until_us or (state.end.us if state.end else lapsed_us or _last_poll_us(capability, state)),
         is_open=state.end is None and lapsed_us is None,
         guests=tuple(state.fields.get("guests", "").split()),
         condition=_condition_of(state),
