@@ -40,7 +40,8 @@ def find_unit_actions(view: TimelineIndex) -> Iterator[Action]:
         booted_us = _end_of_startup_us(view, boot)
         for unit, own in by_unit.items():
             first_at, first = own[0]
-            is_started_by_boot = first.kind != "service.stopped" and first_at.us <= booted_us
+            is_during_startup = first.kind != "service.stopped" and first_at.us <= booted_us
+            is_started_by_boot = is_during_startup and not _follows_failure(view, boot, unit, own[0])
             for action in _actions_on_unit(view, boot.node, unit, own[1:] if is_started_by_boot else own):
                 # A boot can report a start twice, and each unit that needs a failed one tries to start it again.
                 is_early = action.verb is Verb.START and is_started_by_boot and action.at.us - first_at.us < MINUTE
@@ -49,6 +50,15 @@ def find_unit_actions(view: TimelineIndex) -> Iterator[Action]:
                     yield action
                 elif not action.has_succeeded:
                     yield replace(action, actor=SYSTEMD)
+
+
+def _follows_failure(view: TimelineIndex, boot: Boot, unit: str, line: _Dated) -> bool:
+    """Return whether a line is the start of a unit that had already run and failed. The log can lack its first start."""
+    at, event = line
+    if event.kind != "service.started":
+        return False
+    failures = view.events_between(boot.node, _span_us(boot)[0], at.us, "service.failed")
+    return any(any_unit_named_by(failure) == unit for _, failure in failures)
 
 
 @remembered
