@@ -7,6 +7,7 @@ from typing import Literal
 
 from msgspec import Struct, convert
 
+from pveforensics.incidents.causes.prerequisites import terms_in
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import is_failed_start, is_only_observed
 from pveforensics.model import Change, Finding
@@ -27,6 +28,7 @@ class OptionGroup(Struct, frozen=True, forbid_unknown_fields=True):
     errors: tuple[str, ...] = ()
     rules: tuple[str, ...] = ()
     aspects: tuple[Aspect, ...] = ()
+    absent: dict[str, str] = {}
     is_shared: bool = False
     amounts: tuple[str, ...] = ()
     needs: Literal["", "less", "more"] = ""
@@ -72,6 +74,12 @@ def is_beside_failure(options: Sequence[str], failures: Sequence[Finding], outag
     return bool(options and groups) and _fit_of_groups(options, groups) is EditFit.NONE
 
 
+def can_rest_on_volumes(failures: Sequence[Finding]) -> bool:
+    """Return whether failures can be due to a storage, because their errors point there or to nothing in particular."""
+    groups = _groups_of(failures, Aspect.OTHER)
+    return not groups or OPTION_GROUPS["volumes"] in groups
+
+
 def is_made_by(change: Change, edit: Action) -> bool:
     """Return whether an edit set the new value of a change. Its further lines show the old one."""
     return change == edit.change or any(line in edit.evidence for line in change.evidence[:1])
@@ -80,15 +88,34 @@ def is_made_by(change: Change, edit: Action) -> bool:
 def is_against_error(
     options: Sequence[str], changes: Sequence[Change], failures: Sequence[Finding], guest: str
 ) -> bool:
-    """Return whether an edit concerns another volume than the missing one, or moves an amount the wrong way."""
+    """Return whether an edit keeps what was missing, concerns something else, or moves an amount the wrong way."""
     own = [failure for failure in failures if guest in failure.guests and not failure.is_node_end]
     answered = _last_refusal(own) or own
+    if options and _keeps_what_was_lacking(options, changes, answered):
+        return True
     missing = find_in_errors(answered, "volume-missing", "volume")
     if missing and options:
         return not any(_can_detach(volume, options, changes) for volume in missing)
     groups = _groups_of(answered, Aspect.OTHER)
     helps = [_has_helped(change, group) for group in groups for change in changes if change.key in group.amounts]
     return bool(helps) and not any(helps) and len(changes) == len(options)
+
+
+def _keeps_what_was_lacking(options: Sequence[str], changes: Sequence[Change], failures: Sequence[Finding]) -> bool:
+    """Return whether each edited option that can refer to an absent object still does."""
+    for group in OPTION_GROUPS.values():
+        names = {name for error, field in group.absent.items() for name in find_in_errors(failures, error, field)}
+        edited = {option for option in options if group.has_any([option])}
+        keeping = {change.key for change in changes if any(_still_names(change, name) for name in names)}
+        if edited and edited <= keeping:
+            return True
+    return False
+
+
+def _still_names(change: Change, name: str) -> bool:
+    """Return whether the new value of an option refers to an object."""
+    terms = terms_in(name)
+    return bool(terms) and terms <= terms_in(change.new)
 
 
 def _can_detach(volume: str, options: Sequence[str], changes: Sequence[Change]) -> bool:
