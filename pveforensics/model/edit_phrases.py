@@ -27,7 +27,6 @@ class PhraseForm(Struct, frozen=True, forbid_unknown_fields=True):
     example: tuple[str, str, str, str]
     kind: str = "guest"
     old: str = ".*"
-    verb_as_cause: str = ""
 
 
 class EditPhrase(Struct, frozen=True):
@@ -50,8 +49,8 @@ def phrase_forms() -> tuple[PhraseForm, ...]:
     return convert(read_table(__file__, "edit_phrases.toml")["phrase"], tuple[PhraseForm, ...])
 
 
-def phrase_of(change: Change, *, is_cause: bool = False) -> EditPhrase | None:
-    """Return the phrase for the change of a setting, if the table has one. `is_cause` says that its value did harm."""
+def phrase_of(change: Change) -> EditPhrase | None:
+    """Return the phrase for the change of a setting, if the table has one."""
     if not change.key or WITHHELD in change.old + change.new:
         return None
     old, new = _differing_properties(change)
@@ -64,7 +63,7 @@ def phrase_of(change: Change, *, is_cause: bool = False) -> EditPhrase | None:
             nic = "the NIC" if change.key == "net0" else f"NIC {change.key}"
             values = {"owner": _OWNER, "option": change.key, "nic": nic, **before.groupdict(), **after.groupdict()}
             verb, thing, rest = (template.format_map(values) for template in form.says)
-            return EditPhrase(form.verb_as_cause if is_cause and form.verb_as_cause else verb, thing, rest)
+            return EditPhrase(verb, thing, rest)
     return None
 
 

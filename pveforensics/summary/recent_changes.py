@@ -152,15 +152,14 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
         is_suspect = not touching[0].change.has_unknown_content
         return f"A candidate cause is that {_describe_change(logs, equal)}." if is_suspect else ""
     cause = touching[0].change
-    deed = _describe_edit(incident, cause) or f"{cause.what}{_name_author(cause)}"
+    deed = _describe_edit(cause) or f"{cause.what}{_name_author(cause)}"
     where = "" if cause.guest else _name_nodes(logs, equal)
     return f"The failure was {hedge}triggered{_name_time(equal)}, when {deed}{where}."
 
 
-def _describe_edit(incident: AssessedIncident, cause: Change, *, names_owner: bool = True) -> str:
+def _describe_edit(cause: Change, *, names_owner: bool = True) -> str:
     """Return the clause in which an administrator would put the edit behind a failure, or an empty string."""
-    is_proven = incident.trigger is None or incident.trigger.is_certain
-    phrase = phrase_of(cause, is_cause=is_proven)
+    phrase = phrase_of(cause)
     return describe_setting(cause, phrase, names_owner=names_owner) if phrase else ""
 
 
@@ -169,7 +168,7 @@ def name_cause_briefly(incident: AssessedIncident) -> str:
     for candidate in incident.changes:
         if candidate.failure.id == incident.cause.finding.id and candidate.role is ChangeRole.CAUSE:
             hedge = " (likely)" if _is_only_likely(incident) else ""
-            edit = _describe_edit(incident, replace(candidate.change, actor=None))
+            edit = _describe_edit(replace(candidate.change, actor=None))
             return as_sentence((edit or candidate.change.what) + hedge)
     return ""
 
@@ -184,7 +183,7 @@ def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterat
         return
     at, change = causes[0].at, causes[0].change
     is_owner_named = incident.view.head.guests == (change.guest,)
-    clause = _describe_edit(incident, change, names_owner=not is_owner_named) or _describe_option(causes[0])
+    clause = _describe_edit(change, names_owner=not is_owner_named) or _describe_option(causes[0])
     clause = clause if change.actor else as_sentence(clause).removesuffix(".")
     if change.is_time_exact:
         yield Phrase(f" {clause}"), *(part for part in times.at("at", at) if not part.quiet), Phrase(".")

@@ -6,7 +6,12 @@ from pveforensics.model.action_wording import describe_actions, describe_setting
 from pveforensics.model.changes import Change, ValueSource
 from pveforensics.model.edit_phrases import phrase_forms, phrase_of
 
-SUBJECTS = {"guest": "guest:vm:100", "storage": "storage:nas", "interface": "interface:vmbr0"}
+SUBJECTS = {
+    "guest": "guest:vm:100",
+    "storage": "storage:nas",
+    "interface": "interface:vmbr0",
+    "firewall": "firewall:cluster",
+}
 NIC = "virtio=BC:24:11:00:00:01"
 
 
@@ -58,5 +63,18 @@ def test_the_cause_names_the_missing_bridge_and_no_mac_address(option, nic):
     log.update(900, 100, f"-{option} {NIC},bridge=vmbr0")
     log.task(960, "qmstart", 100)
     cause = leading_incident(log.analyze()).cause
-    assert f"ada@pve moved {nic} of VM 100 to bridge dmz7" in cause.origin
+    assert f"ada@pve connected {nic} of VM 100 to bridge dmz7" in cause.origin
     assert NIC not in cause.text + cause.brief
+
+
+@pytest.mark.parametrize(("earlier", "verb"), [("net0", "connected"), ("net3", "moved")])
+def test_a_nic_is_moved_only_if_its_earlier_bridge_is_known(earlier, verb):
+    log = RepairLog()
+    log.update(10, 100, f"-{earlier} e1000,bridge=vmbr0")
+    log.task(20, "qmstart", 100)
+    log.task(90, "qmshutdown", 100)
+    log.update(100, 100, "-net3 e1000,bridge=lab4")
+    log.task(200, "qmstart", 100, status="bridge 'lab4' does not exist")
+    log.update(900, 100, "-delete net3")
+    log.task(960, "qmstart", 100)
+    assert f"ada@pve {verb} NIC net3" in leading_incident(log.analyze()).cause.origin
