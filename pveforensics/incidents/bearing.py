@@ -28,7 +28,7 @@ from pveforensics.incidents.causes.prerequisites import (
 )
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, runs_twice
-from pveforensics.incidents.option_effects import is_held_by_others
+from pveforensics.incidents.option_effects import can_rest_on_volumes, is_held_by_others
 from pveforensics.model import Criticality, FailureHarm, Finding, History
 from pveforensics.model.actions import HA_STACK, QUORUM, START_AT_BOOT, TRUSTED_KEYS, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -191,13 +191,20 @@ class BearingTest:
         resource = action.resource
         if resource is None or resource.node not in ("", *self.nodes):
             return False
-        if name_thing(str(resource)) in self._things:
+        if name_thing(str(resource)) in self._things or self._is_on_needed_mount(action):
             return True
         path = PurePosixPath(resource.name)
         is_certificate = path.stem in _WEB_CERTIFICATES and path.parent.name in self.nodes
         is_needed = f"path:{path}" in self._things or (is_certificate and "service:pveproxy" in self._things)
         is_parent = action.is_deletion and any(thing.startswith(f"path:{path}/") for thing in self._things)
         return resource.kind in _FILE_KINDS and (is_needed or is_parent)
+
+    def _is_on_needed_mount(self, action: Action) -> bool:
+        """Return whether a command names the mount point of a file system that the failures need."""
+        resource = action.resource
+        if resource is None or resource.kind not in _FILE_KINDS or not action.command:
+            return False
+        return f"{ResourceKind.MOUNT}:{resource.name}" in self._things and can_rest_on_volumes(self.failures)
 
     def can_involve(self, guest: str) -> bool:
         """Return whether a guest can have caused the failures, or have held a device or the memory that was needed."""
@@ -256,7 +263,13 @@ class BearingTest:
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
         is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
-        return is_needed or self._is_of_failed_kind(action)
+        return is_needed or self.has_closed_firewall(action) or self._is_of_failed_kind(action)
+
+    def has_closed_firewall(self, action: Action) -> bool:
+        """Return whether somebody made the very edit of a firewall with which one of the failures begins."""
+        if action.change is None or not action.change.is_about("firewall") or not action.author:
+            return False
+        return any(line in action.evidence for failure in self.failures for line in failure.evidence[:1])
 
     def _concerns_other_guests(self, action: Action) -> bool:
         """Return whether work on a guest freed what was lacking, deleted a named volume or changed a startup delay."""
@@ -393,6 +406,9 @@ class BearingTest:
     def _quoted_paths(self) -> list[list[str]]:
         """The components of the paths and volumes in the errors, without the names of their storages."""
         names = {term.rpartition(":")[2].rstrip("/") for term in self._terms}
+        # Btrfs keeps a raw image as the file disk.raw in a directory that has the name of the volume.
+        directories = {name.removesuffix(".raw") for name in names if name.endswith(".raw") and vmids_in([name])}
+        names.update(directories, (f"{directory}/disk.raw" for directory in directories))
         return [name.split("/") for name in names if "/" in name or vmids_in([name])]
 
     @cached_property

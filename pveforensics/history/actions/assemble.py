@@ -95,7 +95,7 @@ def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action
     """Return the actions of all nodes in order of time."""
     operations = OperationTraces(view)
     others = (trace for source in SOURCES for trace in source(view) if not operations.replaces(trace))
-    traces = [*operations.traces, *edits.with_phrases(others, changes), *edits.actions_of_changes(changes)]
+    traces = [*operations.traces, *edits.with_phrases(others, changes), *edits.actions_of_changes(view, changes)]
     collected_us = _end_of_collection_us(view)
     traces = [trace for trace in traces if trace.at.us <= collected_us]
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
@@ -114,6 +114,14 @@ def _end_of_collection_us(view: TimelineIndex) -> int:
 def _latest_us(trace: Action) -> int:
     """Return the latest time of a trace. The times of files are rounded down to the second."""
     return trace.at.us + SECOND - 1 if trace.trace is ActionTrace.FILE_TIME else trace.at.us
+
+
+def _earliest_us(trace: Action) -> int:
+    """Return the earliest time of a trace. The recorder sees an edit only with its next poll."""
+    change = trace.change
+    if change is None or change.after is None or change.is_time_exact:
+        return trace.at.us
+    return change.after.us if change.is_closely_dated else trace.at.us
 
 
 def _join_traces(traces: Iterable[Action], operations: OperationTraces) -> Iterator[Action]:
@@ -185,7 +193,7 @@ def _continues(chain: Sequence[Action], trace: Action) -> bool:
     first, last = chain[0], chain[-1]
     is_save_of_edit = trace.trace is ActionTrace.FILE_TIME and last.verb in _EDITS
     delay_us = _SAME_EDIT_US if is_save_of_edit else _DELAYS_US[trace.trace]
-    if trace.at.us - last.last_us > delay_us or trace.actor not in (*_EXECUTORS, first.actor):
+    if _earliest_us(trace) - last.last_us > delay_us or trace.actor not in (*_EXECUTORS, first.actor):
         return False
     if trace.trace is ActionTrace.FILE_TIME:
         return _has_saved(last, trace)

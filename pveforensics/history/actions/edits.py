@@ -12,6 +12,7 @@ from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.id_maps import find_removed_id_map
 from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
 from pveforensics.history.changes.edits import LABEL_KEYS
+from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import NodeTask, all_tasks
 from pveforensics.history.operations.logged_tasks import CHANNELS
@@ -29,6 +30,7 @@ from pveforensics.model.change_wording import word_edit
 from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase, phrase_of
+from pveforensics.model.wording import guest_label
 from pveforensics.setup.versions.file_times import manifests_with_times
 from pveforensics.timebase import HOUR, SECOND, Instant
 
@@ -213,12 +215,12 @@ def _was_moved_then(view: TimelineIndex, guest: str, at: Instant) -> bool:
     return any(-SECOND <= moved.us - at.us <= 12 * SECOND for moved, _ in moves)
 
 
-def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
+def actions_of_changes(view: TimelineIndex, changes: Iterable[Change]) -> Iterator[Action]:
     """Yield the dated changes of settings, files and packages. Tasks and commands have their own sources."""
     for change in changes:
         kind = _KINDS_OF_SUBJECTS.get(change.subject_kind)
         name = change.name
-        if kind is None and change.file:
+        if (kind is None or _is_of_guest_firewall(change)) and change.file:
             kind, name = ResourceKind.FILE, change.file
         if change.at is None or kind is None or not _is_only_trace(change):
             continue
@@ -228,7 +230,20 @@ def actions_of_changes(changes: Iterable[Change]) -> Iterator[Action]:
         )
         action = replace(action, actor=change.actor or "", change=change, is_routine=change.topic == "routine")
         action = replace(action, operands=(name,) if kind is ResourceKind.DATASET else ())
-        yield _with_values(action, change)
+        yield _with_owner_of_firewall(view, _with_values(action, change), change)
+
+
+def _is_of_guest_firewall(change: Change) -> bool:
+    """Return whether a change is one of the firewall of a guest. Requests and commands name only its file."""
+    return change.is_about("firewall") and change.name.isdecimal()
+
+
+def _with_owner_of_firewall(view: TimelineIndex, edit: Action, change: Change) -> Action:
+    """Return the edit of a guest's firewall in words that name the guest instead of the file."""
+    if edit.phrase is None or not _is_of_guest_firewall(change):
+        return edit
+    owner = f"the firewall of {guest_label(name_guest(view, change.name))}"
+    return replace(edit, phrase=EditPhrase(edit.phrase.verb, *edit.phrase.words_for(owner)))
 
 
 def _is_only_trace(change: Change) -> bool:

@@ -167,7 +167,7 @@ class _TriggerSearch:
 
     def _as_trigger(self, action: Action, bearing: Bearing) -> Iterator[Trigger]:
         is_untried = not self._has_started_since(action)
-        if is_untried and self._has_taken_away(action):
+        if self._test.has_closed_firewall(action) or (is_untried and self._has_taken_away(action)):
             yield Trigger(action, is_certain=True)
         elif self._has_interrupted(action, bearing):
             is_immediate = self._failed_us - action.at.us <= _IMMEDIATE_US
