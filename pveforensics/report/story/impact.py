@@ -10,7 +10,7 @@ from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.data_loss import describe_data_loss, has_lost_data
-from pveforensics.report.impact_table import duration_text, impact_cells
+from pveforensics.report.impact_table import UNKNOWN, duration_text, impact_cells
 from pveforensics.report.phrases import known_times
 from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
@@ -75,6 +75,7 @@ def _store_row(view: Viewpoint, cells: UnavailableCells) -> schema.StoryImpact:
 def _last_backup(view: Viewpoint, cells: UnavailableCells) -> str:
     """Return the last backup of the guests in a row that lost data. A row of several guests names them."""
     losses = [impact_cells(row) for row in view.impact if row.guest in cells.subjects and has_lost_data(row)]
+    losses = [loss for loss in losses if loss.last_backup != UNKNOWN]
     if len(cells.subjects) == 1:
         return losses[0].last_backup if losses else ""
     return "; ".join(f"{loss.guest}: {loss.last_backup}" for loss in losses[:_MOST_NAMED_GUESTS])

@@ -3,7 +3,17 @@
 import re
 from html.parser import HTMLParser
 
-_PREFIXES = {"h1": "# ", "h2": "## ", "h3": "### ", "li": "- ", "summary": "[folded] ", "tr": "", "p": "", "pre": ""}
+_PREFIXES = {
+    "h1": "# ",
+    "h2": "## ",
+    "h3": "### ",
+    "li": "- ",
+    "summary": "[folded] ",
+    "tr": "",
+    "p": "",
+    "pre": "",
+    "figure": "",
+}
 _UNSEEN = ("head", "script", "template", "button", "svg", "thead", "footer")
 """The footer changes with each version."""
 _EMPTY = ("br", "input", "meta")
