@@ -28,7 +28,7 @@ def tell_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     own = [step for step in view.incident.response if view.concerns_reader(step.text, step.evidence)]
     # The events have the retries of HA and systemd, and the table has the starts that follow from a boot.
     deeds = [step for step in own if is_credited(step) or not step.automatic]
-    if not view.is_failure:
+    if view.is_requested_stop:
         deeds = list(filter(is_credited, deeds))  # Without a fault, other work on a stopped guest was no attempt.
     last_repair = next(filter(is_credited, reversed(deeds)), None)
     notable = [step for step in deeds if not step.routine or step in (last_repair, deeds[-1])]
