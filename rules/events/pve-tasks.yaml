@@ -33,7 +33,8 @@
 - id: task-listed-success
   kind: task.listed_success
   says: The task list of the web interface shows a successful task of a guest.
-  match: '(?:^|\s)(?:(?P<gtype>VM|CT)|VM/CT|HA) (?P<vmid>[0-9]{3,9}) - (?P<action>[^\W\d]\w*)  OK$'
+  # With short repetitions, the scan searches for "VM 100 - ". With {3,9}, it would examine every line that has "VM 100".
+  match: '(?:^|\s)(?:(?P<gtype>VM|CT)|VM/CT|HA) (?P<vmid>[0-9]{3}[0-9]{0,3}[0-9]{0,3}) - (?P<action>[^\W\d]\w*)  OK$'
   versions: PVE 4-9
   source: 'proxmox/pve-manager:www/manager6/dc/Tasks.js'
   severity: info
