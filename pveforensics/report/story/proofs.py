@@ -159,7 +159,9 @@ def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, rec
     ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == recovery.us)
     steps: list[_Step] = [*report.timelines[incident.incident], *incident.response]
     at_recovery = (step for step in steps if time_us(step.at) == recovery.us)
-    lines = (*reversed(_lines_of(report, ended)), *_lines_of(report, at_recovery))
+    # A link comes up just before quorum returns, so the line that dates the recovery goes first.
+    of_steps = sorted(_lines_of(report, at_recovery), key=lambda line: common_time_us(report, line) != recovery.us)
+    lines = (*reversed(_lines_of(report, ended)), *of_steps)
     return [line for line in lines if _is_at(line, recovery.us, report)]
 
 
