@@ -50,12 +50,16 @@ def _tell_events(
 
 
 def _tell_stored_origin(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield where a fault came from, which an earlier release stored only with the cause and not in the narrative."""
+    """Yield where a fault came from, which an earlier release stored only with the cause and not in the narrative.
+
+    The oldest reports have no conclusion and no origin, but only the short form of the cause.
+    """
     cause = view.incident.cause
     is_open = view.is_failure and view.id not in view.report.stated_causes
-    if view.report.doc.stories is None and is_open and cause.origin and cause.origin != cause.change:
+    origin = cause.brief if cause.conclusion is None else cause.origin
+    if view.report.doc.stories is None and is_open and origin and origin != cause.change:
         lines = view.proof_of([cause.finding])
-        yield state(StoryPart.EVENTS, StatementKind.CAUSE, _basis_of(cause.confidence), cause.origin, lines)
+        yield state(StoryPart.EVENTS, StatementKind.CAUSE, _basis_of(cause.confidence), origin, lines)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:

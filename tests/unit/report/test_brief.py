@@ -260,4 +260,5 @@ def test_a_report_of_an_earlier_release_has_the_short_form_of_its_cause():
         replace(incident, cause=replace(incident.cause, brief="The cable was cut.", conclusion=None))
         for incident in document.summary.incidents
     ]
-    assert "The cable was cut." in brief_html(replace(document, summary=replace(document.summary, incidents=stored)))
+    earlier = replace(document, summary=replace(document.summary, incidents=stored), stories=None)
+    assert "The cable was cut." in brief_html(earlier)
