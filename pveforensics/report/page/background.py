@@ -22,13 +22,17 @@ def describe_background(report: ToldReport, incident: str) -> Iterator[Row]:
         yield Row("Impact level:", f"{capitalize(summary.impact_level)}. {summary.impact_reason}", near=near)
     for lead in summary.leads if summary else ():
         yield Row(f"{LEADS}:", lead.text, lines=lead.evidence, near=near)
+    # Only the stories of users' rules have details.
     narrative = summary.narrative if summary and report.doc.stories is not None else ()
     for detail in (sentence for sentence in narrative if sentence.topic == NarrativeTopic.DETAIL):
-        yield Row(
-            "Detail:", detail.text, lines=detail.evidence, near=near
-        )  # Only the stories of users' rules have any.
-    if incident != report.lead_id:
-        return
+        yield Row("Detail:", detail.text, lines=detail.evidence, near=near)
+    if incident == report.lead_id:
+        yield from _describe_leading(report, incident)
+
+
+def _describe_leading(report: ToldReport, incident: str) -> Iterator[Row]:
+    """Yield what only the leading incident has: the other key facts, and the prevention that is already done."""
+    summary = report.summaries.get(incident)
     in_story = select_facts(Viewpoint(report, summary, report.focus))
     for fact in report.summary.facts:
         if fact not in in_story and fact.topic not in _TOLD_BY_STORY:

@@ -34,8 +34,8 @@ def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequenc
     lines += (line for line in _tell_later(view, clock) if line.incident not in named)
     repairs = {hazard.incident: hazard.repair for hazard in reversed(hazards)}
     linked = [replace(line, repair=repairs.get(line.incident, "")) for line in lines]
-    told = {line.repair for line in linked}
-    return [*linked, *(hazard for hazard in hazards if not (hazard.repair and hazard.repair in told))]
+    linked_repairs = {line.repair for line in linked}
+    return [*linked, *(hazard for hazard in hazards if not (hazard.repair and hazard.repair in linked_repairs))]
 
 
 def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, text: str) -> schema.StoryStatement:
