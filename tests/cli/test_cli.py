@@ -211,7 +211,7 @@ def test_help_has_a_short_name_and_no_command_at_all_shows_it(tmp_path):
         assert run(*call, cwd=tmp_path).returncode == 0
     done = run(cwd=tmp_path)
     assert done.returncode == 2
-    assert "Commands:" in done.stderr
+    assert "Common commands:" in done.stderr
 
 
 @pytest.mark.parametrize(

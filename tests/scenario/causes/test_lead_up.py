@@ -132,7 +132,7 @@ def test_a_guest_is_named_if_it_accounts_for_most_of_a_rise(tmp_path, share, is_
     bundle.write_bytes(tarball(files))
     case = pveforensics.analyze(bundle)
     text = case.document.metrics[0].text
-    assert text.partition(" %")[0] in case.to_markdown()
+    assert text.partition(" %")[0] in case.to_html()
     assert re.match("Memory.*gamma.*61 %.*99 %", text)
     assert ("VM 105" in text) is is_named
 

@@ -15,6 +15,7 @@ from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.story.compose import tell_report
 from pveforensics.report.terminal import answer_sections
+from pveforensics.report.text_reading import TextReading
 from pveforensics.rulepack import load_pack
 
 MEMBERS = {"birch": 1, "cedar": 2, "maple": 3}
@@ -55,8 +56,8 @@ def case_of(tmp_path, pack):
 
 def opening_of(case):
     """Return what the terminal shows before the steps."""
-    sections = answer_sections(tell_report(make_document(case)), 200)
-    return " ".join(" ".join((*sections.opening, sections.story)).split())
+    sections = answer_sections(TextReading(tell_report(make_document(case))), 200)
+    return " ".join(" ".join((*sections.opening, sections.events)).split())
 
 
 def lost(number, others, ring, *, link="02:10:00", formed="02:10:05"):

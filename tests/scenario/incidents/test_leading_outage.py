@@ -140,7 +140,7 @@ def test_the_metrics_show_whether_a_guest_had_run(analyze, first, last, leader):
 )
 def test_only_a_spare_storage_that_never_worked_is_no_outage(analyze, storage, first, status):
     case = analyze(*offline(storage, first))
-    assert (brief_of(case).status, case.summary.status) == (status, "ongoing")
+    assert (brief_of(case).story.outcome.status, case.summary.status) == (status, "ongoing")
     assert storage in case.summary.headline
 
 
@@ -227,7 +227,7 @@ def test_an_undated_state_of_a_running_guest_gives_way_but_stays_in_the_brief(an
     }
     case = analyze(*rows, more_files=files)
     assert main_failure(case).guests == (leader,)
-    assert ("CT 200" in brief_of(case).other_matters) == bool(rows)
+    assert ("CT 200" in text_of(brief_of(case).other_matters)) == bool(rows)
 
 
 def test_a_storage_that_was_measured_before_the_only_boot_had_worked(analyze):
@@ -237,7 +237,7 @@ def test_a_storage_that_was_measured_before_the_only_boot_had_worked(analyze):
         for second in range(begin_s - 600, begin_s - 120, 10)
     )
     files = {f"alpha/var/lib/rrdcached/journal/rrd.journal.{begin_s - 600}.000001": "".join(updates)}
-    assert brief_of(analyze(*offline("vault", 20), more_files=files)).status == "ongoing"
+    assert brief_of(analyze(*offline("vault", 20), more_files=files)).story.outcome.status == "ongoing"
 
 
 def test_a_guest_that_does_not_return_from_a_crash_belongs_to_it(analyze):

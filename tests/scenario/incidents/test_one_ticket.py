@@ -23,6 +23,7 @@ from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
 from pveforensics.incidents.selection import find_incident_at
+from pveforensics.report.html import report_html
 from pveforensics.report.incidents import at_option
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer
@@ -349,7 +350,9 @@ def test_a_full_terminal_keeps_the_time_of_each_known_problem(name):
 def test_planned_downtime_is_stated_without_a_level_that_denies_it():
     report = ToldReport(make_document(recording_case("routed-nat")))
     assert report.summary.impact_level == "none"
-    assert report.describe_rating() == report.summary.impact_reason != ""
+    story = " ".join(statement.text for statement in report.story.statements)
+    assert "6 guests were down for 2 to 4 min." in story
+    assert "Impact level" not in report_html(report)
 
 
 @pytest.mark.parametrize("has_result", [True, False])

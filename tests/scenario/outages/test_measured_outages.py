@@ -1,8 +1,10 @@
 """The table of outages and the leading incident agree with what a probe measured from outside the nodes."""
 
+import re
+
 import pytest
 from drill.scoring import timing
-from support.checks.case_facts import leading_incident, leading_rows
+from support.checks.case_facts import leading_rows
 from support.checks.invariants import find_contradictions
 from support.recordings.measured_recordings import EPISODES
 from support.shared_cases import recording_case
@@ -69,9 +71,9 @@ def test_the_terminal_lists_what_was_unavailable():
 def test_the_page_says_once_what_ended_the_outage_and_that_its_cause_is_open():
     document = make_document(recording_case("pvestatd-hangs"))
     first_screen = report_html(document).partition(">Timeline<")[0]
-    opening = " ".join(leading_incident(document).resolution.split()[:4])
-    assert first_screen.count(opening) == 1
-    assert "unknown" in {sentence.role for sentence in document.summary.narrative}
+    text = re.sub(r"<[^>]+>", "", first_screen.partition("<h1")[2])
+    assert text.count("pvestatd was restarted on hv1") == 1
+    assert text.lower().count("why pvestatd hung") == 1
 
 
 def test_a_headline_gives_the_duration_once():

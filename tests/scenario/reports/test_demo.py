@@ -28,7 +28,7 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
         "gamma lost quorum",
         "gamma was reset by its watchdog",
         "VM 105 was started on alpha",
-        "gamma had quorum again",
+        "gamma was back in the cluster with quorum",
     ]
     sentences = [sentence["text"] for sentence in report["summary"]["narrative"]]
     assert sentences[0] == "At 2026-03-14 01:11:13 UTC, NIC eno1 on gamma lost its link."

@@ -44,9 +44,11 @@ EFFECTS = (
 RECOVERIES = (
     Wording("Also in these logs", "cluster-faults-repaired"),
     Wording("has been up again since", "reverse-proxy"),
+    Wording("likely fixed when /etc/hosts was changed", "hosts-entry-restored"),
+    Wording("likely fixed when /etc/network/interfaces was changed", "wrong-bridge-port-corrected"),
 )
 BESIDE_LONG_REPAIRS = (
-    Wording("was interrupted", "backup-lock-removed", ("busy-snapshot-unlocked",)),
+    Wording("an interrupted backup task", "backup-lock-removed", ("busy-snapshot-unlocked",)),
     Wording("VM 100", "new-router"),
     Wording("may be affected too", "new-router"),
     Wording("/etc/resolv.conf", "new-router"),
@@ -62,12 +64,9 @@ ADVICE = (
     Wording("Check the cable", "collected-before-fence", ("two-nodes-shut-down",)),
 )
 OUTSIDE_OF_THE_STORY = (
-    Wording("enabled by default", "no-kvm"),
     Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
-    Wording("/etc/hosts now has a correct entry", "hosts-entry-restored"),
     Wording("Shut down the guests of pve1 yourself", "iso-ejected-after-startall"),
     Wording("Service was restored", "power-cut", ("restored-guest-replica-renamed",)),
-    Wording("had an uplink again by", "wrong-bridge-port-corrected"),
 )
 
 

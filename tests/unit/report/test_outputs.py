@@ -14,6 +14,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.terminal import terminal_summary
+from pveforensics.summary.rounding import round_durations
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
 
@@ -41,7 +42,9 @@ def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     plain = re.sub(r"\\(.)", r"\1", markdown_summary(report).partition("\n\n")[0].replace("**", ""))
     assert plain == sentence
     heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)</h1>", report_html(report), re.DOTALL)[1])
-    assert " ".join(sentence.replace("&", "&amp;").split()).startswith(" ".join(heading.split()))
+    # Scripts compare the first paragraph of a summary with the JSON report, so only the page rounds its durations.
+    on_page = sentence if report.story.shows_seconds else round_durations(sentence)
+    assert " ".join(on_page.replace("&", "&amp;").split()).startswith(" ".join(heading.split()))
 
 
 @pytest.mark.parametrize("is_damaged", [True, False])

@@ -120,9 +120,15 @@ def test_an_alternative_has_its_steps_only_in_the_long_forms() -> None:
 def test_a_document_has_each_step_once() -> None:
     document, comparison = report(FIRST, SECOND), Comparison(repairs=[FIRST, SECOND])
     pages = map(visible, (report_html(document), compare_html(comparison)))
-    for text in (*pages, postmortem_markdown(document), compare_markdown(comparison)):
+    for text in (*pages, compare_markdown(comparison)):
         assert counts(text, FIRST) == counts(text, SECOND) == {1}
         assert "A copy" not in text
+
+
+def test_the_post_mortem_draft_has_only_the_repair_of_its_story() -> None:
+    text = postmortem_markdown(report(FIRST, SECOND))
+    assert (counts(text, FIRST), counts(text, SECOND)) == ({1}, {0})
+    assert "A copy" not in text
 
 
 @pytest.mark.parametrize("write", [markdown_summary, jira_summary])

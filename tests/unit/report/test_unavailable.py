@@ -85,8 +85,6 @@ def test_a_planned_stop_before_an_outage_is_not_added_to_it():
     assert [(row.subjects, row.is_planned, row.duration) for row in rows] == [(guests, False, "9 min")]
 
 
-def test_the_released_keyword_for_a_doubtful_stop_still_works():
+def test_a_doubtful_stop_is_not_called_planned():
     stops = [outage("vm:100", "10:00", "11:00", effect="down", planned=True)]
-    (row,) = table_of(stops, may_be_mistake=True)
-    assert row.effect == table_of(stops, is_planned_work=False)[0].effect != table_of(stops)[0].effect
-    assert write_rows(row.totals, may_be_mistake=True)[0].effect == row.effect
+    assert table_of(stops, is_planned_work=False)[0].effect != table_of(stops)[0].effect

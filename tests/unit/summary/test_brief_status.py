@@ -8,9 +8,8 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.model import Headline
-from pveforensics.report.impact_table import filled_columns, impact_cells
-from pveforensics.report.overview import overview_lines
 from pveforensics.report.story.compose import tell_report
+from pveforensics.report.story.reading import TeamReading
 from pveforensics.summary.assemble import add_summary
 
 HOMES = {"vm:101": "alpha", "vm:102": "beta", "vm:103": "gamma"}
@@ -77,13 +76,14 @@ def test_the_headline_has_a_name_that_is_useful_and_fits(name, label):
 
 
 def test_the_rest_of_the_first_screen_does_not_retell_the_leading_incident():
-    report = tell_report(make_document(recording_case("qemu-process-killed")))
-    assert report.status_heading(report.clock) == "Ongoing at 10:07 CET."
-    assert report.impact_line == "Impact: critical."
-    assert overview_lines(report, 5)[0].startswith("Earlier, at about 10:01, all 3 nodes were reset")
-    cells = [impact_cells(row) for row in report.lead_impact]
-    assert [row.last_backup for row in cells] == ["No backup job"]
-    assert "data_loss" not in filled_columns(cells)
+    reading = TeamReading(tell_report(make_document(recording_case("qemu-process-killed"))))
+    assert reading.status().startswith("Ongoing")
+    assert [state.text for state in reading.state] == ["All 3 nodes are online, and 7 of 8 guests are running."]
+    (earlier,) = reading.other_matters
+    assert "All 3 nodes were reset" in earlier.text
+    assert "VM 103" not in earlier.text
+    assert [row.what for row in reading.rows] == ["VM 103 (fileserver)"]
+    assert "last_backup" not in reading.columns
 
 
 def test_the_invariant_finds_a_column_of_only_unknown():
