@@ -12,9 +12,9 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 _LABELS = {
     ProvenClaim.CAUSE.value: "Evidence of how it began",
     ProvenClaim.FAILURE.value: "Evidence of the failure",
-    ProvenClaim.SIGN.value: "Evidence of the failure",
+    ProvenClaim.SIGN.value: "Indirect evidence of the failure",
 }
-_OF_HEADLINE = "Evidence of the headline"
+_OF_HEADLINE = "First line that the summary cites"
 
 
 class LogFocus(NamedTuple):

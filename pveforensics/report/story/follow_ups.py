@@ -13,7 +13,7 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import lower_first
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.story.narration import select_questions
-from pveforensics.report.story.repair import StoryRepair, command_of
+from pveforensics.report.story.repair import START_IF_WANTED, StoryRepair, command_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.what_to_do import AdvisedAction, action_of
@@ -25,7 +25,6 @@ _FIX_OF_START_ERROR = "guest-start-error"
 _OFFLINE_STORAGE = "storage-offline"
 _REPAIRS_BEFORE_STARTS = ("services-down", "requirement-mount")
 _START_AT_BOOT = "leftover-no-autostart"
-_START_IF_WANTED = "guest-left-stopped"
 
 
 class FollowUp(NamedTuple):
@@ -144,7 +143,8 @@ def _find_candidates(
     # Only the leading incident has steps on the first screen.
     is_lead = incident.incident == report.lead_id
     prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]
-    repairs = _find_repairs(report, findings | _find_other_spare_storages(report, incident))
+    related = _find_other_spare_storages(report, incident) | _find_leftovers_of_guests(report, incident)
+    repairs = _find_repairs(report, findings | related)
     measures = report.doc.prevention_done if incident.status != Status.ONGOING else ()
     done = [measure.text for measure in measures if measure.incident == incident.incident]
     return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _tests(incident, own, is_open=is_open)
@@ -153,6 +153,15 @@ def _find_candidates(
 def _find_repairs(report: ReportContent, findings: set[str]) -> list[schema.Repair]:
     planned = (repair for repair in report.doc.repairs or () if not repair.alternative_to)
     return [repair for repair in planned if not findings.isdisjoint(repair.findings)]
+
+
+def _find_leftovers_of_guests(report: ReportContent, incident: schema.IncidentSummary) -> set[str]:
+    """Return the findings of what was left switched off for an affected guest, if no incident claims them."""
+    affected = {row.subject for row in report.outages_of(incident.incident)}
+    leftovers = (repair for repair in report.doc.repairs or () if repair.stage == RepairStage.LEFTOVERS)
+    unclaimed = (repair for repair in leftovers if len(repair.findings) == 1)
+    findings = report.look_up([repair.findings[0] for repair in unclaimed])
+    return {finding.id for finding in findings if not affected.isdisjoint(finding.guests)}
 
 
 def _find_other_spare_storages(report: ReportContent, incident: schema.IncidentSummary) -> set[str]:
@@ -190,7 +199,7 @@ def _without_implied_starts(repairs: Iterable[schema.Repair]) -> Iterator[schema
     for repair in repairs:
         if repair.stage == RepairStage.STORAGE:
             on_repaired_storage.update(repair.guests)
-        if repair.procedure != _START_IF_WANTED or not on_repaired_storage.issuperset(repair.guests):
+        if repair.procedure != START_IF_WANTED or not on_repaired_storage.issuperset(repair.guests):
             yield repair
 
 

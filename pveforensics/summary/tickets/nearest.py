@@ -26,8 +26,7 @@ def describe_nearest_outages(logs: LogContext, lead: AssessedIncident, table: Se
     if not nearest:
         return None
     first, *rest = (_describe_row(row, row.start) for row in nearest if row.start)
-    advice = "If one of these is meant, correct the subject, the time or its time zone."
-    return KeyFact("nearest_outages", first, " ".join((*rest, advice)))
+    return KeyFact("nearest_outages", first, " ".join(rest))
 
 
 def _distance_us(row: OutageRow, match: TicketMatch, now_us: int) -> tuple[int, int]:
