@@ -127,6 +127,7 @@ def _network_restarts(view: TimelineIndex, node: str) -> Iterator[Change]:
     """Yield each time that the network of a running node was taken down.
 
     `ifdown` logs nothing, but its hook makes chrony mark the time servers that have lost their route as offline.
+    A change of the node's address has the same effect.
     """
     reported_us = 0
     for at, event in view.dated_events(node, "service.started", "time.source"):
@@ -134,7 +135,8 @@ def _network_restarts(view: TimelineIndex, node: str) -> Iterator[Change]:
         is_restart = not _is_start_of_boot(view, node, at) if is_start else event.fields.get("state") == "offline"
         if is_restart and at.us - reported_us > MINUTE and _was_in_service(view, node, at):
             reported_us = at.us
-            what = "the network was stopped or restarted (which can disconnect running guests)"
+            deed = "stopped or restarted" if is_start else "stopped or reconfigured"
+            what = f"the network was {deed} (which can disconnect running guests)"
             yield Change(at, node, what, "task", event.evidence[:1], subject="service:networking")
 
 

@@ -229,3 +229,18 @@ def test_an_all_clear_has_the_repair_of_a_known_problem_only_as_a_follow_up():
     assert report.lead.long_standing
     assert not told.has_repair
     assert [goal.repair for goal in told.follow_ups[:1]] == [report.repairs[0].id]
+
+
+def test_the_repair_of_a_storage_goes_on_to_start_each_guest_that_it_left_stopped():
+    told = ToldReport(make_document(recording_case("storage-only-disabled")))
+    shown = [repair for repair in told.doc.repairs if repair.id in told.story.repairs]
+    commands = [step.command for repair in shown for step in repair.steps]
+    assert commands.index("pvesm set synology --disable 0") < commands.index("qm start 105")
+    assert commands.index("pvesm set synology --disable 0") < commands.index("qm start 107")
+    assert "requirement-iso" not in {repair.procedure for repair in shown}
+
+
+def test_a_disabled_replication_job_of_an_affected_guest_is_a_follow_up():
+    told = ToldReport(make_document(recording_case("manual-recovery")))
+    (leftover,) = (repair for repair in told.doc.repairs if repair.procedure == "leftover-replication")
+    assert leftover.id in {statement.repair for statement in told.story.statements}
