@@ -73,6 +73,8 @@ def _stored_result(report: ToldReport) -> Iterator[Row]:
     record = report.incidents.get(report.lead_id)
     if record and record.trigger not in report.findings:
         yield Row("Trigger:", quoted=record.trigger)
+    if report.doc.next_failure:
+        yield Row("Next time:", report.doc.next_failure.scenario)
 
 
 def _stored_incident(report: ToldReport, incident: schema.IncidentSummary) -> Iterator[Row]:
@@ -82,8 +84,9 @@ def _stored_incident(report: ToldReport, incident: schema.IncidentSummary) -> It
         yield Row("Impact:", incident.impact, near=near)
         yield Row("What happened:", " ".join(sentence.text for sentence in incident.narrative), near=near)
         yield Row("Root cause:", incident.cause.text, near=near)
-    if incident.cause.brief not in incident.cause.text:
-        yield Row("Cause in short:", incident.cause.brief, near=near)
+    for short_form in dict.fromkeys((incident.cause.brief, incident.cause.conclusion or "")):
+        if short_form not in incident.cause.text:
+            yield Row("Cause in short:", short_form, near=near)
     effects = (f"{row.guest}: {as_sentence(row.text)}" for row in report.impacts[incident.incident] if row.text)
     yield Row("Guests:", items=list(effects))
     yield Row("Detection:", incident.detection, near=near)
