@@ -199,9 +199,12 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
     ends = {row.subject: row.end for row in leading_rows(case)}
     last_guest = "vm:106" if has_guest_without_ha else "vm:105"
     assert incident.milestones.restored == ends[last_guest]
-    # The status speaks of the whole incident, which is not over while its node is down.
+    # The status speaks of the whole incident, which is not over until its node is back in the cluster.
     report = ToldReport(make_document(case))
-    assert report.recovery_of(report.lead).seconds_since(max(ends.values())) == pytest.approx(0, abs=0.001)
+    until_rejoined_s = 0 if has_guest_without_ha else 20
+    assert report.recovery_of(report.lead).seconds_since(max(ends.values())) == pytest.approx(
+        until_rejoined_s, abs=0.001
+    )
 
 
 def test_a_repair_without_a_trace_is_not_invented():

@@ -51,7 +51,7 @@ def test_metrics_follow_the_timeline_only_if_a_statement_cites_them(is_cited, is
     report = ToldReport(report_with(lead_up_of()))
     cited = report.story.statements[0].evidence[:1]
     page = page_of(chart_of({0: 50}), notable=is_notable, evidence=cited if is_cited else [])
-    assert page.count(">Metrics<") == 1
+    assert page.partition('id="appendix"')[2].count(">Metrics<") == 1
     assert page.index("<h2>Timeline") < page.index(">Metrics<")
     assert (page.index(">Metrics<") < page.index('id="appendix"')) == is_on_top
 

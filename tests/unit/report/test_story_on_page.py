@@ -54,7 +54,7 @@ def is_whole(source, text):
 
 
 def with_status(document, status):
-    incidents = [replace(incident, status=status) for incident in document.summary.incidents]
+    incidents = [replace(incident, status=status, outcome=None) for incident in document.summary.incidents]
     return replace(document, summary=replace(document.summary, status=status, incidents=incidents))
 
 

@@ -69,7 +69,7 @@ def test_a_summary_of_an_earlier_release_is_recognized_but_not_a_log_that_quotes
 )
 def test_scripts_find_the_name_of_the_status_before_that_of_the_story(status, line):
     document = ToldReport(make_document(cases.fenced())).doc
-    incidents = [replace(incident, status=status) for incident in document.summary.incidents]
+    incidents = [replace(incident, status=status, outcome=None) for incident in document.summary.incidents]
     summary = replace(document.summary, status=status, incidents=incidents)
     assert f"\n\n{line}" in terminal_summary(replace(document, summary=summary))
 

@@ -29,13 +29,11 @@ def test_the_clock_of_a_upid_is_not_mixed_with_an_assumed_zone(zone_hours, start
     assert (failed.start, failed.end) == (events[0].at, end.at)
 
 
-@pytest.mark.parametrize(
-    ("since_s", "until_s", "count"), [(-60, None, 1), (-5, None, 1), (5, None, 0), (None, -5, 1), (None, -60, 0)]
-)
-def test_a_failed_task_counts_only_if_it_overlaps_the_window(since_s, until_s, count):
+@pytest.mark.parametrize(("until_s", "count"), [(5, 1), (-5, 1), (-60, 0)])
+def test_a_failed_task_counts_only_if_it_began_by_the_end_of_the_window(until_s, count):
     ended = event(113, "pvedaemon: <root@pam> successful auth for user 'root@pam'").at
     upid = f"UPID:{NODE}:00000ACD:00006AE8:{ended.us // SECOND - 13:08X}:qmclone:112:root@pam:"
     end = event(113, f"pvedaemon: <root@pam> end task {upid} clone failed: got timeout")
-    window = tuple(None if seconds is None else ended.plus(seconds) for seconds in (since_s, until_s))
+    window = (None, ended.plus(until_s))
     view = index_timeline(Timeline((end,), window=window), NodeNames((NODE,), frozenset({NODE}), {}, {}, {}), None, ())
     assert len(failed_tasks.track(view)) == count
