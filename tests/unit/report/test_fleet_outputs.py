@@ -7,9 +7,11 @@ import pytest
 from msgspec.structs import replace
 from support.documents.fleet_documents import busy_fleet, cluster, days_ago, fault, fleet, recurrence_in, risk_in
 
-from pveforensics.case.fleet_schema import FleetFile, VersionCorrelation
+from pveforensics.case.fleet_schema import FleetCluster, FleetFile, VersionCorrelation
+from pveforensics.case.schema import Span
 from pveforensics.report.fleet.content import FleetContent, named_clusters
 from pveforensics.report.fleet.html import fleet_markdown, overview_html
+from pveforensics.report.fleet.sections import describe_state
 from pveforensics.report.fleet.terminal import fleet_terminal
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
@@ -184,3 +186,8 @@ def test_hostile_text_is_harmless_in_every_output():
 def test_no_output_is_read_back_as_evidence(document):
     outputs = overview_html(document), fleet_terminal(document), fleet_markdown(FleetContent(document))
     assert [is_own_output(output.encode()) for output in outputs] == [True] * 3
+
+
+@pytest.mark.parametrize(("periods", "state"), [([], "Outage not ruled out"), ([Span()], "No failure found")])
+def test_a_cluster_without_logs_gets_no_all_clear(periods, state):
+    assert describe_state(FleetCluster(cluster_id="lab", status="no_failure", periods=periods)) == state
