@@ -4,7 +4,7 @@ import math
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from functools import partial
+from functools import cached_property, partial
 from itertools import accumulate, product
 from typing import Any
 
@@ -297,6 +297,9 @@ def _possible_causes(
 ) -> list[Finding]:
     """Return the findings that can have led to an effect along a path."""
     classes = (by_class[class_] for class_ in leads.causes if class_ in by_class)
+    if leads.shared == "guest" and len(effect.guests) == 1:
+        # A failover gives each guest its own findings at one time, so time alone does not narrow them down.
+        classes = (of_class.about_guest(effect.guests[0]) for of_class in classes)
     near = (cause for of_class in classes for cause in of_class.near_causes(leads, effect))
     return [cause for cause in near if _may_have_led_to(leads, cause, effect, periods)]
 
@@ -380,6 +383,15 @@ class _FindingsOfClass:
         # These maxima ascend, so a binary search can skip the findings that were over before a given time.
         self._latest_signs = list(accumulate(self._last_signs, max))
         self._latest_blocking_ends = list(accumulate(self._blocking_ends, max))
+
+    def about_guest(self, guest: str) -> "_FindingsOfClass":
+        """Return only the findings that name a guest."""
+        return self._by_guest.get(guest) or _FindingsOfClass(())
+
+    @cached_property
+    def _by_guest(self) -> dict[str, "_FindingsOfClass"]:
+        of_guests = group_by_key((guest, finding) for finding in self._findings for guest in finding.guests)
+        return {guest: _FindingsOfClass(findings) for guest, findings in of_guests.items()}
 
     def near_causes(self, leads: CausalPath, effect: Finding) -> Sequence[Finding]:
         """Return the findings that are close enough in time to be causes of an effect along the path `leads`.
