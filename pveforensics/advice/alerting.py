@@ -15,7 +15,7 @@ _MOST_NAMED = 3
 
 def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
     """Return the step that sets up alerts, if none was sent and the wait alone made the outage a long one."""
-    if lead is None or lead.response is None or lead.long_standing or lead.rests_on_tickets or not lead.has_failed:
+    if lead is None or lead.response is None or not _is_new_logged_failure(lead):
         return []
     milestones, notification = lead.response.milestones, lead.response.notification
     has_no_target = notification is not None and notification.delivery is Delivery.NO_TARGET
@@ -52,3 +52,7 @@ def _find_failed_units(lead: AssessedIncident) -> list[str]:
     if any(row.kind != "service" for row in lead.rows):
         return []
     return sort_names({row.subject.partition(":")[2].partition("@")[0] for row in lead.rows})
+
+
+def _is_new_logged_failure(incident: AssessedIncident) -> bool:
+    return incident.has_failed and not (incident.long_standing or incident.rests_on_tickets)

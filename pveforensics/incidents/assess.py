@@ -240,10 +240,7 @@ def assess_incident(
     origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
     cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
-    if view.head.class_ == "guest_stopped":
-        response = find_response_to_stops(index, view.group)
-    elif _is_dated_by_tickets(view, missed):
-        response = find_response_to_tickets(index, tickets)
+    response = _choose_response(index, view, response, tickets if _is_dated_by_tickets(view, missed) else None)
     rated = with_impact_of_tickets(view.incident.id, impact, tickets, missed)
     may_deny_downtime = not is_any_guest_missed(rated, tickets)
     return AssessedIncident(
@@ -271,7 +268,7 @@ def assess_incident(
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
         storages_without_guests=() if impact else find_storages_without_guests(index, view.findings),
-        absent_nodes=_absent_nodes(index, view) if status is not Status.RECOVERED else (),
+        absent_nodes=_absent_nodes(index, view, status),
         risks=risks,
         obstacles=_obstacles(index, impact),
         delays=index.look_up(key for outage in index.outages_in(view.incident.id) for key in outage.prolonged_by),
@@ -354,6 +351,15 @@ def _find_candidates(index: CaseIndex, view: IncidentView, root: Finding) -> Seq
     return index.changes.candidates_for(_first_faults(view, root), view.findings, index.outages_in(view.incident.id))
 
 
+def _choose_response(
+    index: CaseIndex, view: IncidentView, to_failure: IncidentResponse | None, dating: Sequence[TicketMatch] | None
+) -> IncidentResponse | None:
+    """Return the response to a requested stop, or to the tickets that alone date an incident, or else to its failure."""
+    if view.head.class_ == "guest_stopped":
+        return find_response_to_stops(index, view.group)
+    return to_failure if dating is None else find_response_to_tickets(index, dating)
+
+
 def _after_trigger(
     index: CaseIndex, view: IncidentView, response: IncidentResponse | None, trigger: Trigger | None
 ) -> IncidentResponse | None:
@@ -395,7 +401,9 @@ def _obstacles(index: CaseIndex, impact: Sequence[ImpactRow]) -> list[Finding]:
     return list({obstacle.id: obstacle for obstacle in found}.values())
 
 
-def _absent_nodes(index: CaseIndex, view: IncidentView) -> list[str]:
+def _absent_nodes(index: CaseIndex, view: IncidentView, status: Status) -> Sequence[str]:
+    if status is Status.RECOVERED:
+        return ()
     failed = nodes_of(view.group)
     return [node.name for node in index.case.at_end.nodes if node.absent and node.name in failed]
 

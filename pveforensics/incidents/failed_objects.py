@@ -139,6 +139,13 @@ def is_unfinished_task(action: Action) -> bool:
     return is_task and action.has_succeeded is None and action.end is None
 
 
+def _last_backup_us(index: CaseIndex, failed: FailedObject) -> int:
+    """Return when vzdump last reported a guest as finished. The scheduler logs no end for its tasks."""
+    vmid = failed.name.partition(":")[2]
+    backups = index.case.history.backups
+    return max((backup.end.us for backup in backups if backup.vmid == vmid and backup.end), default=0)
+
+
 def _running_tasks(index: CaseIndex, failed: FailedObject) -> list[Action]:
     """Return the tasks on an object that have no end, unless a boot or a later successful task shows that they are over."""
     running: list[Action] = []
@@ -149,11 +156,7 @@ def _running_tasks(index: CaseIndex, failed: FailedObject) -> list[Action]:
             running.clear()
         elif is_unfinished_task(action) and index.has_current_log(action.node):
             running.append(action)
-    # The scheduler logs no end for its tasks, but vzdump reports each guest that it has finished.
-    vmid = failed.name.partition(":")[2]
-    saved_us = max(
-        (backup.end.us for backup in index.case.history.backups if backup.vmid == vmid and backup.end), default=0
-    )
+    saved_us = _last_backup_us(index, failed)
     running = [task for task in running if task.verb is not Verb.BACK_UP or task.at.us > saved_us]
     return [task for task in running if not index.returns_of(task.node).any_between(task.at.us, FOREVER_US)]
 

@@ -182,9 +182,14 @@ def _find_outages(failure: Finding, outages: Outages) -> list[Outage]:
         # Collected state shows that the last outage is not over.
         found += map(outages.unrecovered, named)
     reportable = [outage for outage in dict.fromkeys(filter(None, found)) if _can_report(failure, outage)]
+    return _without_later_node_loss(failure, reportable, outages)
+
+
+def _without_later_node_loss(failure: Finding, reportable: list[Outage], outages: Outages) -> list[Outage]:
+    """Return the outages except those of a node that went down later. A failed request is no sign of these."""
+    at = failure_time(failure)
     if at is None or failure.class_ not in ("task_failure", "stuck_lock"):
         return reportable
-    # A request that fails just before a node goes down is no sign of what the node takes with it.
     later = (outage for outage in reportable if outage.start_us > at.us)
     with_node = [each for each in later if outages.during(Capability(Aspect.ONLINE, node=each.node), each.start_us)]
     return [outage for outage in reportable if outage not in with_node]

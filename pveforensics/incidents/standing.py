@@ -103,10 +103,12 @@ def _with_tier(
     tier = _tier_of_failure(index, incident, standing, now_us)
     if tier is Tier.HABIT or _was_only_retried(incident):
         return standing._replace(tier=tier)
+    return standing._replace(tier=tier, is_news=tier is Tier.URGENT or _began_this_week(incident, standing))
+
+
+def _began_this_week(incident: AssessedIncident, standing: IncidentStanding) -> bool:
     has_shown_beginning = standing.had_worked or not incident.long_standing
-    return standing._replace(
-        tier=tier, is_news=tier is Tier.URGENT or (has_shown_beginning and standing.age_us <= WEEK)
-    )
+    return has_shown_beginning and standing.age_us <= WEEK
 
 
 def counted_at_us(incident: AssessedIncident, now_us: int) -> int:
@@ -213,6 +215,15 @@ def _impairs_storage(failure: Finding) -> bool:
     return is_of_storage and failure.criticality.rank >= Criticality.MEDIUM.rank
 
 
+def _is_long_outage_of_weekend(standing: IncidentStanding) -> bool:
+    return standing.age_us <= _WEEKEND_US and standing.had_worked and standing.is_long
+
+
+def _was_prepared(incident: AssessedIncident) -> bool:
+    """Return whether a backup, a deletion and a restore were work on request, even if the guest ran on in between."""
+    return all(any(match.first.fields.get("prepared") for match in each.facts) for each in incident.view.problems)
+
+
 def _tier_of_failure(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding, now_us: int) -> Tier:
     if standing.endangers_data:
         return Tier.URGENT
@@ -221,15 +232,12 @@ def _tier_of_failure(index: CaseIndex, incident: AssessedIncident, standing: Inc
     if _was_only_retried(incident):
         return Tier.TRIFLE
     is_recent = standing.age_us <= DAY and not incident.long_standing
-    # A backup, a deletion and a restore are work on request, even if the guest ran on for a while after its backup.
-    prepared = (any(match.first.fields.get("prepared") for match in each.facts) for each in incident.view.problems)
-    if is_recent and all(prepared):
+    if is_recent and _was_prepared(incident):
         return Tier.REQUESTED
     if _counts_as_outage(index, incident, standing):
         if is_recent and _is_newly_down(index, incident, now_us - DAY):
             return Tier.URGENT
-        is_of_weekend = standing.age_us <= _WEEKEND_US and standing.had_worked and standing.is_long
-        return Tier.RECENT_OUTAGE if is_recent or is_of_weekend else Tier.OLDER_FAILURE
+        return Tier.RECENT_OUTAGE if is_recent or _is_long_outage_of_weekend(standing) else Tier.OLDER_FAILURE
     if _is_trifle(incident, standing):
         return Tier.TRIFLE
     return Tier.RECENT_FAILURE if is_recent else Tier.OLDER_FAILURE
@@ -358,7 +366,12 @@ def _is_futile_request(incident: AssessedIncident) -> bool:
         return False
     if incident.rows:
         return all(row.end for row in incident.rows)
-    errors = [match.first.fields.get("reason", "") for match in tasks[0].facts]
+    return _timed_out_once(tasks[0])
+
+
+def _timed_out_once(task: Finding) -> bool:
+    """Return whether a task failed only once, while it waited for its guest or for the lock file."""
+    errors = [match.first.fields.get("reason", "") for match in task.facts]
     return len(errors) == 1 and (what_error_means(errors[0]) == "timed_out" or lock_in_error(errors[0]) == LOCK_FILE)
 
 

@@ -61,12 +61,17 @@ def _dependent_pairs(outages: Sequence[Outage], history: History) -> Iterator[tu
             sites = {failure.node or effect.capability.node, *_sites_of(effect)} & in_effect.keys()
             causes = (cause for site in sorted(sites) for cause in in_effect[site].around(failure.at))
             needed = [cause for cause in causes if _needs(failure, cause, history)]
-            if _is_service_without_pmxcfs(failure, needed):
-                needed = [cause for cause in needed if depth_of(cause.capability) is not Depth.STORAGE]
-            if any(depth_of(cause.capability) is Depth.NODE for cause in needed):
-                # A guest goes down with its node whether or not it is locked.
-                needed = [cause for cause in needed if cause.capability.aspect is not Aspect.UNLOCKED]
-            yield from ((cause, effect) for cause in needed)
+            yield from ((cause, effect) for cause in _without_bystanders(failure, needed))
+
+
+def _without_bystanders(failure: Observation, needed: list[Outage]) -> list[Outage]:
+    """Return the needed outages except those without which the failure would have happened just the same."""
+    if _is_service_without_pmxcfs(failure, needed):
+        needed = [cause for cause in needed if depth_of(cause.capability) is not Depth.STORAGE]
+    if any(depth_of(cause.capability) is Depth.NODE for cause in needed):
+        # A guest goes down with its node whether or not it is locked.
+        needed = [cause for cause in needed if cause.capability.aspect is not Aspect.UNLOCKED]
+    return needed
 
 
 def _is_service_without_pmxcfs(failure: Observation, needed: Sequence[Outage]) -> bool:

@@ -34,15 +34,15 @@ def drop_earlier_matters(case: Case, since: Instant | None) -> Case:
     )
 
 
-def _with_only(case: Case, kept: set[str]) -> Case:
+def _with_only(case: Case, finding_ids: set[str]) -> Case:
     """Return the case with only these findings, and without the references to the others."""
-    case = case.with_all_findings(finding for finding in case.all_findings if finding.id in kept)
+    case = case.with_all_findings(finding for finding in case.all_findings if finding.id in finding_ids)
     at_end = replace(
         case.at_end,
-        ongoing=tuple(key for key in case.at_end.ongoing if key in kept),
-        unconfirmed=tuple(key for key in case.at_end.unconfirmed if key in kept),
+        ongoing=tuple(key for key in case.at_end.ongoing if key in finding_ids),
+        unconfirmed=tuple(key for key in case.at_end.unconfirmed if key in finding_ids),
     )
-    needs = tuple(need for need in case.requirements if need.finding is None or need.finding in kept)
+    needs = tuple(need for need in case.requirements if need.finding is None or need.finding in finding_ids)
     return replace(case, at_end=at_end, requirements=needs, checks=recount_checks(case.checks, case.all_findings))
 
 
