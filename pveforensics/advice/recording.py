@@ -31,7 +31,7 @@ def is_recorder_step(step: AdvisedStep) -> bool:
 
 
 def without_lone_recorder(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> Sequence[AdvisedStep]:
-    """Return the steps without that for the recorder, if it would be all that the reader is told to do."""
+    """Return the steps without that for the recorder, if it would be the only one that the report shows."""
     findings = {finding.id for finding in lead.view.findings}
     others = [step for step in steps if not is_recorder_step(step)]
     return steps if any(not findings.isdisjoint(step.findings) for step in others) else others

@@ -136,7 +136,7 @@ def _row_from_table(index: CaseIndex, view: IncidentView, table: Sequence[Outage
 def _as_told(head: Finding, row: OutageRow, outages: Sequence[Outage]) -> OutageRow:
     """Return a row with the marks that decide whether a sentence gives its length or its edges."""
     if row.end_bound == "earliest" and any(outage.failures[-1].is_open for outage in outages):
-        # It outlasted the logs, so it is told by its least length. Two close edges would read as its whole extent.
+        # It outlasted the logs, so the row shows its minimum length. Two close edges would read as its whole extent.
         return replace(row, start_close=False)
     is_continuous = not head.intermittent or (interrupts_web_interface(head) and head.course is Course.FAULT)
     return row if is_continuous and not _is_worded_as_state(head, row) else replace(row, condition=ONLY_EDGES)

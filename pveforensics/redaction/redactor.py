@@ -114,7 +114,7 @@ class Redactor:
         """
         if is_redacted(document):
             return document
-        if document.stories:  # They are written anew from the redacted record.
+        if document.stories:  # They are written again from the redacted record.
             document = replace(document, stories=[])
         document = remove_secrets(keep_known_lines(_without_typed_paths(document), events), self._secrets())
         collect_from_report(document, self.collector)

@@ -38,7 +38,7 @@ def find_earlier_changes(index: CaseIndex, match: TicketMatch) -> list[Action]:
         since_us = min(first.start_us, match.start_us) - (LATE_US if match.ticket.start else HOUR)
     found = _find_changes(index, match, since_us, _first_step_us(match) - 1)
     carried_out = (action for action in found if action.has_succeeded is not False or action.verb is Verb.START)
-    # A backup that was still running is told with its period.
+    # A backup that was still running is reported with its period.
     backup = find_running_backup(index, match) if match.ticket.guest else None
     carried_out = (action for action in carried_out if not (backup and action.verb is Verb.BACK_UP))
     # A boot and its starts leave everything as it should be. The request for a reboot is listed.

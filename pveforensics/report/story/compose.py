@@ -27,7 +27,7 @@ _ORDER = {part.value: position for position, part in enumerate(StoryPart)}
 
 
 class ToldReport(ReportContent):
-    """A JSON report with its stories. They are written anew, because options of `render` can change the record."""
+    """A JSON report with its stories. They are written again, because options of `render` can change the record."""
 
     def __init__(self, document: AnyDocument) -> None:
         super().__init__(document)

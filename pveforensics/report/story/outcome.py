@@ -44,7 +44,7 @@ def word_outcome(view: Viewpoint, *, must_save_data: bool) -> schema.StoryOutcom
     name = _NAMES.get(outcome.status, _NAMES[OutcomeStatus.UNCONFIRMED])
     if outcome.status in _WITHOUT_TIME:
         return schema.StoryOutcome(status=view.status, name=name)
-    # The owner of a guest is also told what another incident still costs them.
+    # The owner of a guest also sees what another incident still costs them.
     if view.status != view.incident.status and outcome.basis != OutcomeBasis.REPORTED:
         return _of_whole_report(view, outcome)
     if must_save_data and outcome.status == OutcomeStatus.PARTLY_CONFIRMED:

@@ -16,7 +16,7 @@ NUMBER = LazyPattern(r"(?<![\w.])(?<!\d[:,])[1-9]\d{2,8}(?![\w%]|[.:,]\d| (?:m?s
 
 
 class GuestFocus:
-    """The guest of `--guest`, whose owner is not told about other guests. Without that option, nothing is foreign."""
+    """The guest of `--guest`, whose report omits the other guests. Without that option, nothing is foreign."""
 
     def __init__(self, doc: schema.Document) -> None:
         focus = doc.guest_story
