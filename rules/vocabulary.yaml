@@ -226,7 +226,7 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   cron:
-    before_stop: {fields: guest command is_requester}
+    before_stop: {fields: guest command}
 
   failover:
     unmanaged: {}

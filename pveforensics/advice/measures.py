@@ -33,8 +33,7 @@ def _as_steps(lead: AssessedIncident, texts: Iterable[str]) -> list[AdvisedStep]
 
 def _correct_cron_job(lead: AssessedIncident) -> Iterator[str]:
     """Yield the correction of a job that stopped guests. The stop may be wanted, so the step has a condition."""
-    run = lead.particulars.cron_run
-    if run and run.is_requester:
+    if run := lead.particulars.cron_run:
         guests = list_guests(run.guests, _MOST_NAMED)
         yield f"If {guests} should keep running at that time, correct the cron job on {run.node} that runs `{run.command}`"
 

@@ -6,10 +6,11 @@ from typing import NamedTuple
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.logins import logins_at
+from pveforensics.history.operations.cron_scripts import find_script_before
 from pveforensics.history.operations.record import LAUNCH_US, ROOT
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model.actions import TIMER
+from pveforensics.model.actions import CRON_JOB, TIMER
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _STANDARD_UNIT = LazyPattern(
@@ -49,13 +50,14 @@ class _UnitRun(NamedTuple):
 
 
 def requester_by_units(view: TimelineIndex, node: str, started: Instant, ended: Instant | None) -> str:
-    """Return who ran a tool that logged as root: a timer, root, or nobody known if a unit is as likely as a person."""
+    """Return who ran a tool that logged as root: a job, root, or nobody known if a unit is as likely as a person."""
     running = _runs_on(view, node).around(started)
-    if not running:
-        return ROOT
     waiting = [run for run in running if run.has_waited_for(started, ended)]
     if logins_at(view, node, started.us, started.us):
         return "" if waiting else ROOT
+    if not running:
+        # With nobody logged in and no unit of the site running, a script that cron has just started is the only caller.
+        return CRON_JOB if find_script_before(view, node, started) else ROOT
     # A frequent unit may also run the tool every time, so a possible coincidence clears nobody and blames nobody.
     evident = (run for run in waiting if not run.may_coincide_with(started, ended))
     return TIMER if any(has_timer(view, node, run.name) for run in evident) else ""

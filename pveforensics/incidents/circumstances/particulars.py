@@ -20,13 +20,12 @@ _CRASHES = ("unclean_boot", "kernel_crash")
 
 
 class CronRun(NamedTuple):
-    """What cron started just before some guests were stopped. With `is_requester`, a cron job did stop them."""
+    """The command or script with which cron stopped some guests."""
 
     at: Instant
     node: str
     command: str
     guests: tuple[str, ...]
-    is_requester: bool
     evidence: Sequence[Evidence]
 
 
@@ -121,8 +120,7 @@ def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:
     if first is None or first.start is None:
         return None
     guests = tuple(run.fields["guest"] for run in runs if run.evidence == first.evidence)
-    node, is_requester = first.subject.removeprefix("cron:"), bool(first.fields["is_requester"])
-    return CronRun(first.start, node, first.fields["command"], guests, is_requester, first.evidence)
+    return CronRun(first.start, first.subject.removeprefix("cron:"), first.fields["command"], guests, first.evidence)
 
 
 def _is_near(one: Instant | None, other: Instant | None) -> bool:

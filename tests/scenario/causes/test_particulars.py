@@ -8,6 +8,7 @@ from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import KERNEL, Simulation
 
 from pveforensics.model import NarrativeTopic
+from pveforensics.model.actions import CRON_JOB
 
 OLD_KERNEL, NEW_KERNEL = "6.8.12-4-pve", "6.14.8-2-pve"
 PVE = "alpha/etc/pve"
@@ -75,11 +76,19 @@ def test_a_script_that_may_be_a_bystander_is_not_named(jobs, is_logged_in):
     report = stop_after_cron(*jobs, is_logged_in=is_logged_in)
     assert leading_incident(report).kind == "guest-started-again"
     assert not explanations(report, "/opt/site")
+    assert not prevention(report)
 
 
-@pytest.mark.parametrize(("command", "is_certain"), [("qm shutdown 100", True), ("/opt/site/power-save", False)])
-def test_only_a_job_that_is_known_to_have_stopped_a_guest_is_to_be_corrected(command, is_certain):
-    assert [command in text for text in prevention(stop_after_cron((601, command)))] == [True] * is_certain
+@pytest.mark.parametrize("command", ["qm shutdown 100", "/opt/site/power-save"])
+def test_the_job_that_stopped_a_guest_is_to_be_corrected(command):
+    [measure] = prevention(stop_after_cron((601, command)))
+    assert command in measure
+
+
+@pytest.mark.parametrize(("is_logged_in", "requester"), [(False, CRON_JOB), (True, "root@pam")])
+def test_a_script_of_cron_stopped_a_guest_only_if_no_person_can_have(is_logged_in, requester):
+    report = stop_after_cron((601, "/opt/site/power-save"), is_logged_in=is_logged_in)
+    assert [outage.actor for outage in report.guest_outages] == [requester]
 
 
 def boot_kernel(node, at, version, *, dirty=False):
