@@ -192,6 +192,7 @@ MEMBERS = """{"nodename": "alpha", "version": 3, "nodelist": {
 "alpha": {"id": 1, "online": 1, "ip": "192.0.2.1"}, "beta": {"id": 2, "online": 1, "ip": "192.0.2.2"}}}"""
 FAILED_BEFORE_RETURN = failed_run("01:19:05", "100-0")
 REQUEST = "Mar 14 01:20:20 beta sudo[77]:    ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/pvesr schedule-now 100-0\n"
+SHELL = "Mar 14 01:20:20 beta sshd[78]: Accepted publickey for root from 192.0.2.90 port 4 ssh2: RSA SHA256:abc\n"
 SCHEDULER_STOPPED = "Mar 14 01:15:00 beta systemd[1]: Stopped pvescheduler.service - Proxmox VE scheduler.\n"
 
 
@@ -221,6 +222,7 @@ LIKELY_RUNS = {
     "collected soon afterward": after_return(logins(), until="01:21:30"),
     "retry due": after_return(logins("01:25"), FAILED_BEFORE_RETURN, "01:27:00"),
     "retry requested": after_return(logins(), FAILED_BEFORE_RETURN + REQUEST),
+    "retry advanced in a root shell": after_return(logins(), FAILED_BEFORE_RETURN + SHELL),
     "two jobs": with_second_job(after_return(logins(seconds=range(2, 8)))),
     "large log": after_return("".join(logins(f"01:{minute}", range(40)) for minute in range(21, 51)), until="01:55:00"),
 }
@@ -232,6 +234,7 @@ UNLIKELY_RUNS = {
     "logins of another user": after_return(logins(origin="ann from 192.0.2.2")),
     "logins of another job": with_second_job(after_return(logins())),
     "retry not due": after_return(logins(), FAILED_BEFORE_RETURN),
+    "a root shell without logins": after_return("", FAILED_BEFORE_RETURN + SHELL),
     "error": after_return(logins(), failed_run("01:21:09", "100-0")),
     "log of the source ends": after_return(logins(), until="01:21:08"),
     "disabled": after_return(logins(), job_options="\tdisable 1\n"),
