@@ -45,3 +45,19 @@ examples:
         Mar 14 02:20:02 beta pvedaemon[900]: <root@pam> end task UPID:beta:00001004:000121D0:69B4C5D0:qmstart:100:root@pam: OK
         Mar 14 02:30:00 beta pmxcfs[1411]: [status] notice: node has quorum
     expect: {commands: [pvesm status, qm migrate 100 alpha --online]}
+  - name: stopped and migrated after it had started again
+    files:
+      alpha/etc/pve/storage.cfg: "nfs: nas\n\tserver nas\n\texport /vm\n"
+      alpha/etc/pve/nodes/beta/qemu-server/100.conf: "onboot: 1\nscsi0: nas:100/vm-100-disk-0.raw\n"
+    lines:
+      alpha: |
+        Mar 14 02:09:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001001:00002000:69B4C33C:qmshutdown:100:root@pam: OK
+        Mar 14 02:10:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001002:00003770:69B4C378:qmstart:100:root@pam: bridge 'vmbr1' does not exist
+        Mar 14 02:11:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001005:00004EE0:69B4C3B4:qmstart:100:root@pam: OK
+        Mar 14 02:11:42 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001006:00005E80:69B4C3DC:qmshutdown:100:root@pam: OK
+        Mar 14 02:12:02 alpha pvedaemon[900]: <root@pam> end task UPID:alpha:00001003:00006650:69B4C3F0:qmigrate:100:root@pam: OK
+        Mar 14 02:30:00 alpha pmxcfs[1411]: [status] notice: node has quorum
+      beta: |
+        Mar 14 02:12:32 beta pvedaemon[900]: <root@pam> end task UPID:beta:00001004:00007208:69B4C40E:qmstart:100:root@pam: OK
+        Mar 14 02:30:00 beta pmxcfs[1411]: [status] notice: node has quorum
+    expect: {repair: false}

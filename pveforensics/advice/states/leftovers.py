@@ -167,7 +167,8 @@ def _moved_guests(context: StateContext) -> Iterator[_Override]:
     for guest, action in _last_actions(context, ResourceKind.GUEST, Verb.MIGRATE, Verb.MOVE):
         earlier = [down for down in context.index.outages_of(guest) if down.down_from and down.down_from <= action.at]
         was_down = earlier and earlier[-1].down_to and action.at <= earlier[-1].down_to
-        home = earlier[-1].node_before if was_down else ""
+        # A guest that worked again and was then stopped for its move did not flee from the failure.
+        home = earlier[-1].node_before if was_down and earlier[-1].incident else ""
         if guest not in configuration.guests or home not in online or home == context.node_of(guest):
             continue
         storages = map(configuration.storage, configuration.guests[guest].storages)
