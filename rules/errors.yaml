@@ -522,8 +522,8 @@
 
 - id: storage-unmounted
   means: unavailable
-  match: 'directory (?:is expected to be a mount point but is not mounted: ''(?P<path>[^'']+)''|''(?P<path_>[^'']+)'' does not exist or is unreachable)'
-  because: "the storage directory {error.fields.path} was not mounted or not reachable[[ on {elsewhere}]]"
+  match: 'directory (?:is expected to be a mount point but is (?P<unmounted>not mounted): ''(?P<path>[^'']+)''|''(?P<path_>[^'']+)'' does not exist or is (?P<unreachable>unreachable))'
+  because: "the storage directory {error.fields.path} was [[{error.fields.unmounted}]][[missing or {error.fields.unreachable}]][[ on {elsewhere}]]"
   sample: "unable to activate storage 'usb' - directory is expected to be a mount point but is not mounted: '/mnt/usb'"
   fix:
     - text: "Check the disk or share for {error.fields.path}, and mount it"

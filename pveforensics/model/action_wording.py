@@ -30,7 +30,13 @@ _IRREGULAR_GERUNDS: dict[str, str] = {
     Verb.SHUT_DOWN: "shutting down",
     Verb.STOP: "stopping",
 }
-_KINDS_WITH_PLAIN_NAME = (ResourceKind.SERVICE, ResourceKind.FILE, ResourceKind.NODE, ResourceKind.FUNCTION)
+_KINDS_WITH_PLAIN_NAME = (
+    ResourceKind.SERVICE,
+    ResourceKind.FILE,
+    ResourceKind.PATH,
+    ResourceKind.NODE,
+    ResourceKind.FUNCTION,
+)
 _WORDS_OF_KINDS = {
     ResourceKind.NIC: "interface",
     ResourceKind.VOLUME_GROUP: "volume group",

@@ -73,7 +73,7 @@ steps:
     otherwise: If its task log shows no progress, stop the task in the web interface. Existing backups are kept.
     when: hung_backup
   - role: change
-    text: Check for read-only file systems inside {users}.
+    text: Check for read-only file systems inside the guests that were using that storage ({users}).
     when: users
 examples:
   - name: an NFS server does not respond

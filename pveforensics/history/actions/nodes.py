@@ -9,7 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import resource_on
 from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.history.nodes.daemon_stops import DaemonStop, daemon_stops
-from pveforensics.history.storage.named_storages import storages_mounted_by
+from pveforensics.history.storage.named_storages import storages_mounted_by, unmounted_path
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
@@ -96,11 +96,14 @@ def _actions_on_unit(view: TimelineIndex, node: str, unit: str, lines: Sequence[
 
 
 def find_unmounts(view: TimelineIndex) -> Iterator[Action]:
-    """Yield each time that a storage was unmounted on a running node, which Proxmox VE does not do by itself."""
+    """Yield each time that a storage or a directory was unmounted on a running node, which Proxmox VE does not do by itself."""
     for boot in view.boots:
         for at, event in _lines_before_shutdown(view, boot, "storage.unmounted"):
             storage = resource_on(boot.node, ResourceKind.STORAGE, event.fields["mount"].replace("\\x2d", "-"))
             yield Action(at, boot.node, Verb.UNMOUNT, storage, ActionTrace.EFFECT, event.evidence[:1])
+        for at, event in _lines_before_shutdown(view, boot, "filesystem.unmounted"):
+            directory = resource_on(boot.node, ResourceKind.PATH, unmounted_path(event))
+            yield Action(at, boot.node, Verb.UNMOUNT, directory, ActionTrace.EFFECT, event.evidence[:1])
 
 
 def find_mounts(view: TimelineIndex) -> Iterator[Action]:

@@ -11,6 +11,7 @@ from pveforensics.history.episodes import is_due_to_shutdown, is_starting
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.nodes.states import state_at
+from pveforensics.history.storage.named_storages import unmounted_path
 from pveforensics.index.by_node import remembered
 from pveforensics.index.recorded import RecordedLine, RecordedPeriod, recorded_periods
 from pveforensics.index.timeline_index import TimelineIndex
@@ -98,9 +99,7 @@ def _is_of_parent_mount(view: TimelineIndex, node: str, line: RecordedLine) -> b
         return False
     near = (line.at.us - _UNMOUNT_US, line.at.us + _UNMOUNT_US)
     unmounts = view.events_between(node, *near, "filesystem.unmounted", "storage.unmounted")
-    units = (event.fields.get("path") or f"mnt-pve-{event.fields['mount']}" for _, event in unmounts)
-    paths = (unit.replace("-", "/").replace("\\x2d", "-") for unit in units)
-    return any(f"{storage.options.get('path')}/".startswith(f"/{path}/") for path in paths)
+    return any(f"{storage.options.get('path')}/".startswith(f"{unmounted_path(event)}/") for _, event in unmounts)
 
 
 def track_detached_ports(view: TimelineIndex) -> Iterator[Interval]:

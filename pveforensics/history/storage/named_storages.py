@@ -40,6 +40,12 @@ def path_of_mount(event: Event) -> str:
     return event.fields.get("path") or f"/mnt/pve/{event.fields['storage']}"
 
 
+def unmounted_path(event: Event) -> str:
+    """Return the path in a `filesystem.unmounted` or `storage.unmounted` line, which has it as the name of a unit."""
+    unit = event.fields.get("path") or f"mnt-pve-{event.fields['mount']}"
+    return "/" + unit.replace("-", "/").replace("\\x2d", "-")
+
+
 def storages_mounted_by(view: TimelineIndex, event: Event) -> list[str]:
     """Return the IDs of the storages whose directory a `storage.mount_changed` line shows to be mounted."""
     return storages_of_mount(view, event) if event.fields["done"] == "Mounted" else []

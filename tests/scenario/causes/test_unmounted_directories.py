@@ -1,0 +1,31 @@
+"""An unmount that systemd logged is the trigger of a failure only if the error names its directory."""
+
+import pytest
+from support.bundles.repair_logs import RepairLog
+from support.checks.case_facts import leading_incident
+
+from pveforensics.model import NarrativeTopic
+
+NOT_MOUNTED = "unable to activate storage 'data' - directory is expected to be a mount point but is not mounted: '{}'"
+
+
+def triggers(unit, path):
+    log = RepairLog()
+    log.say(590, f"systemd[1]: {unit}.mount: Deactivated successfully.")
+    for second in range(600, 900, 10):
+        log.say(second, f"pvestatd[900]: {NOT_MOUNTED.format(path)}")
+    narrative = leading_incident(log.analyze()).narrative
+    return [sentence for sentence in narrative if sentence.topic == NarrativeTopic.CHANGE]
+
+
+@pytest.mark.parametrize(
+    ("unit", "path"),
+    [("mnt-data", "/mnt/data"), ("srv-vm-disks", "/srv/vm/disks"), (r"media-usb\x2d1", "/media/usb-1")],
+)
+def test_the_unmount_of_the_missing_directory_is_the_trigger(unit, path):
+    [trigger] = triggers(unit, path)
+    assert f"{unit}.mount" in trigger.evidence[0].text
+
+
+def test_the_unmount_of_another_directory_is_a_bystander():
+    assert triggers("mnt-iso", "/mnt/data") == []
