@@ -21,6 +21,7 @@ from pveforensics.timebase import FOREVER_US, SECOND
 
 _MOST_OBJECTS = 3
 _CONSOLES = ("vncproxy", "vncshell", "termproxy", "spiceproxy", "spiceshell")
+_SHARES = ("nfs", "cifs", "cephfs")
 _BURST_US = 5 * SECOND
 _QUOTED_CHARACTERS = 60
 _NAMES_IN_MESSAGES = {
@@ -100,9 +101,20 @@ def find_obstructions(
         yield from tasks
         can_wait = bool(tasks) or failed.kind is ResourceKind.STORAGE or failure.impact.effect == "hung"
         processes = (process for node in failure.nodes for process in _waiting_processes(view, node))
+        if failed.kind is ResourceKind.STORAGE:
+            processes = _waiting_for_storage(processes, failure)
         yield from islice((process for process in processes if can_wait or failed.runs_as(process.name)), 1)
         if since := failure.start or index.end:
             yield from _last_error(failed, failure, messages.logged_since(since.us - NEAR_US))
+
+
+def _waiting_for_storage(processes: Iterable[WaitingProcess], failure: Finding) -> Iterator[WaitingProcess]:
+    """Yield the processes that can be waiting for a failed storage. A share blocks only those in its own file system."""
+    shares = {match.first.fields.get("kind") for match in failure.facts}.intersection(_SHARES)
+    for process in processes:
+        is_in_other_layer = bool(shares and process.layer) and process.layer not in shares
+        if process.layer != "signal" and not is_in_other_layer:
+            yield process
 
 
 def _last_error(failed: FailedObject, failure: Finding, recent: Iterable[ErrorMessage]) -> Iterator[ErrorMessage]:
@@ -165,5 +177,5 @@ def _waiting_processes(view: TimelineIndex, node: str) -> Iterator[WaitingProces
     for kind in ("process_waits", "processes"):
         for dump in view.snapshots_of(node, kind)[-1:]:
             for row in dump.rows:
-                layer = row.get("waits_for", "")
+                layer = row.get("waits_for") or row.get("layer", "")
                 yield WaitingProcess(node, row["name"], layer, row.get("channel", ""), lines_of_rows(dump, row))
