@@ -100,6 +100,8 @@ class FleetCluster(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """True if the logs are undated or more than `stale_days` old, so that today's state is unknown."""
     status: str = "unknown"
     """The `summary.status` of the case document."""
+    unjudged: bool = False
+    """True if nothing failed in that case, but it has no system log that could have shown an outage."""
     severity: str = "info"
     headline: str = ""
     ongoing: list[FleetFault] = []

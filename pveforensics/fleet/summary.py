@@ -120,6 +120,7 @@ def _describe_cluster(cluster: ClusterRecord, now_us: int) -> FleetCluster:
         age_days=age_days,
         stale=is_stale(age_days),
         status=newest.rows.status,
+        unjudged=newest.rows.is_unjudged,
         severity=newest.rows.severity,
         headline=newest.rows.headline,
         ongoing=[_describe_fault(finding) for finding in ongoing],

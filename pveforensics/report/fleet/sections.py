@@ -6,7 +6,7 @@ from msgspec import Struct
 
 from pveforensics.case.fleet_schema import FleetCluster, FleetFile, FleetRisk, VersionCorrelation
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Status, join_names
+from pveforensics.model import join_names
 from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words
 from pveforensics.report.fleet.content import FleetContent, version_name
@@ -67,8 +67,7 @@ def describe_state(cluster: FleetCluster) -> str:
     """Return the state of a cluster at the end of its newest logs."""
     if cluster.ongoing:
         return "Ongoing failure"
-    is_unjudged = cluster.status == Status.NO_FAILURE and not cluster.periods
-    return UNJUDGED if is_unjudged else label_of(STATUSES, cluster.status)
+    return UNJUDGED if cluster.unjudged else label_of(STATUSES, cluster.status)
 
 
 def logged_time(cluster: FleetCluster) -> str:

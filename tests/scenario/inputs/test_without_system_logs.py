@@ -11,6 +11,7 @@ from support.simulations import compose
 from pveforensics.advice.log_collection import is_log_collection
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.case.document import make_document
+from pveforensics.fleet.rows import rows_of_document
 from pveforensics.model import ImpactLevel, Options, Purpose, Status
 from pveforensics.pipeline import make_case
 from pveforensics.report.brief.html import brief_html
@@ -90,6 +91,7 @@ def test_a_healthy_state_leads_with_the_collection_of_logs(name):
     document = make_document(case)
     assert (case.summary.status, case.summary.impact_level) == (Status.NO_FAILURE, ImpactLevel.NONE)
     assert is_unjudged(document)
+    assert rows_of_document(document).is_unjudged
     assert CANNOT_JUDGE.text in f"{case.summary.headline} {case.at_end.brief}"
     first_steps = [(step.remedy.command.split()[0], step.purpose, step.immediate) for step in case.steps[:2]]
     assert first_steps == [("pveforensics", Purpose.NOW, True), ("journalctl", Purpose.NOW, True)]

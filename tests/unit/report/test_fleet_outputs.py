@@ -8,7 +8,6 @@ from msgspec.structs import replace
 from support.documents.fleet_documents import busy_fleet, cluster, days_ago, fault, fleet, recurrence_in, risk_in
 
 from pveforensics.case.fleet_schema import FleetCluster, FleetFile, VersionCorrelation
-from pveforensics.case.schema import Span
 from pveforensics.report.fleet.content import FleetContent, named_clusters
 from pveforensics.report.fleet.html import fleet_markdown, overview_html
 from pveforensics.report.fleet.sections import describe_state
@@ -188,6 +187,6 @@ def test_no_output_is_read_back_as_evidence(document):
     assert [is_own_output(output.encode()) for output in outputs] == [True] * 3
 
 
-@pytest.mark.parametrize(("periods", "state"), [([], "Outage not ruled out"), ([Span()], "No failure found")])
-def test_a_cluster_without_logs_gets_no_all_clear(periods, state):
-    assert describe_state(FleetCluster(cluster_id="lab", status="no_failure", periods=periods)) == state
+@pytest.mark.parametrize(("unjudged", "state"), [(True, "Outage not ruled out"), (False, "No failure found")])
+def test_a_cluster_without_logs_gets_no_all_clear(unjudged, state):
+    assert describe_state(FleetCluster(cluster_id="lab", status="no_failure", unjudged=unjudged)) == state
