@@ -55,11 +55,20 @@ causes:
       - {weight: 5.0, stated: true, because: "the OOM killer terminated corosync", event: oom_kill, where: {comm: corosync}, on: same, between: [stop.start - 1m, stop.start + 10s]}
     asks_for: node_log
     decided_by: "the kernel log at that time"
+  # SIGKILL always comes from outside, and leaves no core dump.
+  - name: killed
+    cause: daemon_crash
+    prior: -6.0
+    for:
+      - {weight: 8.5, because: "systemd reported that SIGKILL ended a service at that time", event: service_failed, where: {status: 9/KILL}, on: same, between: [stop.start, stop.start + 1s]}
+    decided_by: "the shell history and the kernel log of {node} for the time when corosync was killed"
   - name: daemon-crash
     cause: daemon_crash
     prior: 0.5
     for:
       - {weight: 2.0, because: "systemd reported a failed service at that time", event: service_failed, on: same, between: [stop.start - 10s, stop.start + 30s]}
+    excluded_by:
+      - {because: "SIGKILL does not come from a crash", event: service_failed, where: {status: 9/KILL}, on: same, between: [stop.start, stop.start + 1s]}
     decided_by: "the shell history and the core dumps of {node} for the time when corosync exited"
   - name: configuration
     cause: configuration
