@@ -43,6 +43,7 @@ def select_repairs(
     chosen += _further_undos(chosen, planned)
     chosen += [repair for repair in planned if repair.stage is RepairStage.DATA]
     shown = _with_related(chosen, planned)
+    shown.update(_later_starts(shown, planned))
     goals = {repair.goal for repair in planned if repair.id in shown}
     return tuple(replace(repair, immediate=repair.id in shown or repair.alternative_to in goals) for repair in repairs)
 
@@ -65,6 +66,13 @@ def _with_related(chosen: Sequence[Repair], planned: Sequence[Repair]) -> set[st
         if repair.id in ids:
             ids.update(repair.requires)
     return ids
+
+
+def _later_starts(shown: set[str], planned: Sequence[Repair]) -> list[str]:
+    """Return the starts of guests that were stopped on a failed storage, because its repair alone leaves them down."""
+    of_storages = (repair for repair in planned if repair.id in shown and repair.stage is RepairStage.STORAGE)
+    guests = {guest for repair in of_storages for guest in repair.guests}
+    return [start.id for start in planned if start.procedure == GUEST_STOPPED and guests.issuperset(start.guests)]
 
 
 def _ends_an_outage(repair: Repair) -> bool:

@@ -51,6 +51,6 @@ steps:
     otherwise: Read the error of the start task, and collect again.
 afterward:
   - text: If the storage is late at every boot, delay the start of the guests with `pvenode config set --startall-onboot-delay 120`. If a guest serves it, give that guest the first startup order and a delay.
-    when: cleared=storage_returned
+    when: was_storage_late
   - text: To start {every_guest} automatically after a reboot, enable “Start at boot” (`onboot`) in the guest's options.
     when: stays_down=no_onboot

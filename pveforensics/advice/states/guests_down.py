@@ -1,22 +1,25 @@
 """Finds the guests that were running and are down at the end of the logs, or whose restart is not logged."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import takewhile
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import StateContext
 from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
-from pveforensics.model.actions import AUTOMATIC_ACTORS
+from pveforensics.model.actions import AUTOMATIC_ACTORS, START_AT_BOOT
 from pveforensics.model.outages import Aspect, Capability, Health
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import is_set
 from pveforensics.setup.service_table import AUTOSTART
+from pveforensics.timebase import FOREVER_US
 
 GUEST_DOWN = "guest-down"
 GUEST_IN_DOUBT = "guest-state-unknown"
@@ -157,7 +160,10 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
     facts["awaits_cluster"] = _awaits_cluster(context, guest)
     facts["awaits_backup"] = awaits_backup(context, guest)
     if unstarted := context.index.record_of(guest).unstarted:
-        facts["cleared"] = unstarted.fields["cleared"]
+        starts = requests_between(context.view, guest, 0, FOREVER_US)
+        since_last_run = takewhile(lambda start: not start.has_succeeded, reversed(starts))
+        has_failed_at_boot = any(start.requester == START_AT_BOOT for start in since_last_run)
+        facts["was_storage_late"] = has_failed_at_boot and unstarted.fields["cleared"] == "storage_returned"
     for outage in context.index.outages_of(guest)[-1:]:
         facts["ended_as"] = outage.state
         facts["stays_down"] = outage.stays_down

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.advice.log_collection import is_log_collection
+from pveforensics.advice.states.guests_down import GUEST_STOPPED
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, NarrativeTopic, Purpose, RepairStage, Status
 from pveforensics.model.wording import list_guests
@@ -13,7 +14,7 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import lower_first
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.story.narration import select_questions
-from pveforensics.report.story.repair import START_IF_WANTED, StoryRepair, command_of
+from pveforensics.report.story.repair import StoryRepair, command_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.what_to_do import AdvisedAction, action_of
@@ -199,7 +200,7 @@ def _without_implied_starts(repairs: Iterable[schema.Repair]) -> Iterator[schema
     for repair in repairs:
         if repair.stage == RepairStage.STORAGE:
             on_repaired_storage.update(repair.guests)
-        if repair.procedure != START_IF_WANTED or not on_repaired_storage.issuperset(repair.guests):
+        if repair.procedure != GUEST_STOPPED or not on_repaired_storage.issuperset(repair.guests):
             yield repair
 
 

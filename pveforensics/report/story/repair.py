@@ -6,12 +6,10 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import Purpose, RepairStage, Status
+from pveforensics.model import Purpose, Status
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.what_to_do import AdvisedAction, without_repeated_conditions
-
-START_IF_WANTED = "guest-left-stopped"
 
 
 class StoryRepair(NamedTuple):
@@ -48,15 +46,7 @@ def _choose_procedures(view: Viewpoint) -> list[str]:
     planned = [repair for repair in pressing if repair.alternative_to is None]
     chosen = _add_required(_find_own(view, planned), planned)
     goals = {repair.goal for repair in planned if repair.id in chosen}
-    shown = [repair for repair in pressing if repair.id in chosen or repair.alternative_to in goals]
-    return [repair.id for repair in (*shown, *_find_later_starts(view, shown))]
-
-
-def _find_later_starts(view: Viewpoint, shown: Sequence[schema.Repair]) -> list[schema.Repair]:
-    """Return the starts of guests that were stopped on a failed storage, because its repair alone leaves them down."""
-    guests = {guest for repair in shown if repair.stage == RepairStage.STORAGE for guest in repair.guests}
-    starts = (repair for repair in view.report.doc.repairs or () if repair.procedure == START_IF_WANTED)
-    return [start for start in starts if not start.immediate and guests.issuperset(start.guests)]
+    return [repair.id for repair in pressing if repair.id in chosen or repair.alternative_to in goals]
 
 
 def _find_own(view: Viewpoint, planned: Sequence[schema.Repair]) -> set[str]:
