@@ -51,7 +51,8 @@ def deed_as_reason(incident: AssessedIncident) -> str:
         return ""
     is_planned_stop = reason.finding is not None and reason.finding.class_ == "planned_shutdown"
     is_stop = is_planned_stop or (trigger.is_interruption and trigger.is_certain)
-    return describe_deed(action, names_node=False) if is_stop else ""
+    is_elsewhere = action.node not in incident.view.head.nodes
+    return describe_deed(action, names_node=is_elsewhere) if is_stop else ""
 
 
 def describe_trigger(action: Action) -> str:
