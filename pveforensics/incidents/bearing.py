@@ -266,8 +266,8 @@ class BearingTest:
         return is_needed or self.has_closed_firewall(action) or self._is_of_failed_kind(action)
 
     def has_closed_firewall(self, action: Action) -> bool:
-        """Return whether somebody made the very edit of a firewall with which one of the failures begins."""
-        if action.change is None or not action.change.is_about("firewall") or not action.author:
+        """Return whether an action is the very edit of a firewall with which one of the failures begins."""
+        if action.change is None or not action.change.is_about("firewall"):
             return False
         return any(line in action.evidence for failure in self.failures for line in failure.evidence[:1])
 

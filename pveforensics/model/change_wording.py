@@ -48,5 +48,7 @@ def name_subject(subject: str) -> str:
     kind, _, name = subject.partition(":")
     if subject == "firewall:cluster":
         return "the datacenter firewall"
+    if kind == "firewall" and name.isdecimal():
+        return f"the firewall of guest {name}"  # The name of its file does not show the type of the guest.
     label = guest_label(name) if kind in ("guest", "ha_resource") else name
     return f"{_NAMES_OF_KINDS.get(kind, kind)} {label}".lstrip()

@@ -147,3 +147,4 @@ def test_the_request_that_closed_the_firewall_of_a_guest_is_the_trigger(option, 
     causes = [change for change in report.history.changes if change.role == "cause"]
     assert [change.actor for change in causes if change.actor] == authors
     assert "added the rule" in leading_incident(report).fix
+    assert leading_incident(report).cause.change
