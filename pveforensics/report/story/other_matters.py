@@ -76,8 +76,9 @@ def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySta
     report, end = view.report, view.incident.end
     if not (view.is_lead and view.has_proof and end):
         return
-    later = [other for other in report.other_outages if (other.start or "") > end and not other.long_standing]
-    noticeable = [other for other in later if _noticeable_rows(report, other)]
+    later = [other for other in report.happened if (other.start or "") > end and not other.long_standing]
+    failures = (other for other in later if report.is_failure(other.incident))
+    noticeable = [other for other in failures if _noticeable_rows(report, other) or _has_lost_service(report, other)]
     if latest := max(noticeable, key=lambda other: other.start or "", default=None):
         line = describe_incident(clock, latest, describe_duration(report, latest))
         yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later, separate outage: {line}")
@@ -133,6 +134,10 @@ def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) ->
     """Return the unplanned rows of guests, nodes, quorum and web interfaces. Nobody misses a guest that never ran."""
     rows = (row for row in report.rows_of(incident.incident) if _is_noticeable(row) and not row.planned)
     return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
+
+
+def _has_lost_service(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    return any(kind_of(row) == "service" and not row.planned for row in report.rows_of(incident.incident))
 
 
 def _is_noticeable(row: OutageRow) -> bool:

@@ -145,7 +145,9 @@ def test_what_a_required_repair_requires_is_shown_too(fenced):
     assert is_whole(first, top)
 
 
-@pytest.mark.parametrize(("subject", "is_named"), [("vm:104", True), ("replication:104-0", False)])
+@pytest.mark.parametrize(
+    ("subject", "is_named"), [("vm:104", True), ("service:pvestatd@beta", True), ("replication:104-0", False)]
+)
 def test_a_later_outage_has_a_line_if_somebody_can_have_noticed_it(subject, is_named):
     report = ToldReport(make_document(several_outages()))
     later = max(report.other_outages, key=lambda other: other.start)
