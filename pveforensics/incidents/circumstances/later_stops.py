@@ -44,8 +44,15 @@ def _find_planned_stops(index: CaseIndex, incident: AssessedIncident) -> Iterato
             start = outage.down_from
             if start is None or outage.down_to is None or not outage.planned or outage.unplanned_from:
                 continue
-            if back_us <= start.us <= back_us + NEARBY_US and outage.kind_of_stop != "backup":
+            is_soon = back_us <= start.us <= back_us + NEARBY_US
+            if is_soon and outage.kind_of_stop != "backup" and not _is_new_guest(index, guest, back_us, start.us):
                 yield start, outage
+
+
+def _is_new_guest(index: CaseIndex, guest: str, first_us: int, last_us: int) -> bool:
+    """Return whether the ID of a guest was given to another one in a period."""
+    actions = index.actions.on_resource(guest_resource(guest), first_us, last_us)
+    return any(action.verb is Verb.CREATE and action.has_succeeded and not action.part for action in actions)
 
 
 def _returns_us(incident: AssessedIncident) -> dict[str, int]:

@@ -13,6 +13,7 @@ from pveforensics.case.document import make_document
 from pveforensics.report.content import ReportContent
 from pveforensics.timebase import Instant
 
+QUORATE = "[QUORUM] This node is within the primary component and will provide service."
 NETWORKED = {
     f"{NODE}/qemu-server/{vmid}.conf": f"name: vm{vmid}\nnet0: virtio=BC:24:11:00:01:0{vmid % 10},bridge=vmbr0\n"
     for vmid in (100, 101)
@@ -85,6 +86,39 @@ def test_a_stop_after_a_locked_guest_ran_again_is_no_part_of_its_outage(guest, p
     )
     assert leading_incident(case).outcome.end == at(1103)
     assert downtimes(case, guest)[-1] == (at(1128), at(1143), True)
+
+
+@pytest.mark.parametrize("is_replaced", [False, True])
+def test_a_later_stop_is_mentioned_unless_another_guest_has_taken_the_id(is_replaced):
+    replacement = (*task(1110, "qmstop", 100), *task(1114, "qmdestroy", 100), *task(1118, "qmcreate", 100))
+    case = analyzed(
+        *task(-2500, "qmstart", 100),
+        *task(100, "qmstop", 100),
+        *failed_task(110, "qmstart", 100, "VM is locked (snapshot)"),
+        *failed_task(1010, "qmstart", 100, "VM is locked (snapshot)"),
+        *task(1100, "qmstart", 100),
+        *((*replacement, *task(1122, "qmstart", 100)) if is_replaced else ()),
+        *task(1200, "qmstop", 100),
+        *task(1300, "qmstart", 100),
+    )
+    mentions = [sentence for sentence in leading_incident(case).narrative if sentence.kind == "later_stop"]
+    assert any(at(1203).utc_words() in sentence.text for sentence in mentions) is not is_replaced
+
+
+def test_a_restart_of_corosync_is_not_charged_with_the_reboot_of_a_guest_before_it():
+    case = analyzed(
+        (-3001, BOOT),
+        *task(-2500, "qmstart", 100),
+        *task(900, "qmstop", 100),
+        *task(904, "qmstart", 100),
+        (-2990, "corosync[60]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up"),
+        (-2989, f"corosync[60]:   {QUORATE}"),
+        (1000, "corosync[60]:   [MAIN  ] Corosync Cluster Engine exiting normally"),
+        (1003, "corosync[61]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up"),
+        (1004, f"corosync[61]:   {QUORATE}"),
+    )
+    assert leading_incident(case).kind == "corosync-stopped"
+    assert "VM 100" not in f"{case.summary.headline} {leading_incident(case).impact}"
 
 
 def test_a_restart_soon_after_the_boot_does_not_extend_the_downtime_of_a_crash():
