@@ -100,9 +100,9 @@ def find_obstructions(
         tasks = _running_tasks(index, failed)[:1]
         yield from tasks
         can_wait = bool(tasks) or failed.kind is ResourceKind.STORAGE or failure.impact.effect == "hung"
-        processes = (process for node in failure.nodes for process in _waiting_processes(view, node))
+        processes = [process for node in failure.nodes for process in _waiting_processes(view, node)]
         if failed.kind is ResourceKind.STORAGE:
-            processes = _waiting_for_storage(processes, failure)
+            processes = list(_waiting_for_storage(processes, failure))
         yield from islice((process for process in processes if can_wait or failed.runs_as(process.name)), 1)
         if since := failure.start or index.end:
             yield from _last_error(failed, failure, messages.logged_since(since.us - NEAR_US))

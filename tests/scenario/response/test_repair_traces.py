@@ -72,7 +72,7 @@ def test_each_trace_becomes_one_action_and_routine_work_becomes_none(tmp_path):
         "Snapshot tank@old was removed",
         "The metadata of /etc/owned.conf was changed (now owner www-data, mode 0644)",
         "The metadata of /etc/renamed.conf.bak was changed (now owner UID 33, mode 0644)",
-        "The metadata of path /srv/media was changed (now owner UID 33, mode 0644)",
+        "The metadata of /srv/media was changed (now owner UID 33, mode 0644)",
         "The network was reloaded",
         "`lvextend -L+5G pve/data` was run",
         "ada@pve changed the configuration of CT 200",
