@@ -49,6 +49,10 @@ def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> Key
             if known.failure.id != incident.cause.finding.id or known.role is ChangeRole.KEEPS_DOWN
         ]
         return describe_recent_changes(logs, replace(incident, changes=of_others, trigger=None, correction=None))
+    if incident.long_standing:
+        # Under an all-clear, a mere candidate for a known problem would read as a suspect for today.
+        proven = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
+        incident = replace(incident, changes=proven)
     shown = _group_equal([(candidate.at, candidate.change) for candidate in incident.changes])[:_MOST_SHOWN]
     if not shown:
         revealed = name_revealed_cause(logs, incident)
