@@ -38,11 +38,16 @@ def find_ha_requests(view: TimelineIndex) -> Iterator[Action]:
     for at, event in view.events_of_all(*kinds):
         for request in _request_for_guest(at, event):
             yield _with_first_notice(view, request) if request.verb is Verb.REMOVE else _with_requester(view, request)
+    yield from find_crm_commands(view)
+    yield from find_maintenance(view)
+
+
+def find_crm_commands(view: TimelineIndex) -> Iterator[Action]:
+    """Yield the commands that the HA manager received. They name no user, and only its load balancer sends its own."""
     for at, event in view.events_of_all("crm_command"):
         is_rebalancing = view.times_of(event.node, "ha_auto_rebalance").any_between(at.us - HA_ROUND_US, at.us)
         for command in _crm_command(at, event):
             yield replace(command, actor=HA) if is_rebalancing and command.verb is Verb.MIGRATE else command
-    yield from find_maintenance(view)
 
 
 def _with_first_notice(view: TimelineIndex, removal: Action) -> Action:

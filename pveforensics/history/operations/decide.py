@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
-from pveforensics.history.operations.ha_requests import find_ha_request, is_part_of_ha_move
+from pveforensics.history.operations.ha_requests import find_anonymous_move, find_ha_request, is_part_of_ha_move
 from pveforensics.history.operations.hooks import find_hook_owner
 from pveforensics.history.operations.logged_tasks import read_tasks
 from pveforensics.history.operations.parents import find_forking_parent, find_parent_of_tool
@@ -70,7 +70,7 @@ def _find_request(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest
     if parent := find_forking_parent(view, earlier, task):
         return parent
     if task.channel is Channel.HA:
-        return find_ha_request(view, earlier, task)
+        return find_ha_request(view, earlier, task) or find_anonymous_move(view, task)
     if not task.may_be_of_tool:
         return None
     request = find_command(view, earlier, task) or find_parent_of_tool(view, earlier, task)

@@ -1,9 +1,9 @@
 """Finds the request that a task of HA carried out (pve-ha-manager:src/PVE/HA/Manager.pm)."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.actions.cluster import HA_ROUND_US, IN_HA
+from pveforensics.history.actions.cluster import HA_ROUND_US, IN_HA, find_crm_commands
 from pveforensics.history.actions.commands import logged_commands
 from pveforensics.history.actions.web import find_web_requests
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
@@ -12,7 +12,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
-from pveforensics.model.actions import Action, Verb
+from pveforensics.model.actions import HA, Action, Verb
 from pveforensics.sources.task_types import look_up_task
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -49,6 +49,22 @@ def find_ha_request(view: TimelineIndex, earlier: EarlierTasks, task: GuestReque
     if request is None or earlier.has_carried_out(request, task.type):
         return None
     return request
+
+
+def find_anonymous_move(view: TimelineIndex, task: GuestRequest) -> Action | None:
+    """Return the command to move a guest that a task carried out, if only the log of the HA manager has it."""
+    commands = _move_commands_by_guest(view).get(task.guest)
+    if not commands:
+        return None
+    ordered_at, order = _last_order(view, task)
+    same_round = commands.between(ordered_at.us - HA_ROUND_US, ordered_at.us + SECOND)
+    return same_round[-1] if same_round and order == "hamigrate" else None
+
+
+@remembered
+def _move_commands_by_guest(view: TimelineIndex) -> Mapping[str, TimeSequence[Action]]:
+    commands = find_crm_commands(view)
+    return _index_by_guest(command for command in commands if command.verb is Verb.MIGRATE and command.actor != HA)
 
 
 def is_part_of_ha_move(view: TimelineIndex, task: GuestRequest) -> bool:
@@ -91,7 +107,11 @@ def _commands_between(view: TimelineIndex, guest: str, first_us: int, last_us: i
 @remembered
 def _commands_by_guest(view: TimelineIndex) -> Mapping[str, TimeSequence[Action]]:
     typed = (command for command in logged_commands(view) if command.command.startswith("ha-manager "))
-    by_time = sorted((*typed, *find_web_requests(view)), key=lambda command: command.at.us)
+    return _index_by_guest((*typed, *find_web_requests(view)))
+
+
+def _index_by_guest(commands: Iterable[Action]) -> Mapping[str, TimeSequence[Action]]:
+    by_time = sorted(commands, key=lambda command: command.at.us)
     by_guest = group_by_key((command.guest, command) for command in by_time if command.guest)
     return {guest: TimeSequence(own, lambda command: command.at) for guest, own in by_guest.items()}
 
