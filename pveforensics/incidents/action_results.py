@@ -83,7 +83,7 @@ def grade_actions(disruption: Disruption, steps: Sequence[JudgedAction], first_s
             yield step
         elif action == ending or action.verb is Verb.FORCE:
             yield replace(step, result=ActionResult.ENDED)
-        elif _was_futile_restart(step, last_error_us):
+        elif _was_futile_restart(step, last_error_us, tries):
             yield replace(step, result=ActionResult.NO_EFFECT)
         elif action.at.us >= failed_us and _is_final_change(step, restarts):
             yield _grade_final_change(step)
@@ -153,7 +153,7 @@ def _is_followed_by(sign_us: int, action: Action) -> bool:
     return sign_us > action.last_us + (_RESTART_US if is_prompt else REACTION_US)
 
 
-def _was_futile_restart(step: JudgedAction, last_error_us: int) -> bool:
+def _was_futile_restart(step: JudgedAction, last_error_us: int, tries: Sequence[Action]) -> bool:
     """Return whether the error was logged again after a restart."""
     action, disruption = step.action, step.disruption
     is_repeated = disruption.start_us <= action.at.us and not disruption.is_side_effect
@@ -161,8 +161,25 @@ def _was_futile_restart(step: JudgedAction, last_error_us: int) -> bool:
         # A boot that halts in emergency mode again leaves its node out.
         is_of_halted_node = disruption.aspect is Aspect.PRESENT and tries_again(action, disruption)
         return is_of_halted_node and is_repeated and action.at.us + STARTUP_US < disruption.end_us < FOREVER_US
+    if _has_outlasted_reboot(disruption, action, tries):
+        return True
     is_restart = action.verb in RESTARTS and not action.is_unconfirmed_start
     return is_restart and is_repeated and _is_followed_by(last_error_us, action)
+
+
+def _has_outlasted_reboot(disruption: Disruption, action: Action, tries: Sequence[Action]) -> bool:
+    """Return whether a service failed before and after the reboot of its node, until somebody tried it again."""
+    if not restarts_with_node(action, disruption) or disruption.is_side_effect:
+        return False
+    has_failed_throughout = disruption.start_us < action.at.us and action.last_us < disruption.last_failure_us
+    return has_failed_throughout and any(retry.at.us > action.last_us and not retry.is_automatic for retry in tries)
+
+
+def restarts_with_node(action: Action, disruption: Disruption) -> bool:
+    """Return whether an action is the reboot of the node of a failed service."""
+    service = disruption.resource
+    is_reboot_of_node = action.verb is Verb.REBOOT and not action.guest
+    return is_reboot_of_node and service.kind is ResourceKind.SERVICE and service.node == action.node
 
 
 def mark_futile_reboot(failures: Sequence[Finding], step: JudgedAction) -> JudgedAction:

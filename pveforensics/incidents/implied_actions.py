@@ -97,7 +97,7 @@ def _find_move(index: CaseIndex, ending: JudgedAction) -> JudgedAction | None:
 
 def _shows_node(task: Action) -> bool:
     may_have_migrated = task.verb is Verb.MIGRATE and task.has_succeeded is not False
-    return may_have_migrated or task.verb in (Verb.START, *STOPS)
+    return may_have_migrated or (task.verb in (Verb.START, *STOPS) and bool(task.node))
 
 
 def _before(success: Action, verb: Verb) -> Action:

@@ -5,7 +5,7 @@ from enum import Enum, auto
 
 from msgspec import Struct
 
-from pveforensics.incidents.action_results import JudgedAction, tries_again
+from pveforensics.incidents.action_results import JudgedAction, restarts_with_node, tries_again
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
@@ -113,5 +113,7 @@ def _kind_without_change(
 
 
 def _verbs_of_futile_attempts(steps: Sequence[JudgedAction]) -> set[Verb]:
-    futile = (step for step in steps if step.result is ActionResult.NO_EFFECT)
-    return {step.action.verb for step in futile if tries_again(step.action, step.disruption)}
+    futile = [step for step in steps if step.result is ActionResult.NO_EFFECT]
+    verbs = {step.action.verb for step in futile if tries_again(step.action, step.disruption)}
+    has_rebooted = any(restarts_with_node(step.action, step.disruption) for step in futile)
+    return verbs | {Verb.RESTART} if has_rebooted else verbs
