@@ -50,6 +50,8 @@ _STORAGE_KINDS = (ResourceKind.STORAGE, ResourceKind.POOL, ResourceKind.THIN_POO
 _FILE_KINDS = (ResourceKind.FILE, ResourceKind.PATH)
 _KINDS_WITH_PATHS = (*_FILE_KINDS, *_VOLUME_KINDS)
 _QUOTED_NAME = LazyPattern(r"'([\w.-]+)'")
+_SNAPSHOT_OF_VOLUME = LazyPattern(r"(?:vm|subvol)-(?P<vmid>\d+)-disk-\d+[@_](?P<snapshot>[\w-]+)$")
+"""ZFS and Ceph put an at sign before the name of a snapshot, and LVM an underscore."""
 _WEB_CERTIFICATES = ("pveproxy-ssl", "pve-ssl")
 _BACKUP_SETTINGS = ("file:/etc/pve/jobs.cfg", "file:/etc/vzdump.conf", "backup_job:")
 _SSH_SETTINGS = ("file:/etc/ssh/", "file:/root/.ssh/", "service:ssh", f"function:{TRUSTED_KEYS}")
@@ -163,6 +165,17 @@ class BearingTest:
             return False
         return any(self.says(term) for term in terms_in(change.old) - terms_in(change.new) if not term.isdecimal())
 
+    def is_of_named_snapshot(self, action: Action) -> bool:
+        """Return whether an action is on the storage's part of a snapshot that the failures of its guest name."""
+        resource = action.resource
+        if resource is None or resource.kind not in _VOLUME_KINDS:
+            return False
+        found = _SNAPSHOT_OF_VOLUME.search(resource.name)
+        if found is None or not self._is_within_reach(resource.name, resource.node):
+            return False
+        is_of_failed_guest = any(failed.name.partition(":")[2] == found["vmid"] for failed in self.failed)
+        return is_of_failed_guest and self.says(found["snapshot"])
+
     def has_deleted_named_volume(self, action: Action) -> bool:
         """Return whether an action deleted a guest, and with it a volume that the errors name."""
         return action.has_freed_space and not action.part and action.resource in self.owners_of_volumes
@@ -262,7 +275,8 @@ class BearingTest:
             return self._concerns_other_guests(action)
         operands = (name for name in action.operands if self._is_within_reach(name, action.node))
         is_quoted = self.is_in_error(action) or any(map(self._is_quoted, operands))
-        is_needed = is_quoted or self.is_named(action) or self._sets_up(action, disruption)
+        is_named = is_quoted or self.is_named(action) or self.is_of_named_snapshot(action)
+        is_needed = is_named or self._sets_up(action, disruption)
         return is_needed or self.has_closed_firewall(action) or self._is_of_failed_kind(action)
 
     def has_closed_firewall(self, action: Action) -> bool:

@@ -24,6 +24,8 @@ class AddedHarm(Enum):
     """Replication had stopped with it, so the guest was recovered with old data."""
     NO_REPLICA = auto()
     """It let HA move a guest whose disks are on one node only."""
+    REMOVED_REPLICA = auto()
+    """It ended the replication of a guest that HA later moved."""
     WRONG_NODE = auto()
     """It let HA choose a node without the disks."""
     NO_NODE = auto()
@@ -50,6 +52,7 @@ def find_aggravations(index: CaseIndex, view: IncidentView, impact: Sequence[Imp
     """Return the first such action for each guest. One without an account says no more than the failure does."""
     found = [aggravation for row in impact if row.data_age_s for aggravation in _stopped_replication(index, row)]
     for finding in (finding for finding in view.findings if finding.start and finding.guests and finding.nodes):
+        found += _removed_replication(index, finding)
         found += _misplacement(index, finding)
         found += _second_start(index, finding)
     by_guest = {each.guest: each for each in reversed(found) if each.action.author}
@@ -67,6 +70,18 @@ def _stopped_replication(index: CaseIndex, row: ImpactRow) -> Iterator[Aggravati
         was_undone = any(edit.verb in (Verb.CHANGE, Verb.ENABLE) for edit in later)
         if action.verb is Verb.DISABLE or (action.verb is Verb.CHANGE and was_undone):
             yield Aggravation(action, AddedHarm.OLD_REPLICA, row.guest)
+
+
+def _removed_replication(index: CaseIndex, failure: Finding) -> Iterator[Aggravation]:
+    """Yield the removal of a guest's last replication job, if HA then started it on a node without its disk."""
+    if failure.start is None or failure.rule not in _RULES_OF_MISSING_DISKS:
+        return
+    guest = failure.guests[0]
+    earlier = index.actions.on_resource(None, failure.start.us - _LONGEST_DELAY_US, failure.start.us)
+    of_jobs = [action for action in earlier if _is_job_of(guest, action.resource)]
+    has_no_job_left = bool(index.record_of(guest).configured_on) and not _is_replicated(index, guest)
+    if of_jobs and of_jobs[-1].verb is Verb.REMOVE and has_no_job_left:
+        yield Aggravation(of_jobs[-1], AddedHarm.REMOVED_REPLICA, guest, failure.nodes[0])
 
 
 def _misplacement(index: CaseIndex, failure: Finding) -> Iterator[Aggravation]:

@@ -207,7 +207,20 @@ class _TriggerSearch:
         # pvestatd mounts a share again within seconds.
         is_unmounted = action.verb is Verb.UNMOUNT and action.resource.kind is not ResourceKind.STORAGE
         is_removed = action.verb in _REMOVALS and not action.part
+        if is_removed and self._is_of_current_snapshot(action):
+            return True
         return (is_removed or is_denied or is_unmounted) and test.is_in_error(action)
+
+    def _is_of_current_snapshot(self, action: Action) -> bool:
+        """Return whether an action is on the snapshot that the failure names, and not on an older one of that name."""
+        if not self._test.is_of_named_snapshot(action):
+            return False
+        # A task that had already begun ran the command itself.
+        first_us = action.at.us + SECOND
+        # The index leaves out new snapshots, because they are routine.
+        own = (other for other in self._index.case.history.actions if other.guest in self._root.guests)
+        work = [later for later in own if later.is_of_snapshot and first_us <= later.at.us <= self._failed_us]
+        return bool(work) and not any(later.verb is Verb.CREATE for later in work)
 
     def _has_interrupted(self, action: Action, bearing: Bearing) -> bool:
         """Return whether an action stopped something that was missed at once. A bare stop is the failure itself."""
