@@ -10,7 +10,7 @@ sentences:
   - text: "The log states: {error}."
     unless: because
     link: The log states
-  - text: "After repeated attempts, systemd stopped restarting the unit."
+  - text: "After repeated attempts, systemd stopped restarting the unit[[ {limit.at}]]."
     when: rule=daemon-start-limit
   - text:
       - {when: unit=pveproxy, text: "Without pveproxy, the web interface and the API of the node are unavailable."}

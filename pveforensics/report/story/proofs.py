@@ -10,6 +10,7 @@ from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.rulepack.reasons import is_specific, is_trouble
+from pveforensics.summary.stories import kinds
 from pveforensics.timebase import SECOND, Instant
 
 _WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
@@ -96,9 +97,9 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
 
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
-    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
-    of_opening = _lines_of(report, events[:1])
     shown = _select_logged(report, of_failure)[:1]
+    events = _select_events(incident, has_error=bool(shown))
+    of_opening = _lines_of(report, events[:1])
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
     origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
@@ -111,6 +112,12 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _lines_of(report, origins)
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
+
+
+def _select_events(incident: schema.IncidentSummary, *, has_error: bool) -> list[schema.NarrativeSentence]:
+    """Return the sentences that can show a cause. An error proves more than an action that merely came before it."""
+    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
+    return [event for event in events if event.kind != kinds.EARLIER_ACTION.name] if has_error else events
 
 
 def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:
