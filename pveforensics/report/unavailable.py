@@ -150,7 +150,7 @@ def _describe_duration(group: _Group, first: OutageRow, last: OutageRow) -> str:
     length = describe_length_so_far(group)
     if not length:
         return "" if last.condition == STILL_STOPPED else UNKNOWN
-    return f"{length} each" if _are_staggered(group, first, last) else length
+    return f"{length} each, staggered" if _are_staggered(group, first, last) else length
 
 
 def _are_staggered(group: _Group, first: OutageRow, last: OutageRow) -> bool:

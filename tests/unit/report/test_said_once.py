@@ -136,7 +136,7 @@ def test_a_shared_row_has_seconds_only_if_they_fit_each_guest(ends, duration):
     assert row.duration == duration
 
 
-@pytest.mark.parametrize(("lag_s", "duration"), [(10, "90 s each"), (1, "90 s")])
+@pytest.mark.parametrize(("lag_s", "duration"), [(10, "90 s each, staggered"), (1, "90 s")])
 def test_a_shared_row_says_why_its_times_span_more_than_its_duration(lag_s, duration):
     lagging = outage("vm:101", f"2026-03-14T02:00:{lag_s:02}.000Z", f"2026-03-14T02:01:{30 + lag_s}.000Z")
     (row,), _ = select_rows([outage("vm:100", at("02:00"), "2026-03-14T02:01:30.000Z"), lagging])
