@@ -9,10 +9,11 @@ from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, GuestOutage
+from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
-from pveforensics.summary.times import sentence_time
+from pveforensics.summary.times import opening_time, sentence_time
 from pveforensics.summary.total_words import times_words
 
 _DEEDS = {
@@ -24,17 +25,31 @@ _DEEDS = {
 
 
 def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield one sentence for each kind of work that stopped guests. The table has their times."""
+    """Yield one sentence for each kind of work that stopped guests, and one for those that did not stay up."""
     if not is_orderly_shutdown(incident.view.head):
         return
     yield from _tell_repeated_shutdowns(incident.view.group)
-    stops = find_guest_stops_of_round(index, incident.view.group)
+    stops = list(find_guest_stops_of_round(index, incident.view.group))
     by_request = group_by_key((_purpose_of(stop), stop) for stop in stops if stop.down_to)
     for request, deed in _DEEDS.items():
         lines = {stop.guest: line for stop in by_request[request] for line in stop.interval.evidence[:1]}
         if lines:
             verb = "was" if len(lines) == 1 else "were"
             yield Statement(kinds.STOP, f"{list_guests(lines)} {verb} {deed}.", list(lines.values()))
+    yield from _tell_final_stops(index, stops)
+
+
+def _tell_final_stops(index: CaseIndex, stops: Sequence[GuestOutage]) -> Iterator[Statement]:
+    """Yield the guests that the table shows as back, but that were soon stopped for good."""
+    returns = {stop.guest: stop.down_to for stop in stops if stop.down_to}
+    for guest, back in returns.items():
+        last = index.outages_of(guest)[-1]
+        is_left_stopped = last.planned and last.down_to is None and last.kind_of_stop == "stop" and not last.removed
+        if is_left_stopped and last.down_from and 0 < last.down_from.us - back.us <= NEARBY_US:
+            owner = last.interval.fields.get("hook_of")
+            agent = f" by a hook script of {list_guests([owner])}" if owner else ""
+            text = f"{opening_time(last.down_from)}, {list_guests([guest])} was stopped again{agent}, and no later start is logged."
+            yield Statement(kinds.STOP, text, last.interval.evidence[:1], at=last.down_from)
 
 
 def _tell_repeated_shutdowns(shutdowns: Sequence[Finding]) -> Iterator[Statement]:
