@@ -242,7 +242,7 @@ states:
     panicked: {fields: guest reason closed_by}
     killed_process: {fields: guest comm}
     rebooted_itself: {fields: guest manner}
-    disk_full: {fields: guest option mount lacks on_node closed_by, shown_by: container_space}
+    disk_full: {fields: guest option mount storage lacks on_node closed_by, shown_by: container_space}
     share_missing: {fields: guest mount storage inside how unmounted closed_by}
     reconnected: {fields: guest how option bridge closed_by}
     silenced: {fields: guest how direction usual remaining changed address family bridge other since at_boot ended_by interface mtu guest_mtu closed_by, shown_by: metrics}
@@ -324,7 +324,7 @@ states:
 
   filesystem:
     full: {fields: path ids count closed_by}
-    damaged: {fields: dev listed_as owner volume ids place unchecked metadata how condition count closed_by guests lying guest_io mount storages}
+    damaged: {fields: dev listed_as owner volume ids place unchecked clean_at metadata how condition count closed_by guests lying guest_io mount storages}
 
   disk:
     failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds writing guests lying guest_io mount storages}
@@ -373,7 +373,7 @@ states:
     unfinished: {fields: guest operation}
     partial: {fields: guest error}
     left_guest_off: {fields: left_stopped restart_reason guest reason error}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name unreplicated_disk started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume lacks lacked_name unreplicated_disk detached_as started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}
@@ -469,7 +469,7 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid peer refused_by admitted_at asked_for_ip guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry}
+    failed: {fields: jobid peer refused_by refusing_option admitted_at asked_for_ip guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry}
     replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     set_aside: {fields: jobid guest target volume, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}

@@ -172,7 +172,8 @@ def _with_refusal_of_peer(view: TimelineIndex, failed: Interval) -> Interval:
     own = [refusal for _, refusal in refusals if _can_be_of_node(view, refusal, failed.node)]
     if not own:
         return failed
-    fields = {**failed.fields, "refused_by": peer, "asked_for_ip": ""}
+    option = own[0].fields.get("option") or "PermitRootLogin"
+    fields = {**failed.fields, "refused_by": peer, "refusing_option": option, "asked_for_ip": ""}
     if admitted := _find_admission(view, failed, peer):
         fields["admitted_at"] = admitted.utc_words()
     return replace(failed, fields=fields, evidence=(*failed.evidence, *own[0].evidence[:1]))

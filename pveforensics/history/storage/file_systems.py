@@ -1,6 +1,7 @@
 """Tracks the file systems that reported errors or stopped accepting writes, from their users to their next mount."""
 
 from collections.abc import Iterator, Sequence
+from itertools import takewhile
 
 from msgspec.structs import replace
 
@@ -182,8 +183,16 @@ def _with_recovery(view: TimelineIndex, fault: Interval) -> Interval:
         return fault
     warnings = _reminders_of_start(view, fault.node, mounts[-1])[:1] if mounts else []
     fields = {**fault.fields, "closed_by": ClosedBy.BACK, "unchecked": "yes" if warnings else ""}
+    if clean := _clean_mount_after_warning(view, fault.node, mounts):
+        fields["clean_at"] = clean.at.utc_words()
     lines = (*fault.evidence, *(line for warning in warnings for line in warning.evidence[:1]), *proof.evidence)
     return replace(fault, end=proof.at, fields=fields, evidence=lines)
+
+
+def _clean_mount_after_warning(view: TimelineIndex, node: str, mounts: Sequence[MountChange]) -> MountChange | None:
+    """Return the mount since which ext4 has no longer warned of recorded errors, if it did at an earlier one."""
+    clean = list(takewhile(lambda mount: not _reminders_of_start(view, node, mount), reversed(mounts)))
+    return clean[-1] if 0 < len(clean) < len(mounts) else None
 
 
 def _with_repair(view: TimelineIndex, fault: Interval, mounts: Sequence[MountChange]) -> Interval:

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.incidents.failures import failure_time, lines_of, quoted_reason
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, ImpactRow, join_names
@@ -77,7 +78,7 @@ class GuestPart:
         for row in sorted(delayed, key=lambda row: row.end.us if row.end else 0):
             failure = self.failed_starts[row.guest][0]
             reason = stated_reason(failure) or _describe_error(quoted_reason(failure))
-            text = f"{_label([row])} first failed to start{reason}."
+            text = f"{_label([row])} first failed to start{reason}.{_describe_detached_disk(failure)}"
             yield Statement(kinds.FAILED_START, text, lines_of([failure])[:2], "first failed to start", row.end)
 
     def tell_still_down(self, described: Collection[str]) -> Iterator[Statement]:
@@ -170,6 +171,11 @@ def _is_during(failure: Finding, row: ImpactRow) -> bool:
     if at is None or row.start is None:
         return False
     return row.start.us <= at.us and (row.end is None or at.us < row.end.us)
+
+
+def _describe_detached_disk(failure: Finding) -> str:
+    key = agreed_fields(matches_of([failure], "task")).get("detached_as")
+    return f" That disk is now detached, and the configuration lists it as {key}." if key else ""
 
 
 def _label(rows: _Rows) -> str:

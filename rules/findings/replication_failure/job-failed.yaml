@@ -7,7 +7,7 @@ headline:
   says: "failed"
   since: "has been failing"
   now: "is failing"
-  because: "[[sshd on {job.fields.refused_by} refused the login from the source]]"
+  because: "[[sshd on {job.fields.refused_by} refused the login of root ({job.fields.refusing_option})]]"
   lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network, where each node needs exactly one.]]"
 check: "Failed replication runs"
 component: replication

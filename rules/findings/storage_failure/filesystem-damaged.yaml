@@ -10,7 +10,7 @@ headline:
   now: "is {fs.fields.condition}"
   recovered: "was mounted again"
   because: "[[{fs.fields.metadata} found damaged metadata in the file system]]"
-  lead: "[[The file system was later mounted again, at {unchecked.at}, with its errors unrepaired.]]"
+  lead: "[[The file system was mounted again at {unchecked.at} with its errors unrepaired.]][[ At {fs.fields.clean_at}, it was mounted without a warning about errors, which indicates a repair.]]"
   reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
 phrases:
   fs.fields.place:

@@ -50,6 +50,23 @@ def test_the_target_explains_a_failed_run_only_by_refusing_that_run(second, mess
 
 
 @pytest.mark.parametrize(
+    ("message", "option"),
+    [
+        ("ROOT LOGIN REFUSED FROM 192.0.2.1 port 35680", "PermitRootLogin"),
+        ("User root from 192.0.2.1 not allowed because not listed in AllowUsers", "AllowUsers"),
+        ("User root from 192.0.2.1 not allowed because a group is listed in DenyGroups", "DenyGroups"),
+    ],
+)
+def test_the_reason_names_the_option_by_which_the_target_refused_root(message, option):
+    alpha, beta = failed_replication("exit code 255"), RepairLog()
+    beta.say(400, f"sshd[70]: {message}")
+    members = '{"nodename": "alpha", "version": 3, "nodelist": {"alpha": {"id": 1, "online": 1, "ip": "192.0.2.1"}}}'
+    peer_log = beta.files()["alpha/var/log/syslog"].replace("alpha", "beta")
+    report = case(alpha.files() | {"beta/var/log/syslog": peer_log, "alpha/etc/pve/.members": members})
+    assert option in main_failure(report).headline.because
+
+
+@pytest.mark.parametrize(
     ("client", "second", "is_admitted"),
     [("192.0.2.1", 500, True), ("192.0.2.1", 300, False), ("192.0.2.5", 500, False)],
 )
