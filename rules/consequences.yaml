@@ -833,6 +833,15 @@
   only_related: true
   because: the node and the container show the same full volume
 
+- causes: replication_failure
+  effects: storage_failure
+  cause_rules: target-full
+  effect_rules: share-full
+  shared: guest
+  undated: true
+  only_related: true
+  because: the job ran out of space, and the storage of its guest is full
+
 - causes: storage_failure
   effects: storage_failure
   cause_rules: [nas-not-responding, storage-offline, storage-refuses-login]
@@ -1670,6 +1679,15 @@
   except_rules: [quorum-forced, both-halves, quorate-apart, notification-, target-]
   shared: same
   because: tasks and jobs that write to /etc/pve fail without quorum
+
+- causes: quorum_loss
+  effects: service_failure
+  cause_rules: lost-quorum
+  effect_rules: guest-process-ended
+  shared: same
+  while_it_lasts: true
+  only_related: true
+  because: a guest that stops on a node without quorum cannot be started until quorum returns
 
 - causes: quorum_loss
   effects: ha_failure

@@ -46,6 +46,21 @@ def track(view: TimelineIndex) -> Iterator[Interval]:
             yield replace(state, fields={**state.fields, "on_node": "yes"}, evidence=(*state.evidence, dataset))
 
 
+def find_subvolumes_of_full_storages(
+    view: TimelineIndex, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield the full storage whose space a full subvolume shares. The repair is then that of the storage."""
+    lasting = (state for state in intervals if state.end is None)
+    full = {state.subject for state in lasting if state.qualified_state == "storage.full"}
+    for position, state in enumerate(intervals if full else ()):
+        if state.qualified_state != "guest.disk_full" or state.fields["lacks"] != "space":
+            continue
+        for disk in setup_of(view).disks(state.guest, newest_time(view)).or_else(()):
+            is_subvolume = disk.key == state.fields["option"] and disk.is_subvolume
+            if is_subvolume and f"storage:{disk.storage}@{state.node}" in full:
+                yield position, {"storage": disk.storage, "on_node": "yes"}
+
+
 def _line_of_full_dataset(view: TimelineIndex, state: Interval) -> Evidence | None:
     """Return the row of `df` on the node that lists the same volume as full. That has a finding and a repair too."""
     disks = setup_of(view).disks(state.guest, newest_time(view)).or_else(())

@@ -33,12 +33,14 @@ class RequirementLinks:
         by_rule = group_by_key((failure.rule, failure) for failure in failures)
         self._cut_off_nodes = {failure.nodes[0]: failure for failure in by_rule["no-route-out"]}
         self._pauses = by_rule[_PAUSE_RULE]
+        self._full_storages = by_rule["share-full"]
+        self._full_volumes = by_rule["container-volume-full"]
         self._cut_off_guests = by_rule["guests-without-network"]
         self._undated = [failure for failure in failures if failure.start is None]
 
     def extend(self, links: Sequence[Link]) -> list[Link]:
         """Return the links together with those of the requirements, which replace any between the same findings."""
-        own = [*self._links_to_pauses(), *self._find_links()]
+        own = [*self._links_to_pauses(), *self._links_to_subvolumes(), *self._find_links()]
         by_ends = {frozenset((link.cause, link.effect)): link for link in (*links, *own)}
         return list(by_ends.values()) if own else list(links)
 
@@ -51,6 +53,12 @@ class RequirementLinks:
             for outage in filter(_is_open_storage_failure, naming):
                 if outage.rule != _PAUSE_RULE:
                     yield Link(outage.id, pause.id, "QEMU pauses a VM when its storage refuses a write")
+
+    def _links_to_subvolumes(self) -> Iterator[Link]:
+        """Yield a link to each full volume of a container that names a full storage of its node."""
+        for storage, volume in product(filter(_is_open_storage_failure, self._full_storages), self._full_volumes):
+            if storage.nodes == volume.nodes and not set(storage.storages).isdisjoint(volume.storages):
+                yield Link(storage.id, volume.id, "a subvolume has no free space if its storage has none")
 
     def _find_links(self) -> Iterator[Link]:
         """Yield the links from each cause, through the outage of its storage, to its symptoms."""

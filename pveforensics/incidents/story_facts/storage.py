@@ -10,6 +10,7 @@ FACTS = {
     "server": "The configured server of the storage.",
     "silent_server": "The NFS server that the kernel reported as not responding, with that time.",
     "other_storages": "The other storages of the same server that failed too.",
+    "failed_jobs": "The replication jobs of the incident that ran out of space, with the time of the first.",
     "size": "The size of the storage at the time of the collection.",
     "free": "Its free space at that time.",
 }
@@ -29,6 +30,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "server": StoryFact(storage.servers, distinct_lines(storage.evidence)) if storage else None,
         "silent_server": first_event(context.cited_events("storage.nfs_down"), "server"),
         "other_storages": _find_other_storages(context, outage.get("other_storages", "")),
+        "failed_jobs": _find_failed_jobs(context),
         **_measure(context, name),
     }
 
@@ -36,6 +38,11 @@ def find_facts(context: StoryContext) -> StoryFacts:
 def _find_other_storages(context: StoryContext, name: str) -> StoryFact | None:
     failures = context.findings_of("storage_failure")
     return context.fact_of([failure for failure in failures if failure.storages == (name,)], name)
+
+
+def _find_failed_jobs(context: StoryContext) -> StoryFact | None:
+    failures = [failure for failure in context.findings_of("replication_failure") if failure.rule == "target-full"]
+    return context.fact_of(failures, sorted({job for failure in failures for job in failure.jobs}))
 
 
 def _measure(context: StoryContext, name: str) -> StoryFacts:

@@ -92,6 +92,8 @@ def _is_worth_telling(incident: AssessedIncident, failure: Finding, effects: Col
         return not set(failure.guests).issubset(incident.view.head.guests)  # Nothing else names these guests.
     if failure.class_ == "unclean_boot" and incident.view.head.class_ == "network_failure":
         return True  # The reset of a node that was cut off is no effect of that, but it stopped its guests.
+    if failure.rule == "guest-process-ended" and incident.view.head.is_node_end:
+        return True  # Otherwise, the guest would seem to have gone down with that node.
     if failure.rule == "daemon-crashed" and incident.view.head.class_ == "service_failure":
         return False  # A daemon that only needed the failed one would read as a second fault.
     # A node that returns without its services is still out of service, whatever had taken it down.

@@ -23,6 +23,7 @@ per: node
 find:
   - {as: full, state: guest.disk_full, on: same}
 guests: "{full.fields.guest}"
+storages: "{full.fields.storage}"
 diagnose:
   - text: "Check the space and the inodes of {guests}"
     on: "{node}"
