@@ -206,6 +206,8 @@ class _TriggerSearch:
         is_denied = action.command.startswith(("chmod ", "chown ")) and test.says("denied", "executable")
         # pvestatd mounts a share again within seconds.
         is_unmounted = action.verb is Verb.UNMOUNT and action.resource.kind is not ResourceKind.STORAGE
+        # A boot mounts a directory again, or fails to do so for another reason.
+        is_unmounted &= len(self._index.node_series(action.node).boots.touching(action.at.us, self._failed_us)) <= 1
         is_removed = action.verb in _REMOVALS and not action.part
         if is_removed and self._is_of_current_snapshot(action):
             return True

@@ -3,15 +3,19 @@
 import pytest
 from support.bundles.repair_logs import RepairLog
 from support.checks.case_facts import leading_incident
+from support.simulations.cluster_simulation import KERNEL
 
 from pveforensics.model import NarrativeTopic
 
 NOT_MOUNTED = "unable to activate storage 'data' - directory is expected to be a mount point but is not mounted: '{}'"
 
 
-def triggers(unit, path):
+def triggers(unit, path, *, is_rebooted=False):
     log = RepairLog()
-    log.say(590, f"systemd[1]: {unit}.mount: Deactivated successfully.")
+    log.say(300 if is_rebooted else 590, f"systemd[1]: {unit}.mount: Deactivated successfully.")
+    if is_rebooted:
+        log.say(400, "systemd-logind[700]: System is rebooting.")
+        log.say(500, f"kernel: {KERNEL}")
     for second in range(600, 900, 10):
         log.say(second, f"pvestatd[900]: {NOT_MOUNTED.format(path)}")
     narrative = leading_incident(log.analyze()).narrative
@@ -29,3 +33,7 @@ def test_the_unmount_of_the_missing_directory_is_the_trigger(unit, path):
 
 def test_the_unmount_of_another_directory_is_a_bystander():
     assert triggers("mnt-iso", "/mnt/data") == []
+
+
+def test_an_unmount_before_a_reboot_does_not_explain_a_directory_that_the_boot_left_unmounted():
+    assert triggers("mnt-data", "/mnt/data", is_rebooted=True) == []
