@@ -2,13 +2,14 @@
 
 import math
 from bisect import bisect_left, bisect_right
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from functools import cache, partial
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
+from pveforensics.history.network.carriers import Carriers
 from pveforensics.model import Cluster, Facts, Finding, Interval, Measure
 from pveforensics.timebase import SECOND, Instant, parse_moment
 
@@ -32,6 +33,7 @@ _MOST_DIGITS = 7  # A longer number of milliseconds is no plausible timeout.
 
 Range = tuple[float, float]
 Sign = tuple[Instant, str]
+CarriersOfNode = Callable[[str], Carriers]
 
 
 class TokenTimeout:
@@ -82,11 +84,11 @@ def _consensus_range(facts: Facts, cluster: Cluster, token: Range) -> Range:
     return shortest * _CONSENSUS, longest * _CONSENSUS
 
 
-def add_fence_timing(findings: Sequence[Finding], facts: Facts) -> tuple[Finding, ...]:
+def add_fence_timing(findings: Sequence[Finding], facts: Facts, carriers: CarriersOfNode) -> tuple[Finding, ...]:
     """Return the findings, with the fencing timing check added to those of the class `fencing`."""
     if not any(finding.class_ == "fencing" for finding in findings):
         return tuple(findings)
-    timer_of = cache(partial(_FenceTimer, facts))
+    timer_of = cache(partial(_FenceTimer, facts, carriers))
     return tuple(
         replace(finding, stopwatch=tuple(timer_of(facts.history.cluster_at(finding.start)).measure_steps(finding)))
         if finding.class_ == "fencing" and finding.nodes
@@ -106,7 +108,8 @@ def is_on_time(measured_s: float | None, expected_s: Range) -> bool:
 class _FenceTimer:
     """Measures the steps of a fence. Events are sorted by time, because a case can have hundreds of fences."""
 
-    def __init__(self, facts: Facts, cluster: Cluster) -> None:
+    def __init__(self, facts: Facts, carriers: CarriersOfNode, cluster: Cluster) -> None:
+        self._carriers = carriers
         self._token = TokenTimeout(facts, cluster)
         self._events = sorted(((event.at, event) for event in facts.events if event.at is not None), key=_microseconds)
         by_state = group_by_key(((state.subject, state.state), state) for state in facts.history.intervals)
@@ -139,14 +142,19 @@ class _FenceTimer:
         else:
             formed_at = self._when_peers_lost(node, center)
             witnesses = _events_of_one_peer(timed_kinds.values(), formed_at)
-        nic_losses = _shortly_before(formed_at, own_events, "nic_link_down", "bond_all_slaves_down", within=60.0)
-        nic_down_at = next(iter(nic_losses), None)
+        nic_down_at = self._when_link_was_lost(node, formed_at) if formed_at else None
 
         observer = "" if witnesses is own_events else " on another node"
         yield from self._measure_corosync(nic_down_at, formed_at, witnesses, observer)
         yield from _measure_watchdog(self._token.new_ring, quorum_lost_at, own_events, end.start if end else None)
         yield _measure_fence_delay(fencing)
         yield self._measure_whole_fence(node, nic_down_at, formed_at, fencing)
+
+    def _when_link_was_lost(self, node: str, formed_at: Instant) -> Instant | None:
+        """Return the last loss of a NIC or a whole bond that lasted until a membership. An old one did not cause it."""
+        losses = self._carriers(node).during(formed_at.us, formed_at.us + SECOND)
+        starts = (loss.start for loss in losses if not loss.bond)
+        return max((start for start in starts if formed_at.seconds_since(start) <= EXPIRY_S), default=None)
 
     def _when_peers_lost(self, node: str, center: Instant | None) -> Instant | None:
         """Return when the other nodes formed a membership without the node."""

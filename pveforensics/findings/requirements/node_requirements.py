@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.network.carriers import carriers_of
 from pveforensics.history.nodes.emergency_mode import halted_periods
 from pveforensics.index.by_node import first_lines
 from pveforensics.index.evidence import distinct_lines
@@ -19,7 +20,6 @@ from pveforensics.setup.dependencies.network_users import is_inactive_uplink
 from pveforensics.setup.dependencies.node_defects import (
     NodeDefect,
     NodeFunction,
-    is_in_this_boot,
     last_boot_start,
     last_web_clients,
     listed_status,
@@ -136,8 +136,7 @@ def _lost_carrier(view: TimelineIndex, unmet: UnmetRequirement, guests: Sequence
     port = unmet.resource
     interfaces = {resource.name for resource in unmet.resources}
     has_guests = any(guest.bridges & interfaces and listed_status(view, guest) == "running" for guest in guests)
-    losses = view.events_with(port.node, "ifname", port.name, "nic_link_down")
-    is_logged = any(is_in_this_boot(view, port.node, at) for at, _ in losses)
+    is_logged = any(loss.interface == port.name and loss.end is None for loss in carriers_of(view, port.node).losses)
     if not has_guests and not is_logged and is_gateway_responding(view, port.node) is not True:
         problem = "down" if unmet.defect.actual == "DOWN" else "no_link"
         defect = NodeDefect(unmet.defect.kind, unmet.defect.expected, unmet.defect.actual, problem=problem)

@@ -2,6 +2,7 @@
 
 from msgspec import Struct
 
+from pveforensics.history.network.links import last_link_outages
 from pveforensics.index.rings import RingMembership, leaves_by_node, rings_by_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
@@ -95,9 +96,9 @@ def _first_loss(view: TimelineIndex, peer: str, node: str, since: Instant, until
 
 def _first_sign_of_loss(view: TimelineIndex, ring: RingMembership, node: str) -> LastContact:
     """Return the last link failure or the first token timeout before a membership, whichever is earlier."""
-    window = ring.node, ring.at.us - _BEFORE_RING_US, ring.at.us
-    links = view.events_between(*window, "knet_link_down", "knet_no_active_links")
-    links_to_node = [(at, event) for at, event in links if view.resolve(event.fields.get("node", "")) == node]
-    timeouts = view.events_between(*window, "totem_token_warning", "totem_token_lost")
-    signs = [LastContact(at, event.evidence[:1]) for at, event in (*links_to_node[-1:], *timeouts[:1])]
+    window = ring.at.us - _BEFORE_RING_US, ring.at.us
+    links = [outage for outage in last_link_outages(view, ring.node).between(*window) if outage.link.peer == node]
+    timeouts = view.events_between(ring.node, *window, "totem_token_warning", "totem_token_lost")
+    signs = [LastContact(outage.start, outage.evidence[:1]) for outage in links[-1:] if outage.start]
+    signs += (LastContact(at, event.evidence[:1]) for at, event in timeouts[:1])
     return min(signs, key=lambda sign: sign.at.us, default=LastContact(ring.at, ring.evidence[:1]))

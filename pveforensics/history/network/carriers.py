@@ -6,6 +6,7 @@ limit, because none of them repeats its message.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -18,7 +19,7 @@ from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, ClosedBy, Event, Evidence
 from pveforensics.setup.dated import setup_of
-from pveforensics.timebase import FOREVER_US, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
 LOST, BACK = "nic_link_down", "nic_link_up"
 OF_PORT, OF_BOND = "bond_slave_down", "bond_all_slaves_down"
@@ -26,6 +27,8 @@ OF_PORT, OF_BOND = "bond_slave_down", "bond_all_slaves_down"
 _DISABLED, _PORT_STATE = "bridge_port_down", "bridge_port_state"
 _FAILOVER, _OPENED = "net.bond_failover", "net.nic_opened"
 _KINDS = (LOST, BACK, OF_PORT, OF_BOND, _DISABLED, _PORT_STATE, _FAILOVER, _OPENED)
+SETUP_TAKES_US = 3 * SECOND
+"""A bridge has noticed within this time that a port which it has just set up has no link."""
 
 
 class CarrierLoss(Struct, frozen=True):
@@ -77,7 +80,12 @@ class Carriers:
     def loss_at(self, interface: str, at: Instant) -> CarrierLoss | None:
         """Return the loss that an interface was in at a time."""
         own = (loss for loss in self.during(at.us, at.us) if loss.interface == interface)
-        return max(own, key=lambda loss: loss.start, default=None)
+        return max(own, key=lambda loss: (loss.start, loss.until_us), default=None)
+
+    def down_until_us(self, interface: str, at: Instant) -> int:
+        """Return until when an interface stayed without a link from a time on, which is that time if it had one."""
+        own = (loss for loss in self._by_time.touching(at.us, at.us) if loss.interface == interface)
+        return max((loss.until_us for loss in own), default=at.us)
 
     def ports_lost_in(self, bond: CarrierLoss) -> list[CarrierLoss]:
         """Return the losses of the ports that left a bond without a link."""
@@ -207,12 +215,25 @@ def _listings_with_link(
             yield from ((output.at, lines_of_rows(output, row)) for row in rows)
 
 
+def _changes_of_links(view: TimelineIndex, node: str) -> list[tuple[Instant, Event]]:
+    """Return the lines about links, except where a bridge forwards on a new port until it notices that it has none."""
+    changes = list(view.dated_events(node, *_KINDS))
+    by_interface = group_by_key((interface_of(line), (at, line)) for at, line in changes).values()
+    premature = {
+        id(line)
+        for own in by_interface
+        for (at, line), (next_at, next_line) in pairwise(own)
+        if (line.kind, next_line.kind) == (_PORT_STATE, _DISABLED) and next_at.us - at.us <= SETUP_TAKES_US
+    }
+    return [(at, line) for at, line in changes if id(line) not in premature]
+
+
 @remembered
 def carriers_of(view: TimelineIndex, node: str) -> Carriers:
     """Return the history of the links of a node's NICs and bonds."""
     reader = _CarrierReader(view, node)
     ended = [boot for boot in reversed(view.boots_of(node)) if boot.next_start is not None]
-    for at, event in view.dated_events(node, *_KINDS):
+    for at, event in _changes_of_links(view, node):
         while ended and ended[-1].next_start is not None and ended[-1].next_start <= at:
             reader.end_boot(ended.pop())
         reader.read(at, event)

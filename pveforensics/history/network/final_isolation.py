@@ -9,12 +9,10 @@ from typing import NamedTuple
 
 from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.network.carriers import CarrierLoss, carriers_of
-from pveforensics.history.network.links import RECONNECTED, link_outages
-from pveforensics.index.by_node import remembered
+from pveforensics.history.network.links import RECONNECTED, last_link_outages, link_outages
 from pveforensics.index.rings import rings_by_time
-from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, Evidence, Interval
+from pveforensics.model import BootManner, Evidence
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.management import uplink_to
 from pveforensics.timebase import SECOND, Instant
@@ -49,16 +47,10 @@ def _lost_peers(view: TimelineIndex, node: str, end: Instant) -> Mapping[str, Is
     """Return the peers that a node lost in its last minute and did not regain, as knet or else the kernel logged."""
     by_knet = {
         outage.link.peer: Isolation(outage.start, outage.evidence[:1])
-        for outage in _last_links(view, node).between(end.us - _LAST_LINES_US, end.us)
+        for outage in last_link_outages(view, node).between(end.us - _LAST_LINES_US, end.us)
         if outage.start and outage.fields["ended"] != "up" and RECONNECTED not in outage.fields
     }
     return {**dict(_peers_behind_dead_interfaces(view, node, end)), **by_knet}
-
-
-@remembered
-def _last_links(view: TimelineIndex, node: str) -> TimeSequence[Interval]:
-    outages = (outage for outage in link_outages(view, node) if outage.fields["last_link"])
-    return TimeSequence(outages, lambda outage: outage.start)
 
 
 def _peers_behind_dead_interfaces(view: TimelineIndex, node: str, end: Instant) -> Iterator[tuple[str, Isolation]]:

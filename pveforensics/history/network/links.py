@@ -190,6 +190,13 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     return tuple(sorted(reader.done, key=lambda outage: outage.start.us if outage.start else 0))
 
 
+@remembered
+def last_link_outages(view: TimelineIndex, node: str) -> TimeSequence[Interval]:
+    """Return the outages that left a node without any link to a peer."""
+    outages = (outage for outage in link_outages(view, node) if outage.fields["last_link"])
+    return TimeSequence(outages, lambda outage: outage.start)
+
+
 def _has_stopped_before(run: CorosyncRun, at: Instant) -> bool:
     """Return whether a line is later than a run of corosync. One that ended with its boot includes its last line."""
     if run.end is None:

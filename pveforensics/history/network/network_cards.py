@@ -18,7 +18,7 @@ from pveforensics.history.episodes import (
 )
 from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.network.carriers import BACK, LOST, carriers_of, interface_of, link_ups
+from pveforensics.history.network.carriers import BACK, LOST, SETUP_TAKES_US, carriers_of, interface_of, link_ups
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (
     boot_end_after,
@@ -57,7 +57,6 @@ _EFFECTS_OF_LOST_LINK = (
 CARDS_START_US = 4 * MINUTE
 """NICs are reconfigured repeatedly for this long after a boot, until the last service is running."""
 _RENEGOTIATION_S = 30
-_SETUP_TAKES_US = 3 * SECOND
 
 _HANG_QUIET_US = 10 * MINUTE  # A NIC that hangs reports it again within minutes, until it is reset.
 _EXCERPT_GAP_US = DAY  # An excerpt may show only the first and the last message of a hang this long.
@@ -131,21 +130,17 @@ def _names_of_cards(view: TimelineIndex, node: str) -> dict[str, str]:
     Some lines state neither. The empty key maps them to the node's only named interface, if there is just one.
     """
     named = [
-        (event.fields.get("pci"), _interface_of(event))
+        (event.fields.get("pci"), interface_of(event))
         for event in view.events_of(node, *HANGS, UNBOUND, LOST, "nic_closed")
     ]
     interfaces = sorted({name for _, name in named if name})
     return {"": only_name(interfaces), **{pci: name for pci, name in named if pci and name}}
 
 
-def _interface_of(event: Event) -> str:
-    return first_field(event, "ifname", "iface", "ifname2")
-
-
 def _card_of(event: Event, names: Mapping[str, str]) -> dict[str, str]:
     """Return the interface name, driver and PCI address of the NIC that a line is about."""
     address = event.fields.get("pci", "")
-    name = _interface_of(event) or names.get(address, address)
+    name = interface_of(event) or names.get(address, address)
     pci = "" if "-" in address else address  # An address with a hyphen is that of a USB port.
     return {"card": name, "driver": first_field(event, "driver", "driver2"), "pci": pci}
 
@@ -153,7 +148,6 @@ def _card_of(event: Event, names: Mapping[str, str]) -> dict[str, str]:
 def _hang_intervals(view: TimelineIndex, node: str, names: Mapping[str, str]) -> list[Interval]:
     """Return the times when a NIC hung, was reset by its driver, or dropped off its bus."""
     episodes = NodeEpisodes(view, node, _HANG_QUIET_US)
-    unplugged = view.times_of(node, LOST)
     for at, event in events_of_kinds(view, node, *HANGS, BACK):
         card = _card_of(event, names)
         key = (f"card:{card['card']}@{node}", "hung")
@@ -167,7 +161,8 @@ def _hang_intervals(view: TimelineIndex, node: str, names: Mapping[str, str]) ->
         # A first reset is harmless during a boot, when drivers set up their NICs. It is also harmless after a loss of
         # carrier with packets still queued, which is a matter of the cable.
         is_first_reset = event.kind == "net.nic_reset" and open_hang is None
-        was_unplugged = at is not None and unplugged.any_between(at.us - 10 * SECOND, at.us)
+        losses = carriers_of(view, node).during(at.us - 10 * SECOND, at.us) if at else ()
+        was_unplugged = any(loss.interface == card["card"] for loss in losses)
         if is_first_reset and (was_unplugged or is_starting(view, node, at)):
             continue
         # A NIC that is known only by its PCI address has no interface name to report.
@@ -242,7 +237,7 @@ def _unbound_intervals(view: TimelineIndex, node: str, names: Mapping[str, str])
 
 def _was_spare(view: TimelineIndex, node: str, event: Event) -> bool:
     """Return whether nothing used a NIC. One that has failed is often taken out of its bridge afterward."""
-    nic = _interface_of(event)
+    nic = interface_of(event)
     spare = setup_of(view).is_spare(node, nic, event.at)
     was_uplink = spare.value and spare.rewritten and event.at and bridges_without_uplink(view, node, nic, event.at)
     return bool(spare.value) and not was_uplink
@@ -261,14 +256,13 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
         return "unused"
     if at is None:
         return ""
-    if is_due_to_shutdown(view, node, at) or _ends_at_restarted_node(view, node, event, at.us):
+    if is_due_to_shutdown(view, node, at) or _ends_at_restarted_node(view, node, interface_of(event), at):
         return "planned_stop"
     if not any(begin <= at.us <= end for begin, end in _reloads(view, node)):
         return ""
     # A reload explains a lost carrier only if the link returns within a minute. Otherwise the fault outlasted it.
-    card = _interface_of(event)
-    ups = (_interface_of(line) for _, line in view.events_between(node, at.us, at.us + MINUTE, BACK))
-    return "reload" if event.kind != LOST or card in ups else ""
+    has_returned = carriers_of(view, node).down_until_us(interface_of(event), at) <= at.us + MINUTE
+    return "reload" if event.kind != LOST or has_returned else ""
 
 
 def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
@@ -277,13 +271,14 @@ def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
     boot = view.starts_of_boots(node).after(at.us - CARDS_START_US - 1) if at else None
     if at is None or boot is None or boot.us > at.us + SECOND:
         return (uptime is not None and uptime <= CARDS_START_US) or _is_first_negotiation(view, node, event)
-    returns = link_ups(view, node).get(interface_of(event))
+    port = interface_of(event)
+    returns = link_ups(view, node).get(port)
     if event.kind != LOST or returns is None:
         return True
     if not returns.any_between(boot.us, at.us - 1):
         return not _has_uplink_stayed_down(view, node, event)
     could_show_return = view.covered(node, at, at.plus(_RENEGOTIATION_S))
-    return not could_show_return or returns.any_between(at.us, at.us + CARDS_START_US)
+    return not could_show_return or carriers_of(view, node).down_until_us(port, at) <= at.us + CARDS_START_US
 
 
 def _has_uplink_stayed_down(view: TimelineIndex, node: str, loss: Event) -> bool:
@@ -297,14 +292,11 @@ def _has_uplink_stayed_down(view: TimelineIndex, node: str, loss: Event) -> bool
     settled = at.plus(CARDS_START_US / SECOND)
     boot_end = boot_end_after(view, node, at)
     has_kept_running = view.covered(node, at, settled) and (boot_end is None or settled < boot_end)
-    returns = link_ups(view, node)
-    if port not in returns or not has_kept_running or returns[port].any_between(at.us, settled.us):
+    returns = link_ups(view, node).get(port)
+    uplink = setup_of(view).bond_of(node, port, at).value or port
+    if returns is None or not has_kept_running or carriers_of(view, node).down_until_us(uplink, at) <= settled.us:
         return False
-    bond = setup_of(view).bond_of(node, port, at).value
-    others = set(setup_of(view).interfaces_below(node, bond, at).or_else(())) - {port} if bond else set()
-    if any(other not in returns or returns[other].any_between(at.us - CARDS_START_US, settled.us) for other in others):
-        return False
-    return _is_needed_after_boot(view, node, bond or port, at, returns[port])
+    return _is_needed_after_boot(view, node, uplink, at, returns)
 
 
 def _is_needed_after_boot(view: TimelineIndex, node: str, uplink: str, at: Instant, returns: SortedTimes) -> bool:
@@ -328,13 +320,11 @@ def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
     """Return whether a NIC was just being set up, and then got its link. An excerpt may lack the start of that boot."""
     port = interface_of(loss)
     returns = link_ups(view, node).get(port)
-    if (
-        loss.at is None
-        or returns is None
-        or not returns.any_between(loss.at.us, loss.at.us + _RENEGOTIATION_S * SECOND)
-    ):
+    if loss.at is None or returns is None:
         return False
-    since_us = loss.at.us - _SETUP_TAKES_US
+    if carriers_of(view, node).down_until_us(port, loss.at) > loss.at.us + _RENEGOTIATION_S * SECOND:
+        return False
+    since_us = loss.at.us - SETUP_TAKES_US
     if returns.any_between(since_us, loss.at.us - 1):
         return False
     lines = view.events_between(node, since_us, loss.at.us, "net.nic_opened", "bridge_port_state", "bridge_port_down")
@@ -352,25 +342,23 @@ def _clean_boots_by_downtime(view: TimelineIndex) -> SpanIndex[Boot]:
     return SpanIndex(clean, lambda boot: open_span(boot.end, boot.next_start))
 
 
-def _ends_at_restarted_node(view: TimelineIndex, node: str, event: Event, lost_us: int) -> bool:
+def _ends_at_restarted_node(view: TimelineIndex, node: str, nic: str, lost: Instant) -> bool:
     """Return whether the cable seems to lead directly to a node that was shut down cleanly.
 
     That is assumed if the link went down when that node did, and came up again with it.
     """
-    for boot in _clean_boots_by_downtime(view).touching(lost_us - max(MINUTE, CARDS_START_US), lost_us + 10 * SECOND):
-        if boot.node == node or boot.end is None or lost_us < boot.end.us - 10 * SECOND:
+    carriers = carriers_of(view, node)
+    for boot in _clean_boots_by_downtime(view).touching(lost.us - CARDS_START_US, lost.us + 10 * SECOND):
+        if boot.node == node or boot.end is None:
             continue
-        peer_down_us = boot.end.us
+        first_us, last_us = boot.end.us - 10 * SECOND, boot.end.us + MINUTE
         peer_up_us = boot.next_start.us if boot.next_start is not None else FOREVER_US
         # A link flaps while the other end boots, and the firmware brings it up before the kernel does.
-        if lost_us <= peer_down_us + MINUTE or peer_up_us - 10 * MINUTE <= lost_us <= peer_up_us + CARDS_START_US:
-            losses = view.events_between(node, peer_down_us - 10 * SECOND, peer_down_us + MINUTE, LOST)
-            interfaces = {_interface_of(loss) for _, loss in losses}
-            if boot.next_start is not None:
-                recoveries = view.events_between(node, lost_us, peer_up_us + CARDS_START_US, BACK)
-                interfaces &= {_interface_of(recovery) for _, recovery in recoveries}
-            if _interface_of(event) in interfaces:
-                return True
+        is_with_peer = lost.us <= last_us or lost.us >= peer_up_us - 10 * MINUTE
+        own = (loss for loss in carriers.during(first_us, last_us) if loss.interface == nic)
+        went_down = any(loss.start.us >= first_us for loss in own)
+        if is_with_peer and went_down and carriers.down_until_us(nic, lost) <= peer_up_us + CARDS_START_US:
+            return True
     return False
 
 
@@ -524,38 +512,33 @@ def _flaps_of_card(node: str, card: str, lost: Sequence[Event], least: int) -> I
 
 
 class _LinkUp(NamedTuple):
-    """A link that came up, with its speed in Mbit/s and the unexplained link loss before it, if there was one."""
+    """A link that came up, with its speed in Mbit/s and whether it had been lost without a harmless reason."""
 
     at: Instant
     event: Event
     speed: int
-    loss: Event | None
+    is_after_fault: bool
 
 
 @for_every_node
 def track_link_speeds(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `card:<interface>@<n>` slowed if a link came back slower, as it does over a damaged cable or port."""
-    changes = view.dated_events(node, LOST, BACK)
-    by_card = group_by_key((_interface_of(event), (at, event)) for at, event in changes)
-    for card, own_changes in by_card.items():
+    by_card = group_by_key((interface_of(up.event), up) for up in _logged_speeds(view, node))
+    for card, ups in by_card.items():
         if card:
-            yield from _slow_periods(view, node, card, list(_logged_speeds(view, node, own_changes)))
+            yield from _slow_periods(view, node, card, ups)
 
 
-def _logged_speeds(view: TimelineIndex, node: str, changes: Sequence[tuple[Instant, Event]]) -> Iterator[_LinkUp]:
-    """Yield each time that the link of one NIC came up with a stated speed."""
-    loss = None
-    for at, event in changes:
-        if event.kind == LOST:
-            loss = event
-            continue
+def _logged_speeds(view: TimelineIndex, node: str) -> Iterator[_LinkUp]:
+    """Yield each time that the link of a NIC came up with a stated speed."""
+    for at, event in view.dated_events(node, BACK):
         found = _SPEED.search(event.fields.get("speed", ""))
         # A NIC drops to a low speed for Wake-on-LAN when its node shuts down.
         if found and not is_stopping(view, node, at):
             speed = float(found["number"]) * (_GIGABIT if found["unit"].upper() == "G" else 1)
-            is_fault = loss is not None and not explain_lost_link(view, node, loss)
-            yield _LinkUp(at, event, round(speed), loss if is_fault else None)
-        loss = None
+            loss = carriers_of(view, node).loss_at(interface_of(event), at)
+            is_after_fault = loss is not None and not explain_lost_link(view, node, loss.event)
+            yield _LinkUp(at, event, round(speed), is_after_fault)
 
 
 def _slow_periods(view: TimelineIndex, node: str, card: str, ups: Sequence[_LinkUp]) -> Iterator[Interval]:
@@ -564,7 +547,7 @@ def _slow_periods(view: TimelineIndex, node: str, card: str, ups: Sequence[_Link
     slow: _LinkUp | None = None
     for up in ups:
         is_slower = up.speed < (former.speed if former else _GIGABIT)
-        if slow is None and is_slower and up.loss is not None:
+        if slow is None and is_slower and up.is_after_fault:
             slow = up
         elif slow is None:
             former = up

@@ -1,14 +1,14 @@
 """Finds links that several nodes lost at the same time. NICs do not fail together, so this points to the switch."""
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 
-from pveforensics.history.network.carriers import LOST, link_ups
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.network.carriers import CarrierLoss, carriers_of
 from pveforensics.history.network.links import link_outages
 from pveforensics.history.network.network_cards import explain_lost_link
-from pveforensics.index.by_node import first_field, first_lines, group_neighbours
+from pveforensics.index.by_node import first_lines, group_neighbours
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Interval, join_names
+from pveforensics.model import Interval, join_names
 from pveforensics.timebase import SECOND, Instant
 
 _NOTICED_US = 15 * SECOND  # Corosync reports a dead link within this time.
@@ -17,29 +17,30 @@ _TOGETHER_US = 3 * SECOND
 
 def track(view: TimelineIndex) -> tuple[Interval, ...]:
     """Return `node:<n>` switch_lost for each node that lost its links together with other nodes."""
-    losses = [(at, event) for at, event in view.events_of_all(LOST) if not explain_lost_link(view, event.node, event)]
-    losses.sort(key=lambda loss: loss[0].us)
-    groups = group_neighbours(losses, lambda group, loss: loss[0].us - group[0][0].us <= _TOGETHER_US)
+    of_nics = (loss for node in view.nodes for loss in carriers_of(view, node).losses if not loss.is_bond)
+    faults = (loss for loss in of_nics if loss.is_stated and not explain_lost_link(view, loss.event.node, loss.event))
+    losses = sorted(faults, key=lambda loss: loss.start)
+    groups = group_neighbours(losses, lambda group, loss: loss.start.us - group[0].start.us <= _TOGETHER_US)
     return tuple(lost for group in groups for lost in _lost_together(view, group))
 
 
-def _lost_together(view: TimelineIndex, group: Sequence[tuple[Instant, Event]]) -> Iterator[Interval]:
+def _lost_together(view: TimelineIndex, group: Sequence[CarrierLoss]) -> Iterator[Interval]:
     """Yield an interval for each node in a group of simultaneous link losses, if only a switch explains them."""
-    cards: dict[str, dict[str, Event]] = defaultdict(dict)
-    for _, event in group:
-        cards[event.node].setdefault(first_field(event, "ifname", "ifname2"), event)
-    start = group[0][0]
+    by_node = group_by_key((loss.event.node, loss) for loss in group)
+    nics = [{loss.interface for loss in own} for own in by_node.values()]
+    start = group[0].start
     # In a full mesh, the node that fails loses more links than its peers.
-    if len({len(names) for names in cards.values()}) > 1 or not _is_more_than_a_cable(view, cards, start):
+    if len(set(map(len, nics))) > 1 or not _is_more_than_a_cable(view, by_node, start):
         return
-    downs = (view.events_between(node, start.us, start.us + 2 * _TOGETHER_US, "bond_all_slaves_down") for node in cards)
-    bonds = ({event.fields.get("bond", "") for _, event in lost} for lost in downs)
+    overlapping = (carriers_of(view, node).during(start.us, start.us + 2 * _TOGETHER_US) for node in by_node)
+    bonds = ({loss.interface for loss in own if loss.is_bond} for own in overlapping)
     # The report names the bond that failed on all nodes or, without one, the NIC names that they have in common.
-    shared = set.intersection(*bonds) or set.intersection(*(set(names) for names in cards.values()))
-    for node, names in cards.items():
-        back = _first_return(view, node, names, start)
-        fields = {"interface": join_names(sorted(shared)), "count": str(len(cards))}
-        yield Interval(f"node:{node}", "switch_lost", start, back, fields, first_lines(names.values(), 2))
+    shared = set.intersection(*bonds) or set.intersection(*nics)
+    fields = {"interface": join_names(sorted(shared)), "count": str(len(by_node))}
+    for node, own in by_node.items():
+        # The first NIC that has a link again shows that the switch is running.
+        back = min((loss.end for loss in own if loss.end), default=None)
+        yield Interval(f"node:{node}", "switch_lost", start, back, fields, first_lines((loss.event for loss in own), 2))
 
 
 def _is_more_than_a_cable(view: TimelineIndex, nodes: Collection[str], start: Instant) -> bool:
@@ -61,9 +62,3 @@ def _is_more_than_a_cable(view: TimelineIndex, nodes: Collection[str], start: In
 def _follows(at: Instant | None, start: Instant) -> bool:
     """Return whether corosync reported a loss soon enough after `start` to be its consequence."""
     return at is not None and -SECOND <= at.us - start.us <= _NOTICED_US
-
-
-def _first_return(view: TimelineIndex, node: str, cards: Iterable[str], start: Instant) -> Instant | None:
-    """Return when the first of these NICs had a link again, which shows that the switch was running."""
-    ups = link_ups(view, node)
-    return min(filter(None, (ups[card].after(start.us) for card in cards if card in ups)), default=None)

@@ -38,6 +38,13 @@ def test_an_uplink_that_stays_down_after_the_boot_has_failed(until, is_logged_by
     assert lost_links(link_down(until, is_logged_by_driver), MAIN.format("eno1")) == [stamp(LOST).timestamp()]
 
 
+@pytest.mark.parametrize(("back", "has_failed"), [(None, True), (3000, True), (LOST + 4, False)])
+def test_a_bridge_that_forwards_for_a_second_during_its_setup_shows_no_link(back, has_failed):
+    lines = [(LOST, DOWN), (LOST, PORT.format("forwarding")), (LOST + 1, PORT.format("disabled"))]
+    lines += [(back, UP), (back, PORT.format("forwarding"))] if back else []
+    assert lost_links(lines, MAIN.format("eno1")) == [stamp(LOST).timestamp()] * has_failed
+
+
 @pytest.mark.parametrize("is_logged_by_driver", [True, False])
 @pytest.mark.parametrize("seconds", [4, 90])
 def test_an_uplink_that_comes_up_during_the_boot_has_not_failed(seconds, is_logged_by_driver):

@@ -3,6 +3,7 @@
 import pytest
 
 from pveforensics.findings.fence_timing import TokenTimeout, add_fence_timing
+from pveforensics.history.network.carriers import CarrierLoss, Carriers
 from pveforensics.model import Cluster, Criticality, Event, Facts, Finding, History, Interval, Member
 from pveforensics.timebase import SECOND, Instant
 
@@ -40,8 +41,16 @@ def fencing(node="pve1", start=70, **more):
     )
 
 
-def steps(finding, known):
-    return {measure.step: measure for measure in add_fence_timing((finding,), known)[0].stopwatch}
+def loss(interface, when, **more):
+    return CarrierLoss(interface, at(when), event("nic_link_down", when), **more)
+
+
+def steps(finding, known, losses=()):
+    timed = add_fence_timing((finding,), known, lambda _: Carriers(losses))
+    return {measure.step: measure for measure in timed[0].stopwatch}
+
+
+LOST_NIC = (loss("eno1", 0),)
 
 
 @pytest.mark.parametrize(
@@ -90,7 +99,6 @@ def fence_history(acknowledged=125, expired=56, last=58, master="", fence=70):
     if master:
         intervals.append(Interval("ha:master", master, None, None))
     events = (
-        event("nic_link_down", 0),
         event("knet_link_down", 1.5),
         event("totem_token_warning", 2.74),
         event("totem_membership_changed", 8.03),
@@ -101,7 +109,7 @@ def fence_history(acknowledged=125, expired=56, last=58, master="", fence=70):
 
 
 def test_a_fence_by_the_book_is_measured_step_by_step_without_remarks():
-    told = steps(fencing(), fence_history())
+    told = steps(fencing(), fence_history(), LOST_NIC)
     assert told["NIC link down to new membership"].measured_s == 8.0
     assert told["Quorum loss to watchdog expiry"].measured_s == 48.0
     assert told["Watchdog warning to expiry"].measured_s == 10.0
@@ -111,21 +119,38 @@ def test_a_fence_by_the_book_is_measured_step_by_step_without_remarks():
     assert not any("clock" in measure.note for measure in told.values())
 
 
+@pytest.mark.parametrize(
+    ("losses", "measured_s"),
+    [
+        ([loss("eno1", -30, bond="bond0"), loss("eno2", 0, bond="bond0"), loss("bond0", 0, is_bond=True)], 8.0),
+        ([loss("eno3", -30), loss("eno4", 0)], 8.0),
+        ([loss("eno1", 0, bond="bond0")], None),
+        ([loss("eno1", -30, end=at(-25))], None),
+        ([loss("eno1", -3000)], None),
+    ],
+    ids=["bond", "two links", "redundant port", "earlier flap", "old loss"],
+)
+def test_a_fence_is_timed_from_the_loss_that_cut_off_its_node(losses, measured_s):
+    assert steps(fencing(), fence_history(), losses)["NIC link down to new membership"].measured_s == measured_s
+
+
 def test_a_fenced_masters_own_lock_runs_out_first():
-    assert steps(fencing(), fence_history(acknowledged=185, master="pve1"))[
+    assert steps(fencing(), fence_history(acknowledged=185, master="pve1"), LOST_NIC)[
         "NIC link down to fence acknowledged"
     ].expected_s == (
         180,
         190,
     )
-    assert steps(fencing(), fence_history(master="pve2"))["NIC link down to fence acknowledged"].expected_s == (
+    assert steps(fencing(), fence_history(master="pve2"), LOST_NIC)[
+        "NIC link down to fence acknowledged"
+    ].expected_s == (
         110,
         130,
     )
 
 
 def test_a_deviation_is_measured_without_speculation():
-    step = steps(fencing(), fence_history(acknowledged=75))["NIC link down to fence acknowledged"]
+    step = steps(fencing(), fence_history(acknowledged=75), LOST_NIC)["NIC link down to fence acknowledged"]
     assert (step.measured_s, step.note) == (75.0, "")
 
 
@@ -143,7 +168,7 @@ def test_other_findings_and_findings_without_a_time_keep_their_peace():
     known = fence_history()
     other = fencing(class_="unclean_boot")
     undated = Finding("self-fence", "fencing", Criticality.HIGH, 0.5, "", "", ("pve1",))
-    assert add_fence_timing((other,), known) == (other,)
+    assert add_fence_timing((other,), known, lambda _: Carriers(())) == (other,)
     assert all(measure.measured_s is None for measure in add_fence_timing((undated,), known)[0].stopwatch)
 
 
