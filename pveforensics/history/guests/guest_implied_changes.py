@@ -23,7 +23,7 @@ from pveforensics.history.guests.guest_changes import (
 from pveforensics.history.guests.guest_listings import listed_as_stopped
 from pveforensics.history.guests.guest_requests import guest_requests, is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.listed_changes import with_listed_changes
-from pveforensics.history.guests.starts import autostarts_after
+from pveforensics.history.guests.starts import autostarts_after, last_autostart
 from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdowns
 from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.history.operations.record import GuestRequest
@@ -31,6 +31,7 @@ from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Evidence
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import STARTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant, Meaning
 
@@ -168,14 +169,25 @@ def _completion_of_start(
 ) -> tuple[Instant, tuple[Evidence, ...]]:
     """Return the end of a start task with its lines, unless its task list is on another clock than the log.
 
-    Without that end, the port of a container shows when it ran. The beginning of the task is the last resort.
+    Without that end, the port of a container shows when it ran, or else the end of a `startall` that was only
+    waiting for it. The beginning of the task is the last resort.
     """
     if request.end is not None and 0 <= request.end.us - request.at.us <= START_TAKES_US:
         return request.end, request.evidence
     port = _port_of_start(view, request, until_us)
     if port is not None and port.at is not None:
         return port.at, (*port.evidence[:1], *request.evidence)
-    return request.at, request.evidence
+    return _end_of_start_at_boot(view, request, until_us) or request.at, request.evidence
+
+
+def _end_of_start_at_boot(view: TimelineIndex, request: GuestRequest, until_us: int) -> Instant | None:
+    """Return the end of `startall` if it had nothing left to do but to wait for the start of this container."""
+    ends = (at for at, _ in view.events_with(request.node, "type", "startall", "task.end"))
+    end = min((at for at in ends if request.at.us <= at.us <= until_us), default=None)
+    if end is None or request.type != "vzstart" or last_autostart(view, request.node, end.us) != request:
+        return None
+    has_delay = "up=" in (setup_of(view).option(request.guest, "startup", request.at).value or "")
+    return None if has_delay or view.events_between(request.node, request.at.us, end.us, "task.startup_delay") else end
 
 
 def _port_of_start(view: TimelineIndex, request: GuestRequest, until_us: int) -> Event | None:

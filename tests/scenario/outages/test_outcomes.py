@@ -133,7 +133,7 @@ def test_a_restart_soon_after_the_boot_does_not_extend_the_downtime_of_a_crash()
         *task(1130, "vzstop", 200),
         *task(1200, "vzstart", 200),
     )
-    assert [(end, planned) for _, end, planned in downtimes(case, "ct:200")] == [(at(1101), False), (at(1203), True)]
+    assert [(end, planned) for _, end, planned in downtimes(case, "ct:200")] == [(at(1103), False), (at(1203), True)]
 
 
 @pytest.mark.parametrize(("seconds", "is_counted"), [((1010, 4010), True), ((1010,), False)])

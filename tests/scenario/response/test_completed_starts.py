@@ -22,8 +22,8 @@ def ends_of(log, subject):
     ("vmid", "port_up_at", "back_at"),
     [
         pytest.param(102, 470, 470, id="slow start"),
-        pytest.param(103, 470, 401, id="port of another container"),
-        pytest.param(102, 520, 401, id="link connected after the boot"),
+        pytest.param(103, 470, 475, id="port of another container"),
+        pytest.param(102, 520, 475, id="link connected after the boot"),
     ],
 )
 def test_only_its_own_port_dates_the_start_of_a_container_at_boot(vmid, port_up_at, back_at):
@@ -35,6 +35,25 @@ def test_only_its_own_port_dates_the_start_of_a_container_at_boot(vmid, port_up_
     log.say(port_up_at, PORT_UP.format(vmid))
     log.say(475, f"pve-guests[900]: <root@pam> end task {upid(400, 'startall')} OK")
     assert ends_of(log, "ct:102") == [("down", back_at)]
+
+
+@pytest.mark.parametrize(
+    "further_work",
+    [
+        f"pve-guests[902]: <root@pam> starting task {upid(405, 'qmstart', 101)}",
+        "pvesh[899]: Waiting for 70 seconds (startup delay)",
+    ],
+    ids=["another guest", "startup delay"],
+)
+def test_the_end_of_the_start_at_boot_dates_only_the_container_that_it_waited_for(further_work):
+    log = RepairLog()
+    log.task(20, "vzstart", 102)
+    log.task(100, "vzshutdown", 102)
+    log.say(400, f"pve-guests[900]: <root@pam> starting task {upid(400, 'startall')}")
+    log.say(401, f"pve-guests[901]: <root@pam> starting task {upid(401, 'vzstart', 102)}")
+    log.say(405, further_work)
+    log.say(475, f"pve-guests[900]: <root@pam> end task {upid(400, 'startall')} OK")
+    assert ends_of(log, "ct:102") == [("down", 401)]
 
 
 @pytest.mark.parametrize(("unit_starts_at", "back_at"), [(199, 202), (210, 200)], ids=["by systemd", "manually"])
