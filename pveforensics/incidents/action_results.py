@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing
+from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.model import Finding
@@ -194,6 +195,16 @@ def mark_futile_reboot(failures: Sequence[Finding], step: JudgedAction) -> Judge
     # Another error can mean that the reboot removed the first obstacle.
     is_same_error = bool(before and after) and before[-1] == after[0]
     return replace(step, result=ActionResult.NO_EFFECT) if is_same_error else step
+
+
+def mark_futile_rejoin(index: CaseIndex, step: JudgedAction) -> JudgedAction:
+    """Return a restart of corosync as futile if the new process lost its links again during the same outage."""
+    restart, outage = step.action, step.disruption
+    is_of_corosync = restart.resource is not None and restart.resource.name == COROSYNC
+    if not (is_of_corosync and restart.verb is Verb.RESTART and outage.end) or step.result is not ActionResult.UNKNOWN:
+        return step
+    has_dropped = index.has_lost_peer(restart.node, restart.last_us, outage.end_us)
+    return replace(step, result=ActionResult.NO_EFFECT) if has_dropped else step
 
 
 def _errors_of_starts(refusals: Sequence[Finding], guest: str, first_us: int, last_us: int) -> list[str]:

@@ -125,6 +125,10 @@ class CaseIndex:
         last_links = (outage for outage in outages if outage.fields.get("last_link") == "yes")
         return SpanIndex(last_links, lambda outage: span_of_times(outage.start))
 
+    def has_lost_peer(self, node: str, first_us: int, last_us: int) -> bool:
+        """Return whether a node logged in a period that its last corosync link to a peer went down."""
+        return any(loss.link[0] == node for loss in self.lost_last_links.touching(first_us, last_us))
+
     @cached_property
     def requirement_users(self) -> frozenset[tuple[str | None, str]]:
         """The id of each finding that reports an unmet requirement, paired with each user of the broken resource."""

@@ -219,7 +219,10 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
     if _has_quorum_before_joins(index, disruption, end):
         yield from _of_qdevice(index, disruption, end, errors_until_us=end.us + ROUNDING_US)
     for name in (node, *index.nodes):
-        if _boot_before(index, name, disruption, end) and not _was_rebooted_during(index, name, disruption):
+        boot = _boot_before(index, name, disruption, end)
+        # A node that still lost its peers after its boot was waiting for its links.
+        has_held = boot and boot.start and not index.has_lost_peer(name, boot.start.us, end.us)
+        if has_held and not _was_rebooted_during(index, name, disruption):
             joins = index.joins_of(name).around(end, _NOTICED_US)
             yield from (Comeback(ComebackKind.NODE, name, at, (line,), disruption) for at, line in joins)
     yield from _of_outage(index, ComebackKind.UPLINK, Capability(Aspect.REACHABLE, node=node), disruption)

@@ -59,6 +59,7 @@ _CONDITIONS = {(Aspect.SPACE, Effect.FAILING): "full", (Aspect.PRESENT, Effect.U
 _WITH_ONE_STATE = ("node", "quorum", "storage")
 _AS_LOGGED = (Meaning.ITSELF, Meaning.DETECTED)
 _RESTART_S = 5  # Corosync restarts within this time, which nothing notices.
+_LINK_SETUP_S = 30  # Every boot takes up to this long to bring up the network.
 _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "quorum"}
 
 
@@ -339,7 +340,8 @@ def _outside(index: CaseIndex, row: OutageRow, start: Instant, others: Sequence[
         if other.end is None:
             return
         start = max(start, other.end)
-    if row.end is None or row.end.seconds_since(start) >= _RESTART_S:
+    is_after_boot = row.kind == "node" and row.effect == Effect.UNREACHABLE and others[-1].effect == Effect.DOWN
+    if row.end is None or row.end.seconds_since(start) >= (_LINK_SETUP_S if is_after_boot else _RESTART_S):
         yield _with_times(index, replace(row, duration_s=None), start, row.end)
 
 

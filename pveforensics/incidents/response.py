@@ -8,7 +8,14 @@ from msgspec.structs import replace
 
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.action_index import ActionIndex
-from pveforensics.incidents.action_results import STOPS, JudgedAction, grade_actions, mark_futile_reboot, tries_again
+from pveforensics.incidents.action_results import (
+    STOPS,
+    JudgedAction,
+    grade_actions,
+    mark_futile_reboot,
+    mark_futile_rejoin,
+    tries_again,
+)
 from pveforensics.incidents.alerts import find_notification
 from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
@@ -98,7 +105,7 @@ def find_response(
     graded += find_restored_hostname(index, failures, disruptions)
     graded += find_ended_processes(index, rows, disruptions)
     graded = with_evident_repairs(index, failures, graded)
-    graded = [mark_futile_reboot(failures, step) for step in graded]
+    graded = [mark_futile_rejoin(index, mark_futile_reboot(failures, step)) for step in graded]
     comebacks = find_comebacks(index, failures, disruptions, graded, rows)
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
     actions = _without_chores(_without_other_edits(actions, test), test)

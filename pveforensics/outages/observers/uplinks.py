@@ -92,7 +92,7 @@ def _without_carrier(reachable: Capability, loss: CarrierLoss, sids: tuple[str, 
     for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
         failure = failed(capability, Effect.UNREACHABLE, loss.start, loss.end)
         failure = replace(failure, evidence=loss.evidence[:1], node=reachable.node, guests=sids)
-        yield replace(failure, is_open=loss.end is None, is_inferred=True)
+        yield replace(failure, is_open=loss.end is None, is_inferred=capability is not reachable)
         if loss.end and loss.has_returned:
             yield worked(capability, loss.end, loss.evidence[-1:])
 

@@ -43,7 +43,7 @@ causes:
       - {weight: 2.0, because: "a network interface of the node went down or hung", event: [nic_link_down, bond_slave_down, nic_tx_hang, network_interface_down], where: {state: {not: up}}, on: same, between: [trouble.start - 30s, trouble.end + 5s]}
     against:
       - {weight: 2.0, because: "the node was unreachable on all links, and may have been down", state: node.network_trouble, where: {own_log: "no", redundancy: lost, shape: link}, on: same, between: [trouble.start, trouble.start]}
-    decided_by: "the switch port counters and `ethtool -S` of the interface"
+    decided_by: "the cables, NICs (`ethtool -S`) and switch ports of that link, starting at {node}"
   - name: unknown
     cause: unknown
     prior: 0.0

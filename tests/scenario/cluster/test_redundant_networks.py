@@ -6,7 +6,7 @@ from support.checks.case_facts import guests_out, headline_rules, time_of_day
 
 from pveforensics.model import CONFIRMED, LIKELY, Criticality
 
-BONDS = ("active-backup", "802.3ad", "vlan", "ovs")
+BONDS = ("active-backup", "802.3ad", "vlan", "named vlan", "vlan-aware", "ovs")
 NO_INTERFACE = "kernel: bond0: now running without any active interface!"
 TOKEN_LOST = "corosync[15]:   [TOTEM ] A processor failed, forming new configuration."
 
@@ -86,6 +86,36 @@ def test_a_port_that_stays_down_remains_a_fault(network):
     assert not cut_off(case)
 
 
+@pytest.mark.parametrize("network", BONDS)
+def test_a_port_that_returns_after_hours_has_returned(network):
+    case = RedundantCluster(network).nic("07:00:00", "eno2", "Down").nic("11:30:00", "eno2", "Up").case()
+    assert spans(case, "nic-trouble") == [("07:00:00", "11:30:00")]
+    assert case.summary.status == "recovered"
+    assert not cut_off(case)
+
+
+@pytest.mark.parametrize("network", BONDS)
+@pytest.mark.parametrize(
+    ("changes", "expected", "status"),
+    [
+        (
+            ["07:00 eno1 down", "08:00 eno2 down", "11:00 eno2 up", "11:01 eno1 up"],
+            [("08:00:00", "11:00:00")],
+            "recovered",
+        ),
+        (["07:00 eno1 down"], [], "ongoing"),
+        (["07:00 eno1 down", "07:30 eno1 up", "08:00 eno2 down", "11:00 eno2 up"], [], "recovered"),
+    ],
+    ids=["all ports", "one stays down", "in turn"],
+)
+def test_the_lines_of_a_bond_suffice_without_those_of_a_driver(network, changes, expected, status):
+    cluster = RedundantCluster(network)
+    for at, name, state in map(str.split, changes):
+        cluster.port(f"{at}:00", name, state)
+    case = cluster.case()
+    assert (cut_off(case), case.summary.status) == (expected, status)
+
+
 def test_a_port_stays_down_after_its_bond_has_returned():
     case = dead_bond("active-backup").nic("09:08:00", "eno2", "Up").case()
     assert cut_off(case) == [("09:00:00", "09:08:00")]
@@ -163,6 +193,39 @@ def test_a_later_drop_to_one_peer_stays_with_the_node_that_lost_all(peer):
             cluster.log(at, f"corosync[15]:   [KNET  ] {part}: host: {IDS[other]} link: 0 is {state}", node=node)
     case = rejoin(cluster, 0).case()
     assert {node for each in case.findings if each.class_ == "network_failure" for node in each.nodes} == {"alpha"}
+
+
+@pytest.mark.parametrize(
+    ("has_dropped_again", "expected"), [(True, "connection of alpha came back"), (False, "booting")]
+)
+def test_a_boot_ends_an_isolation_only_if_its_links_held(has_dropped_again, expected):
+    cluster = isolate(RedundantCluster().arm("alpha"), 0).reset("09:00:55", "09:02:00")
+    if has_dropped_again:
+        cluster.knet("09:02:20", 0, "up").knet("09:02:25", 0, "down", is_last=True)
+    (incident, *_) = rejoin(cluster, 0).case().summary.incidents
+    assert any(expected in step.text for step in incident.response)
+
+
+@pytest.mark.parametrize(
+    ("link_up", "effects"),
+    [("09:02:08", ["unreachable", "down"]), ("09:02:55", ["unreachable", "down", "unreachable"])],
+)
+def test_a_link_that_comes_up_with_the_boot_leaves_no_further_outage(link_up, effects):
+    cluster = isolate(RedundantCluster("single").arm("alpha").nic("09:00:00", "eno1", "Down"), 0)
+    case = rejoin(cluster.reset("09:00:55", "09:02:00").nic(link_up, "eno1", "Up"), 0).case()
+    assert [row.effect for row in case.outages if row.subject == "node:alpha"] == effects
+
+
+@pytest.mark.parametrize(("has_dropped_again", "result"), [(True, "no_effect"), (False, "unknown")])
+def test_a_restart_of_corosync_did_not_help_if_its_links_dropped_again(has_dropped_again, result):
+    cluster = isolate(RedundantCluster(), 0)
+    cluster.log(
+        "09:02:40", "sudo[7]:    ann : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl restart corosync"
+    )
+    if has_dropped_again:
+        cluster.knet("09:02:45", 0, "up").knet("09:02:50", 0, "down", is_last=True)
+    (incident, *_) = rejoin(cluster, 0).case().summary.incidents
+    assert [step.result for step in incident.response if step.actor == "ann"] == [result]
 
 
 def lost_tail(cluster, last_line="09:00:04", booted="09:04:10"):

@@ -5,6 +5,7 @@ from support.bundles.pve import case
 IDS = {"alpha": 1, "beta": 2, "gamma": 3}
 _HOURLY = ("CRON[30]: (root) CMD (true)", "systemd[1]: Starting man-db.service - Daily man-db regeneration...")
 _NON_PRIMARY = "non-primary component and will NOT provide any services."
+_GUEST = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
 _PORTS = "auto lo\niface lo inet loopback\niface eno1 inet manual\niface eno2 inet manual\n"
 _ADDRESS = "\taddress 10.20.0.11/24\n\tgateway 10.20.0.1\n"
 _COROSYNC = "auto eno3\niface eno3 inet static\n\taddress 192.0.2.11/24\n"
@@ -19,6 +20,9 @@ NETWORKS = {
     "active-backup": _linux_bond("active-backup"),
     "802.3ad": _linux_bond("802.3ad"),
     "vlan": _linux_bond("802.3ad", "bond0.20") + "auto bond0.20\niface bond0.20 inet manual\n",
+    "named vlan": _linux_bond("active-backup", "vlan20")
+    + "auto vlan20\niface vlan20 inet manual\n\tvlan-raw-device bond0\n",
+    "vlan-aware": _linux_bond("802.3ad", "bond0\n\tbridge-vlan-aware yes\n\tbridge-vids 2-4094"),
     "ovs": f"{_PORTS}auto bond0\niface bond0 inet manual\n\tovs_bonds eno1 eno2\n\tovs_type OVSBond\n\tovs_bridge vmbr0\n"
     f"auto vmbr0\niface vmbr0 inet static\n{_ADDRESS}\tovs_type OVSBridge\n\tovs_ports bond0\n{_COROSYNC}",
     "single": f"{_PORTS}auto vmbr0\niface vmbr0 inet static\n{_ADDRESS}\tbridge-ports eno1\n{_COROSYNC}",
@@ -40,8 +44,10 @@ class RedundantCluster:
         )
         self.files = {
             "alpha/etc/pve/corosync.conf": f"totem {{\ncluster_name: prod\nversion: 2\n}}\nnodelist {{\n{members}}}\n",
-            "alpha/etc/pve/nodes/alpha/qemu-server/100.conf": "name: erp\nnet0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n",
+            _GUEST: "name: erp\nnet0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n",
         }
+        if network == "vlan-aware":
+            self.files[_GUEST] = self.files[_GUEST].replace("vmbr0", "vmbr0,tag=20")
         if network:
             self.files["alpha/etc/network/interfaces"] = NETWORKS[network]
         task = "UPID:alpha:0000A02F:0521DFE0:69B4FBB8:qmstart:100:root@pam:"
@@ -59,6 +65,13 @@ class RedundantCluster:
         if self.network not in ("ovs", "single") and name != "eno3":
             self.log(at, f"kernel: bond0: (slave {name}): link status definitely {state.lower()}, x", node=node)
         return self
+
+    def port(self, at, name, state):
+        """Log that a port is `down` or `up` as only its bond does, with virtio or with ARP monitoring."""
+        if self.network == "ovs":
+            return self.log(at, f"ovs-vswitchd[9]: ovs|00061|bond|INFO|member {name}: link state {state}")
+        detail = "disabling slave" if state == "down" else "10000 Mbps full duplex"
+        return self.log(at, f"kernel: bond0: (slave {name}): link status definitely {state}, {detail}")
 
     def knet(self, at, link, state, *, is_last=False, nodes=("alpha",)):
         """Log on both ends that one link between each of these nodes and its peers is `down` or `up`."""
