@@ -86,6 +86,8 @@ def find_disruptions(
         return every or list(_of_unknown_function(failures[0], first_sign))
     of_nodes = (one for one in every if one.resource.kind is ResourceKind.NODE and one.is_watched)
     losses = SpanIndex(of_nodes, lambda loss: (loss.start_us - ROUNDING_US, max(loss.start_us, loss.end_us)))
+    uplinks = [one for one in every if one.resource.kind is ResourceKind.NODE and one.aspect is Aspect.REACHABLE]
+    every = [_with_return_of_network(one, uplinks) for one in every]
     return [
         replace(one, is_side_effect=_follows_others(one, failures[0]) or _follows_node(one, losses)) for one in every
     ]
@@ -135,6 +137,16 @@ def _of_period(rows: Sequence[OutageRow], first_sign: Instant) -> Disruption:
         return Disruption(guest, aspect, start_us, last.end_us, None, down_from_us=start_us)
     is_watched = last.end is not None and last.end_bound != "latest"
     return Disruption(guest, aspect, start_us, start_us, last.end, is_watched, down_from_us=start_us, is_lasting=True)
+
+
+def _with_return_of_network(share: Disruption, uplinks: Sequence[Disruption]) -> Disruption:
+    """Give a share whose errors stopped during an outage of its node's network the end of that outage."""
+    is_undated = share.end is None or share.end.meaning is Meaning.OUTPUT
+    if share.aspect is not Aspect.STORAGE or share.is_lasting or not is_undated:
+        return share
+    own = (uplink for uplink in uplinks if uplink.resource.name == share.resource.node and uplink.end)
+    ends = (uplink.end for uplink in own if uplink.start_us <= share.last_failure_us <= uplink.end_us)
+    return replace(share, end=next(ends, share.end))
 
 
 def _follows_node(disruption: Disruption, losses: SpanIndex[Disruption]) -> bool:

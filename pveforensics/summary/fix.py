@@ -54,9 +54,9 @@ def _describe_changes(changes: Sequence[JudgedAction]) -> str:
 
 
 def _has_same_words(trigger: Action, fix: Action) -> bool:
-    """Return whether both are edits of one thing whose values the sentences do not have."""
-    are_vague = all(edit.verb is Verb.CHANGE and not (edit.detail or edit.phrase) for edit in (trigger, fix))
-    return are_vague and (trigger.resource, trigger.part) == (fix.resource, fix.part)
+    """Return whether both are edits of one thing, and the sentence on the fix does not have its values."""
+    is_vague = trigger.verb is fix.verb is Verb.CHANGE and not (trigger.detail or fix.detail or fix.phrase)
+    return is_vague and (trigger.resource, trigger.part) == (fix.resource, fix.part)
 
 
 def _describe_return(steps: Sequence[JudgedAction], deed: str) -> str:

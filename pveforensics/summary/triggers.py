@@ -1,6 +1,7 @@
 """Words the action that set off a failure, and those that made it worse, with their accounts and commands."""
 
 from pveforensics.incidents.causes.aggravations import AddedHarm, Aggravation
+from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.action_wording import describe_deed, name_command
 from pveforensics.model.actions import Action, ActionTrace
@@ -59,6 +60,14 @@ def deed_as_reason(incident: AssessedIncident) -> str:
 def describe_trigger(action: Action) -> str:
     """Return a clause with the account, the node and the command."""
     return describe_deed(action) + name_command([action])
+
+
+def describe_reload(trigger: Trigger | None) -> str:
+    """Return the sentence on the command that applied an edit of the network, with a space before it."""
+    reload = trigger.applied_by if trigger else None
+    if reload is None or not reload.command:
+        return ""
+    return f" The change took effect when {describe_deed(reload, names_node=False)}{name_command([reload])}."
 
 
 def describe_aggravation(aggravation: Aggravation) -> str:

@@ -13,7 +13,9 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.actions.cluster import MAINTENANCE_MODE
 from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.cluster.ha_daemons import still_disarmed
+from pveforensics.history.episodes import is_stopping
 from pveforensics.history.jobs.tasks import storage_of_backup_job
+from pveforensics.history.nodes.daemon_stops import lines_of_daemons
 from pveforensics.incidents.causes.prerequisites import prerequisites_of_fault
 from pveforensics.incidents.option_effects import OPTION_GROUPS
 from pveforensics.incidents.record import AssessedIncident
@@ -296,13 +298,29 @@ def _emulated_guests(context: StateContext) -> Iterator[_Override]:
 def _stopped_services(context: StateContext) -> Iterator[_Override]:
     for unit, action in _last_actions(context, ResourceKind.SERVICE, Verb.STOP, Verb.DISABLE):
         state = listing_of(context.view, action.node, "unit_properties", "unit").rows.get(f"{unit}.service")
-        if state and state["active"] == "inactive" and unit not in _UNITS_WITH_OWN_REPAIR:
-            facts = {"unit": unit, "node": action.node, "startup": state["startup"]}
+        is_inactive = state["active"] == "inactive" if state else _is_firewall_still_stopped(context, unit, action)
+        if is_inactive and unit not in _UNITS_WITH_OWN_REPAIR:
+            facts = {"unit": unit, "node": action.node, "startup": state["startup"] if state else ""}
             names = [action.node, f"service:{unit}@{action.node}"]
             if unit in FIREWALL_UNITS and (lockout := lockout_facts(context.view, [action.node])):
                 yield _Override(_LOCKOUT, "firewall", action.at, lockout, names)
             else:
                 yield _Override("leftover-service", f"{unit} on {action.node}", action.at, facts, names)
+
+
+def _is_firewall_still_stopped(context: StateContext, unit: str, stop: Action) -> bool:
+    """Return whether a complete log has no start of a firewall after its stop. Other units can start on demand."""
+    view, node = context.view, stop.node
+    log_end = view.last_sign(node)
+    if unit not in FIREWALL_UNITS or log_end is None or not view.covered(node, stop.at, log_end):
+        return False
+    lines = lines_of_daemons(view, node, stop.at.us, FOREVER_US)[unit]
+    has_stayed_stopped = bool(lines) and lines[-1][1].fields.get("what") == "Stopped"
+    return (
+        has_stayed_stopped
+        and not is_stopping(view, node, stop.at)
+        and view.starts_of_boots(node).after(stop.at.us) is None
+    )
 
 
 def _failed_autostarts(context: StateContext) -> Iterator[_Override]:

@@ -33,7 +33,7 @@ class _CommandForm(Struct, frozen=True, forbid_unknown_fields=True):
     part: str = ""
     detail: str = ""
     says: tuple[str, str, str] | None = None
-    """A closer verb, its object and the rest, in which `{name}` is the resource."""
+    """A closer verb, its object and the rest, in which `{name}` is the resource. Named groups can be used too."""
     is_reversal: bool = False
     is_routine: bool = False
     is_of_cluster: bool = False
@@ -168,7 +168,7 @@ def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: 
         is_vmid = form.kind is ResourceKind.GUEST and name.isdigit()
         resource = resource_on(node, form.kind, name_guest(view, name, program) if is_vmid else name)
         is_guest_file = resource.kind is not form.kind
-        phrase = EditPhrase(*(template.format(name=name) for template in form.says)) if form.says else None
+        phrase = EditPhrase(*(template.format(name=name, **groups) for template in form.says)) if form.says else None
         yield replace(action, resource=resource, part=CONFIGURATION if is_guest_file else form.part, phrase=phrase)
 
 

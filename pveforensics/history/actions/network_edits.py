@@ -16,8 +16,13 @@ _OF_HOST = LazyPattern(
 )
 _NIC = r"(?:en[opsx]|eth|nic|bond)\w*\d"
 _REPLACES_PORT = LazyPattern(rf"^sed .*(?:bridge.ports|s\W{_NIC}\W{_NIC})")
-_DETACHES_PORT = LazyPattern(rf"ip (?:l|link) set (?:dev )?{_NIC} nomaster|brctl delif \S+ {_NIC}")
-_ADDS_ROUTE = LazyPattern(r"ip (?:-\w )?(?:r|route) (?:add|replace) (?:blackhole |unreachable )?(?P<network>\S+/\d+)")
+_DETACHES_PORT = LazyPattern(
+    rf"(?:ip (?:l|link) set (?:dev )?(?=\S+ nomaster)|(?:brctl delif|ovs-vsctl del-port) \S+ )(?P<port>{_NIC})"
+)
+_ADDS_ROUTE = LazyPattern(
+    r"(?:ip (?:-\w )?(?:r|route) (?:add|replace)(?: blackhole| unreachable| prohibit)?|route add -net)"
+    r" (?P<network>\S+/\d+)\b(?! dev vmbr)"
+)
 _ONLY_ADMITS = LazyPattern(r"(?i)(?: -[AI] | add | insert | create ).*\baccept\b")
 _DELETES_BLOCK = LazyPattern(r"ip6?tables (?:.* )?-D .*-j (?:DROP|REJECT)\b")
 
@@ -38,13 +43,21 @@ def replaces_port(edit: Action) -> bool:
     return edits_interfaces(edit) and _REPLACES_PORT.search(edit.command) is not None
 
 
-def detaches_port(edit: Action) -> bool:
-    """Return whether a command took a NIC or bond out of its bridge."""
-    return _DETACHES_PORT.match(edit.command) is not None
+def detached_port(edit: Action) -> str:
+    """Return the NIC or bond that a command took out of its bridge, or an empty string."""
+    found = _DETACHES_PORT.match(edit.command)
+    return found["port"] if found else ""
+
+
+def stopped_interface(edit: Action) -> str:
+    """Return the interface that a command set down or deleted, or an empty string."""
+    if edit.resource is None or edit.resource.kind is not ResourceKind.NIC:
+        return ""
+    return edit.resource.name if edit.verb in (Verb.STOP, Verb.REMOVE) else ""
 
 
 def routed_network(edit: Action) -> str:
-    """Return the network for which a command added a route, or an empty string."""
+    """Return the network that a command routed elsewhere than directly to a bridge, or an empty string."""
     route = _ADDS_ROUTE.match(edit.command)
     return route["network"] if route else ""
 

@@ -5,7 +5,7 @@ period, and in what they may conclude.
 """
 
 from collections.abc import Iterator, Sequence
-from typing import Protocol
+from typing import NamedTuple, Protocol
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.network_edits import (
@@ -60,6 +60,13 @@ class SubjectScope:
         return is_named or any(belongs_to(part, resource) for part in self._parts)
 
 
+class AppliedEdit(NamedTuple):
+    """A network edit, with the reload or boot that it needed to take effect."""
+
+    edit: Action
+    reload: Action | None = None
+
+
 class ChangeSearch:
     """The actions of a period on some `resources`, and those that can affect more than their own."""
 
@@ -83,26 +90,26 @@ class ChangeSearch:
             if (bearing := self._scope.bearing_of(last)) >= Bearing.NEEDED:
                 yield last, bearing
 
-    def find_applied_network_edits(self, since_us: int) -> Iterator[Action]:
+    def find_applied_network_edits(self, since_us: int) -> Iterator[AppliedEdit]:
         """Yield the last network edit of each node that took effect after a time, if the scope needs that network."""
         for actions in group_by_key((action.node, action) for action in self._actions).values():
-            edits = (edit for edit in _list_applied_edits(actions, since_us) if not lifts_block(edit))
-            needed = [edit for edit in edits if self._scope.bearing_of(edit) >= Bearing.NEEDED]
+            edits = (applied for applied in _list_applied_edits(actions, since_us) if not lifts_block(applied.edit))
+            needed = [applied for applied in edits if self._scope.bearing_of(applied.edit) >= Bearing.NEEDED]
             yield from needed[-1:]
 
 
-def _list_applied_edits(actions: Sequence[Action], since_us: int) -> list[Action]:
+def _list_applied_edits(actions: Sequence[Action], since_us: int) -> list[AppliedEdit]:
     """Return the network edits of one node in the order in which they took effect. A file waits for its reload."""
-    applied: list[Action] = []
+    applied: list[AppliedEdit] = []
     pending: list[Action] = []
     for action in actions:
         if edits_interfaces(action):
             pending.append(action)
         elif reads_interfaces(action):
-            applied += pending if action.last_us >= since_us else ()
+            applied += (AppliedEdit(edit, action) for edit in pending if action.last_us >= since_us)
             pending = []
         elif acts_at_once(action) and action.at.us >= since_us:
-            applied.append(action)
+            applied.append(AppliedEdit(action))
     return applied
 
 

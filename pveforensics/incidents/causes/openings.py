@@ -66,7 +66,8 @@ def _find_first_action(index: CaseIndex, incident: AssessedIncident) -> Action |
     cause = min(causes, key=lambda known: known.at.us, default=None)
     if cause is None:
         return find_opening_action(index, incident)
-    simultaneous = index.actions.on_resource(None, cause.at.us, cause.at.us + SECOND)
+    guest = Resource(ResourceKind.GUEST, cause.change.guest) if cause.change.guest else None
+    simultaneous = index.actions.on_resource(guest, cause.at.us, cause.at.us + SECOND)
     return next((action for action in simultaneous if action.change == cause.change), None)
 
 

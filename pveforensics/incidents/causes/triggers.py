@@ -53,6 +53,8 @@ class Trigger(NamedTuple):
     is_certain: bool = False
     is_interruption: bool = False
     """Whether it stopped something that was needed, so that it says more than the errors that followed."""
+    applied_by: Action | None = None
+    """The reload with which an edit of the network configuration took effect."""
 
 
 class Origin(NamedTuple):
@@ -144,7 +146,8 @@ class _TriggerSearch:
                 yield from self._as_trigger(action, bearing)
         yield from self._find_cron_triggers(own)
         if self._test.has_lost_connection:
-            yield from map(Trigger, search.find_applied_network_edits(self._failed_us - NOTICED_US))
+            edits = search.find_applied_network_edits(self._failed_us - NOTICED_US)
+            yield from (Trigger(edit, applied_by=reload) for edit, reload in edits)
 
     def _find_cron_triggers(self, own: Sequence[Resource]) -> Iterator[Trigger]:
         """Yield the commands of cron that would be triggers if a person had typed them, except for harmless habits."""

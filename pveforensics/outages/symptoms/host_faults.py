@@ -7,19 +7,21 @@ from operator import attrgetter
 from pveforensics.history.actions.commands import find_commands, logged_commands
 from pveforensics.history.actions.network_edits import (
     affects_only_host,
-    detaches_port,
+    detached_port,
     is_network_edit,
     reads_interfaces,
     replaces_port,
     routed_network,
+    stopped_interface,
 )
+from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.index.by_node import remembered
 from pveforensics.index.recorded import RecordedLine, recorded_periods
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import Action
 from pveforensics.setup.collected.interfaces import network_of, parse_ip, parse_network
-from pveforensics.setup.management import resolved_address
+from pveforensics.setup.management import infer_management_network, resolved_address, uplink_to
 from pveforensics.setup.parts import GUEST_PORT
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -48,17 +50,34 @@ def find_cutting_command(view: TimelineIndex, node: str, lost: Instant) -> Actio
     """Return the command just before a loss that took the uplink from a bridge, or hid the node's own subnet."""
     commands = _commands(view, node)
     for command in reversed(commands.between(lost.us - _NOTICED_US, lost.us)):
-        if detaches_port(command) or _hides_own_subnet(view, command):
+        if _removes_uplink(view, command) or _hides_own_subnet(view, command):
             return command
         if reads_interfaces(command) and any(map(replaces_port, _edits_applied_by(view, command))):
             return command
     return None
 
 
+def _removes_uplink(view: TimelineIndex, command: Action) -> bool:
+    """Return whether a command took away the interface of a node's own address. Most nodes have only one bridge."""
+    node, port = command.node, detached_port(command)
+    interface = port or stopped_interface(command)
+    if not interface:
+        return False
+    lost = bridges_without_uplink(view, node, interface, command.at)
+    if port and not lost and not network_of(view, node).stanzas:
+        return True
+    return uplink_to(view, node, resolved_address(view, node)) in (interface, *lost)
+
+
 def _hides_own_subnet(view: TimelineIndex, command: Action) -> bool:
+    """Return whether a new route covers a node's own address. In the main table, its subnet wins over a wider one."""
     network = parse_network(routed_network(command))
     own = parse_ip(resolved_address(view, command.node))
-    return network is not None and own is not None and network.prefixlen > 0 and own in network
+    if network is None or own is None or own not in network:
+        return False
+    inferred = infer_management_network(view, command.node)
+    _, subnet = network_of(view, command.node).stanza_near(own) or (None, inferred.subnet if inferred else network)
+    return network.prefixlen >= (1 if " table " in command.command else subnet.prefixlen)
 
 
 def _edits_applied_by(view: TimelineIndex, reload: Action) -> Iterator[Action]:

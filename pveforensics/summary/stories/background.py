@@ -35,7 +35,7 @@ from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import find_earlier_fault, with_equals
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.summary.triggers import describe_aggravation, describe_trigger, told_trigger
+from pveforensics.summary.triggers import describe_aggravation, describe_reload, describe_trigger, told_trigger
 from pveforensics.timebase import duration_words
 
 _MOST_AGGRAVATIONS = 3
@@ -152,7 +152,7 @@ def _tell_lead_up(
 def tell_trigger(incident: AssessedIncident, *, is_at_top: bool) -> Iterator[Statement]:
     """Yield the action that set off the first fault. The top of the story may have it as the change."""
     if action := told_trigger(incident):
-        text = f"{opening_time(action.at)}, {describe_trigger(action)}."
+        text = f"{opening_time(action.at)}, {describe_trigger(action)}.{describe_reload(incident.trigger)}"
         topic = NarrativeTopic.CHANGE if is_at_top else NarrativeTopic.BY_ROLE
         yield Statement(kinds.TRIGGER, text, action.evidence, action.author, action.at).with_topic(topic)
 

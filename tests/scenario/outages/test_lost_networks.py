@@ -317,6 +317,14 @@ REPLACE_PORT = "sed -i s/eno1/enp1s0/ /etc/network/interfaces"
         (("ip link set bond0 nomaster",), {"node:alpha", "ct:200"}),
         (("ip route add 192.0.2.0/24 dev wg0",), {"node:alpha"}),
         (("ip route add 192.0.2.0/25 via 10.8.0.1",), {"node:alpha"}),
+        (("ovs-vsctl del-port vmbr0 bond0",), {"node:alpha", "ct:200"}),
+        (("ifdown vmbr0",), {"node:alpha", "ct:200"}),
+        (("ip route add blackhole 192.0.2.0/24",), {"node:alpha"}),
+        (("route add -net 192.0.2.0/24 dev tun0",), {"node:alpha"}),
+        (("ip route add 192.0.0.0/16 dev tailscale0 table 52",), {"node:alpha"}),
+        (("ip route add 192.0.0.0/16 dev wg0",), set()),
+        (("ip route replace 192.0.2.0/24 dev vmbr0",), set()),
+        (("ifdown vmbr1",), set()),
         ((REPLACE_PORT,), set()),
         (("ifreload -a",), set()),
         (("sed -i s/1500/9000/ /etc/network/interfaces", "ifreload -a"), set()),
@@ -326,3 +334,71 @@ REPLACE_PORT = "sed -i s/eno1/enp1s0/ /etc/network/interfaces"
 )
 def test_a_command_that_cuts_off_the_node_explains_its_lost_nas(commands, expected):
     assert cut_off(lost_nas(*commands)) == expected
+
+
+TWO_BRIDGES = (
+    "auto vmbr0\niface vmbr0 inet static\n\taddress 192.0.2.11/24\n\tgateway 192.0.2.1\n\tbridge-ports eno1\n"
+    "auto vmbr1\niface vmbr1 inet manual\n\tbridge-ports eno2\n"
+)
+
+
+@pytest.mark.parametrize("command", ["ip link set {} down", "ip link set {} nomaster"])
+@pytest.mark.parametrize(("nic", "expected"), [("eno1", {"node:alpha", "ct:200"}), ("eno2", set())])
+def test_only_the_loss_of_its_own_uplink_cuts_off_a_node(command, nic, expected):
+    assert cut_off({**lost_nas(command.format(nic)), "alpha/etc/network/interfaces": TWO_BRIDGES}) == expected
+
+
+@pytest.mark.parametrize(
+    ("script", "reload", "deed"),
+    [
+        ("s/eno1/enp1s0/", "ifreload -a", "replaced eno1 with enp1s0"),
+        ("s,bond0,bond1,g", "ifreload -a", "replaced bond0 with bond1"),
+        ("'s/bridge-ports nic0/bridge-ports nic1/'", "systemctl restart networking", "replaced nic0 with nic1"),
+    ],
+)
+def test_a_replaced_port_is_named_with_the_command_that_applied_it(script, reload, deed):
+    summary = case(lost_nas(f"sed -i {script} /etc/network/interfaces", reload)).summary
+    assert deed in summary.headline
+    assert any(reload in sentence.text for sentence in summary.incidents[0].narrative)
+
+
+def test_the_second_move_of_a_nic_is_named_as_the_trigger_of_its_relapse():
+    (incident, *_) = recording_case("guest-on-isolated-bridge").summary.incidents
+    assert any("vmbr20 again" in sentence.text for sentence in incident.narrative)
+
+
+def steps_of(report):
+    return [step.text for incident in report.summary.incidents for step in incident.response]
+
+
+def with_lines(files, *lines):
+    """Return a bundle whose log has further lines."""
+    path = "alpha/var/log/syslog"
+    added = (f"2026-03-14T{at}+00:00 alpha {text}\n" for at, text in lines)
+    return {**files, path: "".join(sorted((*files[path].splitlines(keepends=True), *added)))}
+
+
+@pytest.mark.parametrize("command", ["pct reboot 200", "systemctl restart pveproxy"])
+@pytest.mark.parametrize(("at", "is_step"), [("02:15:00", True), ("02:17:00", False)])
+def test_work_after_the_return_of_the_network_is_no_step(command, at, is_step):
+    report = case(with_lines(lost_nas(REPLACE_PORT, "ifreload -a"), sudo(command, at)))
+    assert any(command in step for step in steps_of(report)) is is_step
+
+
+@pytest.mark.parametrize(
+    ("later", "is_left"),
+    [
+        ([], True),
+        ([("02:20:00", "systemd[1]: Started pve-firewall.service - Proxmox VE firewall.")], False),
+        ([("02:30:00", "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP")], False),
+    ],
+    ids=["stays stopped", "is started", "boot"],
+)
+def test_the_log_shows_a_firewall_that_was_left_stopped(later, is_left):
+    stop = [
+        ("02:15:00", "systemd[1]: Stopping pve-firewall.service - Proxmox VE firewall..."),
+        ("02:15:01", "systemd[1]: Stopped pve-firewall.service - Proxmox VE firewall."),
+    ]
+    report = case(with_lines(lost_nas(REPLACE_PORT, "ifreload -a"), *stop, *later))
+    commands = {step.command for repair in report.repairs for step in repair.steps}
+    assert ("systemctl start pve-firewall" in commands) is is_left
