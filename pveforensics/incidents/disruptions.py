@@ -86,8 +86,7 @@ def find_disruptions(
         return every or list(_of_unknown_function(failures[0], first_sign))
     of_nodes = (one for one in every if one.resource.kind is ResourceKind.NODE and one.is_watched)
     losses = SpanIndex(of_nodes, lambda loss: (loss.start_us - ROUNDING_US, max(loss.start_us, loss.end_us)))
-    uplinks = [one for one in every if one.resource.kind is ResourceKind.NODE and one.aspect is Aspect.REACHABLE]
-    every = [_with_return_of_network(one, uplinks) for one in every]
+    every = list(_with_returns_of_networks(every))
     return [
         replace(one, is_side_effect=_follows_others(one, failures[0]) or _follows_node(one, losses)) for one in every
     ]
@@ -139,14 +138,15 @@ def _of_period(rows: Sequence[OutageRow], first_sign: Instant) -> Disruption:
     return Disruption(guest, aspect, start_us, start_us, last.end, is_watched, down_from_us=start_us, is_lasting=True)
 
 
-def _with_return_of_network(share: Disruption, uplinks: Sequence[Disruption]) -> Disruption:
-    """Give a share whose errors stopped during an outage of its node's network the end of that outage."""
-    is_undated = share.end is None or share.end.meaning is Meaning.OUTPUT
-    if share.aspect is not Aspect.STORAGE or share.is_lasting or not is_undated:
-        return share
-    own = (uplink for uplink in uplinks if uplink.resource.name == share.resource.node and uplink.end)
-    ends = (uplink.end for uplink in own if uplink.start_us <= share.last_failure_us <= uplink.end_us)
-    return replace(share, end=next(ends, share.end))
+def _with_returns_of_networks(disruptions: Sequence[Disruption]) -> Iterator[Disruption]:
+    """Give each share whose errors stopped during an outage of its node's network the end of that outage."""
+    uplinks = group_by_key((one.resource, one) for one in disruptions if one.aspect is Aspect.REACHABLE and one.end)
+    for one in disruptions:
+        is_undated = one.end is None or one.end.meaning is Meaning.OUTPUT
+        is_silent_share = one.aspect is Aspect.STORAGE and is_undated and not one.is_lasting
+        own = uplinks[Resource(ResourceKind.NODE, one.resource.node)] if is_silent_share else ()
+        ends = (uplink.end for uplink in own if uplink.start_us <= one.last_failure_us <= uplink.end_us)
+        yield replace(one, end=next(ends, one.end))
 
 
 def _follows_node(disruption: Disruption, losses: SpanIndex[Disruption]) -> bool:

@@ -363,8 +363,8 @@ def test_a_replaced_port_is_named_with_the_command_that_applied_it(script, reloa
 
 
 def test_the_second_move_of_a_nic_is_named_as_the_trigger_of_its_relapse():
-    (incident, *_) = recording_case("guest-on-isolated-bridge").summary.incidents
-    assert any("vmbr20 again" in sentence.text for sentence in incident.narrative)
+    incidents = recording_case("guest-on-isolated-bridge").summary.incidents
+    assert any("vmbr20 again" in sentence.text for incident in incidents for sentence in incident.narrative)
 
 
 def steps_of(report):

@@ -169,7 +169,7 @@ def test_other_findings_and_findings_without_a_time_keep_their_peace():
     other = fencing(class_="unclean_boot")
     undated = Finding("self-fence", "fencing", Criticality.HIGH, 0.5, "", "", ("pve1",))
     assert add_fence_timing((other,), known, lambda _: Carriers(())) == (other,)
-    assert all(measure.measured_s is None for measure in add_fence_timing((undated,), known)[0].stopwatch)
+    assert all(measure.measured_s is None for measure in steps(undated, known).values())
 
 
 def test_the_death_of_a_watchdog_client_is_not_an_expiry():
