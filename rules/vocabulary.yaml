@@ -248,7 +248,7 @@ states:
     silenced: {fields: guest how direction usual remaining changed address family bridge other since at_boot ended_by interface mtu guest_mtu closed_by, shown_by: metrics}
     halted: {fields: guest closed_by}
     stalled: {fields: guest how direction usual remaining ended_by cpu closed_by, shown_by: metrics}
-    exposed: {fields: guest how basis address family bridge other since at_boot ended_by interface mtu guest_mtu closed_by}
+    exposed: {fields: guest how basis address family bridge other since at_boot ended_by interface mtu guest_mtu ports closed_by}
     address_taken: {fields: guest address family owner, shown_by: qm_list pct_list}
     idle: {fields: node, seen_by: any}
     not_started: {fields: node, seen_by: any}
@@ -430,7 +430,7 @@ states:
     job: {fields: capability aspect effect basis name unit guests closed_by}
 
   ticket:  # An outage of --outage that no incident answers. These states are derived after the incidents.
-    stated: {fields: needs_ticket confirmed open kind name label guests has_log is_template day_before since until request actor how other family interface mtu closed_by}
+    stated: {fields: needs_ticket confirmed open kind name label guests has_log is_template day_before since until request actor how other family interface mtu ports closed_by}
 
   recorded:  # What pveforensics-recorder measured.
     path: {fields: fault only_pings link nic via roles targets hosts loss size uplink guests shared closed_by}

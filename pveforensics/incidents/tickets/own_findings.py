@@ -79,7 +79,7 @@ def _describe_guest(index: CaseIndex, guest: str, end: Instant | None) -> dict[s
 
 def _describe_defect(ticket: Ticket) -> dict[str, str]:
     fields = ticket.defect.fields if ticket.defect else {}
-    return {key: fields[key] for key in ("how", "other", "family", "interface", "mtu") if key in fields}
+    return {key: fields[key] for key in ("how", "other", "family", "interface", "mtu", "ports") if key in fields}
 
 
 def _describe_pause(index: CaseIndex, row: OutageRow) -> dict[str, str]:

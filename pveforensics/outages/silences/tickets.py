@@ -18,7 +18,7 @@ from pveforensics.outages.silences.defects import HeldDefect
 from pveforensics.outages.silences.edits import date_disconnection, find_network_edits
 from pveforensics.outages.silences.segments import find_silent_segment
 from pveforensics.outages.silences.traffic import GuestMetrics, cite_fall
-from pveforensics.outages.symptoms.guest_firewalls import find_default_drop
+from pveforensics.outages.symptoms.guest_firewalls import find_default_drop, list_accepted_ports
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
@@ -84,7 +84,7 @@ def _find_changed_firewall(view: TimelineIndex, history: History, ticket: Ticket
         return None
     edits = find_network_edits(view, history.actions).get(ticket.guest, ())
     of_firewall = [edit for edit in edits if not edit.guest]
-    fields = {"how": "firewall_rules", "basis": "shown"}
+    fields = {"how": "firewall_rules", "basis": "shown", "ports": ", ".join(list_accepted_ports(view, guest))}
     risk = HeldDefect(ticket.guest, guest.node, None, None, fields, lines).as_state("exposed")
     dated = date_disconnection(view, risk, of_firewall)
     return dated if dated.start and ticket.may_mean(dated.start, None) else None

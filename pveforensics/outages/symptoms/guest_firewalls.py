@@ -63,6 +63,18 @@ def find_default_drop(view: TimelineIndex, guest: Guest) -> tuple[Evidence, ...]
     return ()
 
 
+def list_accepted_ports(view: TimelineIndex, guest: Guest) -> list[str]:
+    """Return the ports of the rules that admit connections to a guest, or none if a rule admits anything else."""
+    files = _firewall_files(view, guest.node)
+    rules = (
+        rule for key in network_devices(guest) for rule in _rules(files.get(guest.vmid, {}), files.get("", {}), key)
+    )
+    accepting = [rule for rule in rules if (rule["direction"], rule["action"]) == ("IN", "ACCEPT")]
+    if not all(rule["proto"] in ("tcp", "udp") and rule["dport"].isdecimal() for rule in accepting):
+        return []
+    return list(dict.fromkeys(f"{rule['proto'].upper()} port {rule['dport']}" for rule in accepting))
+
+
 def find_earlier_block(view: TimelineIndex, guest: Guest, key: str, at: Instant | None) -> str:
     """Return one of the `CERTAIN_BLOCKS` that held at a time, `POSSIBLE_BLOCK`, or an empty string.
 
