@@ -182,7 +182,8 @@ class _Plan:
         """Return whether a need is about a storage that has no part in an outage, such as an unused share."""
         if (need.stage or self._procedures[need.procedure].stage) is not RepairStage.STORAGE:
             return False
-        return not any(incident.rank == 1 or incident.is_outage for incident in self._context.incidents_of(need))
+        incidents = self._context.incidents_of(need)
+        return not any(incident.rank == 1 or incident.tickets or incident.is_outage for incident in incidents)
 
     def _sort(self, needs: Iterable[Need]) -> list[Need]:
         by_subject = {need.subject: need for need in needs}

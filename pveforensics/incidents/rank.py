@@ -1,42 +1,96 @@
-"""Orders the incidents by their tier, and then the newest first. People collect a bundle soon after a failure."""
+"""Owns the order of the incidents. `_position_of` is that order, and a time or a ticket only selects from it."""
 
-from collections.abc import Mapping, Sequence
-from itertools import starmap
+from collections.abc import Sequence
 from operator import attrgetter
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.common.span_index import Span, SpanIndex
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.standing import (
+    IncidentHarm,
     IncidentStanding,
     counted_at_us,
     find_standing,
-    has_vital_outage,
-    has_web_outage,
-    is_ended_lesser_failure,
-    is_ended_stop_of_one_guest,
     is_mere_message,
-    is_within_outage_of_cluster,
 )
-from pveforensics.model import Course, Criticality, FailureHarm
+from pveforensics.model import FailureHarm, Status
 from pveforensics.outages.known_problems import is_never_known, is_spare_storage
 from pveforensics.timebase import DAY, HOUR, WEEK
 
+_LAST_TIERS = {
+    IncidentHarm.TRIFLE: Tier.TRIFLE,
+    IncidentHarm.HABIT: Tier.HABIT,
+    IncidentHarm.RISK: Tier.RISK,
+    IncidentHarm.SIDE_EFFECT: Tier.SIDE_EFFECT,
+}
 
-class _PlaceInOrder(NamedTuple):
-    """The sort key of an incident. The lowest comes first."""
+
+class _Position(NamedTuple):
+    """Where an incident belongs. Among those with the same position, the newest leads."""
 
     tier: Tier
-    lacks_date: bool
-    gives_way: bool
-    mildness_in_excerpt: tuple[int, ...]
-    age_us: int
-    mildness: tuple[int, ...]
+    gives_way: tuple[bool, ...] = ()
+    """Its reasons to follow the others of its tier, the weightiest first."""
+    after: Tier | None = None
+    """The tier at whose end it is listed instead."""
+
+
+def _position_of(own: IncidentStanding, rivals: "_Rivals") -> _Position:
+    """Return the position of an incident. People collect a bundle soon after what harmed them, so that comes first."""
+    lacks_date = own.is_of_unknown_age and rivals.has_dated_outage
+
+    # 1. Data is in danger at any age, or something failed on the last day and is still down.
+    if own.harm is IncidentHarm.DATA_AT_RISK:
+        return _Position(Tier.URGENT)
+    if own.is_still_down and not lacks_date:
+        return _Position(Tier.URGENT, after=Tier.URGENT)
+
+    # 2. Other outages of the last day, and long ones of the last three days.
+    if own.is_recent_outage:
+        is_outlasted = rivals.has_outage_of_an_hour and not own.is_long
+        return _Position(Tier.RECENT_OUTAGE, gives_way=(lacks_date, rivals.has_wider_outage_near(own), is_outlasted))
+
+    # 3. Other failures of the last day. A mere message follows an outage of the last week.
+    if own.is_recent_failure:
+        if rivals.has_outage_of_last_week and is_mere_message(own.incident):
+            return _Position(Tier.RECENT_FAILURE, after=Tier.OLDER_FAILURE)
+        is_unlikely_complaint = own.is_of_unknown_age or rivals.has_waiting_guest_beside(own)
+        return _Position(Tier.RECENT_FAILURE, gives_way=(own.is_undated_message, is_unlikely_complaint))
+    if own.is_serious_risk and rivals.is_uneventful:
+        return _Position(Tier.RISK, after=Tier.RECENT_FAILURE)
+
+    # 4. Interruptions on request, those that last first. A short one follows a failure of the last week.
+    if own.harm is IncidentHarm.REQUESTED:
+        if own.is_short_work and rivals.has_loss_of_last_week:
+            return _Position(Tier.REQUESTED, after=Tier.OLDER_FAILURE)
+        return _Position(Tier.REQUESTED, gives_way=(not own.incident.is_requested_stop,))
+
+    # 5. Older failures. A known problem follows a new dropout of a storage, however short that was.
+    if own.is_chronic and rivals.has_new_dropout:
+        return _Position(Tier.OLDER_FAILURE, after=Tier.TRIFLE)
+    if own.is_older_failure:
+        is_stale = own.age_us > WEEK or rivals.has_outage_beside_spare_storage(own)
+        return _Position(Tier.OLDER_FAILURE, after=Tier.OLDER_FAILURE if is_stale else None)
+
+    # 6. Trifles, a request that changed nothing, habits, risks, and the side effects of planned work.
+    if own.harm is IncidentHarm.FUTILE_REQUEST:
+        return _Position(Tier.TRIFLE, after=Tier.TRIFLE)
+    return _Position(_LAST_TIERS[own.harm])
+
+
+def _sort_key(own: IncidentStanding, position: _Position, *, is_excerpt: bool) -> tuple[object, ...]:
+    """Return the key by which the leading incident is the lowest. In an excerpt, severity counts for more than age."""
+    view = own.incident.view
+    mildness = (view.depth is None, -view.head.criticality.rank)
+    group = (position.after or position.tier, position.after is not None, position.tier, position.gives_way)
+    if position.tier is Tier.RISK or (is_excerpt and position.tier in (Tier.RECENT_FAILURE, Tier.TRIFLE)):
+        return *group, mildness, own.age_us
+    return *group, own.age_us, mildness
 
 
 def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
@@ -45,22 +99,28 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
         return []
     now_us = max(index.end.us if index.end else 0, *(counted_at_us(incident, 0) for incident in incidents))
     is_excerpt = _is_excerpt(index)
-    standings = {incident: find_standing(index, incident, now_us, is_excerpt=is_excerpt) for incident in incidents}
-    leader, *others = sorted(incidents, key=_Order(standings, is_excerpt=is_excerpt).place_of)
-    listed = (other for other in others if not is_part_of_other_work(index, other))
+    standings = [find_standing(index, incident, now_us, is_excerpt=is_excerpt) for incident in incidents]
+    rivals = _Rivals(standings)
+    positions = {own: _position_of(own, rivals) for own in standings}
+    leader, *others = sorted(standings, key=lambda own: _sort_key(own, positions[own], is_excerpt=is_excerpt))
+    listed = (other for other in others if not is_part_of_other_work(index, other.incident))
     ranked = {}
-    for rank, incident in enumerate((leader, *listed), 1):
-        standing = standings[incident]
-        is_known = standing.is_inherited or _is_known_problem(incident, standing, leads=incident is leader)
-        ranked[incident] = replace(
-            incident,
-            tier=standing.tier,
+    for rank, own in enumerate((leader, *listed), 1):
+        ranked[own] = replace(
+            own.incident,
+            tier=positions[own].tier,
             rank=rank,
-            long_standing=is_known,
-            is_news=standing.is_news,
-            is_of_unknown_age=standing.is_of_unknown_age and not is_excerpt and not incident.long_standing,
+            long_standing=_is_known_problem(own, positions[own].tier, leads=own is leader),
+            is_news=own.is_news,
+            is_of_unknown_age=own.is_of_unknown_age and not own.incident.long_standing,
         )
-    return [ranked[incident] for incident in incidents if incident in ranked]
+    return [ranked[own] for own in standings if own in ranked]
+
+
+def rank_last(ranked: Sequence[AssessedIncident], added: Sequence[AssessedIncident]) -> list[AssessedIncident]:
+    """Return the `ranked` incidents and then those that only a ticket has `added`, because it is the weakest witness."""
+    last = enumerate(added, len(ranked) + 1)
+    return [*ranked, *(replace(incident, tier=Tier.RECENT_FAILURE, rank=rank) for rank, incident in last)]
 
 
 def first_ranked(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
@@ -78,125 +138,38 @@ def sort_known_problems(incidents: Sequence[AssessedIncident]) -> list[AssessedI
     return sorted((incident for incident in incidents if incident.long_standing), key=mildness)
 
 
-class _Order:
-    """Places an incident among all others, to some of which it may give way."""
+class _Rivals:
+    """The other incidents of a bundle, as far as one may give way to them."""
 
-    def __init__(self, standings: Mapping[AssessedIncident, IncidentStanding], *, is_excerpt: bool) -> None:
-        self._standings = standings
-        self._is_excerpt = is_excerpt
-        dated = {incident: standing for incident, standing in standings.items() if _is_dated_outage(standing)}
-        self._has_dated_outage = bool(dated) and not is_excerpt
-        outages = (each for each in dated.values() if each.tier is Tier.RECENT_OUTAGE)
-        self._has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in outages)
-        older = (incident for incident, standing in standings.items() if standing.tier is Tier.OLDER_FAILURE)
-        losses = [each for each in older if standings[each].had_worked and standings[each].age_us <= WEEK]
-        self._has_loss_of_last_week = bool(losses)
-        self._has_outage_of_last_week = any(loss.is_outage for loss in losses)
-        self._is_uneventful = all(_yields_to_risk(incident, standing) for incident, standing in standings.items())
-        self._has_new_dropout = any(starmap(_is_new_dropout, standings.items()))
-        self._is_guest_held_up = any(standing.holds_up_guest for standing in standings.values())
-        self._web_outages = SpanIndex(filter(has_web_outage, dated), _span_of)
-        self._vital_outages = SpanIndex(filter(self._leads_over_lesser_failures, dated), _span_of)
+    def __init__(self, standings: Sequence[IncidentStanding]) -> None:
+        dated = [each for each in standings if each.is_dated_outage]
+        self.has_dated_outage = bool(dated)
+        self.has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in dated)
+        losses = [each.incident for each in standings if each.is_loss_of_last_week]
+        self.has_loss_of_last_week = bool(losses)
+        self.has_outage_of_last_week = any(loss.is_outage for loss in losses)
+        self.has_new_dropout = any(each.is_new_dropout for each in standings)
+        self.is_uneventful = all(map(_yields_to_risk, standings))
+        self._has_waiting_guest = any(each.holds_up_guest for each in standings)
+        self._outages = SpanIndex(dated, attrgetter("span"))
 
-    def _leads_over_lesser_failures(self, outage: AssessedIncident) -> bool:
-        return has_vital_outage(outage) and not self._longer_web_outages(outage)
+    def has_wider_outage_near(self, own: IncidentStanding) -> bool:
+        """Return whether a failure is over, and an outage within an hour of it took more away."""
+        if own.incident.status is not Status.RECOVERED:
+            return False
+        first_us, last_us = own.span
+        return any(outage.is_wider_than(own) for outage in self._outages.touching(first_us - HOUR, last_us + HOUR))
 
-    def _longer_web_outages(self, incident: AssessedIncident) -> list[AssessedIncident]:
-        """Return the outages of a web interface, which every user shares, that outweigh the stop of one guest."""
-        if not is_ended_stop_of_one_guest(incident):
-            return []
-        length_us = self._standings[incident].length_us
-        nearby = _within_an_hour(self._web_outages, incident)
-        return [outage for outage in nearby if self._standings[outage].length_us > length_us]
+    def has_waiting_guest_beside(self, own: IncidentStanding) -> bool:
+        """Return whether somebody only stopped a daemon, while a stopped guest is waiting for one of its tasks."""
+        return own.incident.is_stopped_daemon and self._has_waiting_guest
 
-    def _graver_outages(self, incident: AssessedIncident) -> Sequence[AssessedIncident]:
-        """Return the outages that lead over a failure that has ended, even if they ended before it."""
-        if is_ended_lesser_failure(incident):
-            return _within_an_hour(self._vital_outages, incident)
-        if not is_ended_stop_of_one_guest(incident):
-            return []
-        nearby = _within_an_hour(self._vital_outages, incident)
-        of_cluster = [outage for outage in nearby if is_within_outage_of_cluster(incident, outage)]
-        return [*of_cluster, *self._longer_web_outages(incident)]
-
-    def place_of(self, incident: AssessedIncident) -> _PlaceInOrder:
-        """Return the sort key of an incident. An ended failure follows the graver outages around it."""
-        own = self._own_place(incident)
-        is_chronic = own.tier is Tier.OLDER_FAILURE and incident.long_standing and not self._standings[incident].is_news
-        if is_chronic and self._has_new_dropout:
-            return own._replace(tier=Tier.TRIFLE, gives_way=True)
-        if own.tier is not Tier.RECENT_OUTAGE:
-            return own
-        outage = min(map(self._own_place, self._graver_outages(incident)), default=None)
-        if outage is None or outage < own:
-            return own
-        return outage._replace(mildness=(*outage.mildness, own.age_us))
-
-    def _own_place(self, incident: AssessedIncident) -> _PlaceInOrder:
-        standing, head = self._standings[incident], incident.view.head
-        mildness = (incident.view.depth is None, -head.criticality.rank)
-        key = _PlaceInOrder(standing.tier, False, False, (), standing.age_us, mildness)
-        if self._gives_way_to_last_week(incident, standing):
-            return key._replace(tier=Tier.OLDER_FAILURE, age_us=WEEK + 1, mildness=(standing.tier, standing.age_us))
-        match standing.tier:
-            case Tier.URGENT | Tier.RECENT_OUTAGE if standing.is_of_unknown_age and self._has_dated_outage:
-                return key._replace(tier=Tier.RECENT_OUTAGE, lacks_date=True)
-            case Tier.URGENT:
-                return key._replace(gives_way=not standing.endangers_data)
-            case Tier.RECENT_OUTAGE:
-                return key._replace(gives_way=self._has_outage_of_an_hour and not standing.is_long)
-            case Tier.RECENT_FAILURE | Tier.TRIFLE if self._is_excerpt:
-                return key._replace(mildness_in_excerpt=mildness)
-            case Tier.TRIFLE:
-                return key._replace(gives_way=standing.is_futile_request)
-            case Tier.RECENT_FAILURE if incident.is_stopped_daemon and self._is_guest_held_up:
-                return key._replace(gives_way=True)
-            case Tier.RECENT_FAILURE:
-                return key._replace(lacks_date=_is_undated_message(incident), gives_way=standing.is_of_unknown_age)
-            case Tier.REQUESTED:
-                return key._replace(gives_way=not incident.is_requested_stop)
-            case Tier.RISK:
-                is_pressing = self._is_uneventful and head.criticality.rank >= Criticality.HIGH.rank
-                return key._replace(tier=Tier.RECENT_FAILURE if is_pressing else Tier.RISK, age_us=0)
-        return key
-
-    def _gives_way_to_last_week(self, incident: AssessedIncident, standing: IncidentStanding) -> bool:
-        if standing.tier is Tier.REQUESTED:
-            return self._has_loss_of_last_week and not standing.is_long and not incident.has_failed
-        if standing.tier is Tier.OLDER_FAILURE and not incident.long_standing:
-            return self._has_outage_of_last_week and _is_past_loss_of_spare_storage(incident)
-        return standing.tier is Tier.RECENT_FAILURE and self._has_outage_of_last_week and is_mere_message(incident)
-
-
-def _is_dated_outage(standing: IncidentStanding) -> bool:
-    return standing.tier <= Tier.RECENT_OUTAGE and standing.age_us <= DAY and not standing.is_of_unknown_age
-
-
-def _is_new_dropout(incident: AssessedIncident, standing: IncidentStanding) -> bool:
-    """Return whether a storage for guests was briefly out on the last day, which says more than a known problem."""
-    if standing.tier is not Tier.TRIFLE or standing.age_us > DAY or incident.view.incident.is_familiar:
-        return False
-    head = incident.view.head
-    has_lost_storage = head.class_ == "storage_failure" and head.course is Course.OUTAGE
-    return has_lost_storage and not all(map(is_spare_storage, incident.view.problems))
-
-
-def _is_past_loss_of_spare_storage(incident: AssessedIncident) -> bool:
-    are_spare = all(map(is_spare_storage, incident.view.problems))
-    return are_spare and not incident.ongoing and not incident.impact
-
-
-def _span_of(incident: AssessedIncident) -> Span:
-    return incident.start_us, max(incident.start_us, counted_at_us(incident, 0))
-
-
-def _within_an_hour(outages: SpanIndex[AssessedIncident], incident: AssessedIncident) -> Sequence[AssessedIncident]:
-    first_us, last_us = _span_of(incident)
-    return outages.touching(first_us - HOUR, last_us + HOUR)
-
-
-def _is_undated_message(incident: AssessedIncident) -> bool:
-    return incident.at is None and not incident.ongoing
+    def has_outage_beside_spare_storage(self, own: IncidentStanding) -> bool:
+        """Return whether only a storage without guests was out for a while, in a week that had a real outage."""
+        incident = own.incident
+        is_over_without_harm = not (incident.ongoing or incident.impact or incident.long_standing)
+        are_spare = all(map(is_spare_storage, incident.view.problems))
+        return self.has_outage_of_last_week and is_over_without_harm and are_spare
 
 
 def _is_excerpt(index: CaseIndex) -> bool:
@@ -205,18 +178,21 @@ def _is_excerpt(index: CaseIndex) -> bool:
     return is_short and all(source.format for source in index.case.sources)
 
 
-def _yields_to_risk(incident: AssessedIncident, standing: IncidentStanding) -> bool:
+def _yields_to_risk(own: IncidentStanding) -> bool:
     """Return whether a serious risk says more than an incident. Its headline also names the last reboots."""
-    if incident.has_failed:
-        return is_outdated(incident, standing.age_us)
-    return standing.tier is not Tier.REQUESTED or is_orderly_shutdown(incident.view.head)
+    if own.incident.has_failed:
+        return is_outdated(own.incident, own.age_us)
+    return own.harm is not IncidentHarm.REQUESTED or is_orderly_shutdown(own.incident.view.head)
 
 
-def _is_known_problem(incident: AssessedIncident, standing: IncidentStanding, *, leads: bool) -> bool:
+def _is_known_problem(own: IncidentStanding, tier: Tier, *, leads: bool) -> bool:
     """Return whether it is a habit, or an older failure that continues. One that leads is known only if it is no news."""
-    if standing.tier is not Tier.OLDER_FAILURE:
-        return standing.tier is Tier.HABIT
+    incident = own.incident
+    if own.is_inherited or tier is Tier.HABIT:
+        return True
+    if tier is not Tier.OLDER_FAILURE:
+        return False
     if leads:
-        return incident.long_standing and not standing.is_news
-    is_left_over = bool(incident.ongoing) and standing.age_us > WEEK
+        return own.is_chronic
+    is_left_over = bool(incident.ongoing) and own.age_us > WEEK
     return incident.long_standing or (is_left_over and not any(map(is_never_known, incident.ongoing)))

@@ -1,4 +1,4 @@
-"""Selects the incident that the user asked for, by a time or by the end of a node, and the errors that bear on it."""
+"""Selects the incident that the user asked for, by a ticket, a time or the end of a node, and the errors about it."""
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
@@ -10,6 +10,7 @@ from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Event, Finding, GuestOutage, NodeEndQuery
 from pveforensics.model.findings import ErrorRelevance, has_no_effect
+from pveforensics.model.tickets import Ticket
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, parse_moment
 
 _MILLISECOND = SECOND // 1000
@@ -20,12 +21,22 @@ NEAR_US = 15 * MINUTE
 def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
     """Return the incident that the options name as the subject of the report, if there is one."""
     options = index.case.options
-    if answer := first_ranked([incident for incident in incidents if incident.tickets]):
-        return answer
+    if answers := list_answers(incidents, index.case.history.tickets):
+        return answers[0]
     if options.at is not None:
         return find_incident_at(incidents, parse_moment(options.at))
     ends = find_node_ends(index.findings.values(), options.lead)
     return next((incident for end in ends for incident in incidents if end.id in incident.view.incident.findings), None)
+
+
+def list_answers(incidents: Iterable[AssessedIncident], tickets: Sequence[Ticket]) -> list[AssessedIncident]:
+    """Return the incidents that answer the tickets, the best answer first. The order of the tickets breaks a tie."""
+
+    def best_first(answer: AssessedIncident) -> tuple[int, int]:
+        best = answer.tickets[0]
+        return best.verdict, tickets.index(best.ticket)
+
+    return sorted((incident for incident in incidents if incident.tickets), key=best_first)
 
 
 def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> AssessedIncident | None:

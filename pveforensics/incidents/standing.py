@@ -1,8 +1,16 @@
-"""Finds the tier, the age and the length of one incident, by which incidents are ordered without knowing any rule."""
+"""Measures the harm, the age and the length of one incident. It orders nothing, which `rank.py` does.
 
-from typing import NamedTuple
+The rows and the outcome decide. Findings are read for what has no row, such as data at risk or a mere message.
+"""
+
+import enum
+from collections.abc import Iterable, Sequence
+
+from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import Span
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.case_index import CaseIndex
@@ -15,7 +23,7 @@ from pveforensics.incidents.failures import (
 )
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, interrupts_backups, outage_rows
 from pveforensics.incidents.outages import is_loss
-from pveforensics.incidents.record import AssessedIncident, Tier
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
     Course,
     Criticality,
@@ -41,72 +49,206 @@ _OF_CUT_OFF_NODES = ("network_failure", "quorum_loss", "node_lost")
 _OF_REPLICATION = ("replication_failure", "replication_divergence")
 
 
-class IncidentStanding(NamedTuple):
-    """What decides the place of an incident. Its age is the time since its last change."""
+class IncidentHarm(enum.Enum):
+    """What an incident did, whenever that was."""
 
-    tier: Tier
+    DATA_AT_RISK = enum.auto()
+    OUTAGE = enum.auto()
+    FAILURE = enum.auto()
+    REQUESTED = enum.auto()
+    TRIFLE = enum.auto()
+    FUTILE_REQUEST = enum.auto()
+    HABIT = enum.auto()
+    RISK = enum.auto()
+    SIDE_EFFECT = enum.auto()
+
+
+class IncidentStanding(Struct, frozen=True, eq=False):
+    """The facts by which an incident is placed. Its age is the time since its last change."""
+
+    incident: AssessedIncident
+    harm: IncidentHarm
     age_us: int
     length_us: int
     had_worked: bool = False
-    endangers_data: bool = False
     is_news: bool = False
+    is_newly_down: bool = False
+    """Whether something is still down that is not known to have failed before the last day."""
     is_of_unknown_age: bool = False
     """Whether it can have gone unnoticed for weeks, because neither a log nor the metrics show its beginning."""
     holds_up_guest: bool = False
     """Whether a stopped guest is still waiting for one of its tasks."""
     is_inherited: bool = False
     """Whether something that no guest needs has failed throughout logs that are too short to show it as old."""
-    is_futile_request: bool = False
-    """Whether one request timed out or was refused, changed nothing and left no lock."""
+
+    @property
+    def span(self) -> Span:
+        """The time from its start to its end or its last relapse."""
+        return self.incident.start_us, max(self.incident.start_us, counted_at_us(self.incident, 0))
 
     @property
     def is_long(self) -> bool:
         """Whether something was out for 15 minutes."""
         return self.length_us >= LONG_OUTAGE_S * SECOND
 
+    @property
+    def is_of_last_day(self) -> bool:
+        """Whether it changed on the last day, and is no old problem."""
+        return self.age_us <= DAY and not (self.incident.long_standing or self.is_inherited)
 
-def find_standing(
-    index: CaseIndex, incident: AssessedIncident, now_us: int, *, is_excerpt: bool = False
-) -> IncidentStanding:
-    """Return the standing of an incident at the end of the logs."""
-    age_us = now_us - _last_change_us(incident, now_us)
-    standing = IncidentStanding(_tier_without_failure(incident), age_us, _length_us(incident, now_us))
+    @property
+    def is_still_down(self) -> bool:
+        """Whether it is an outage of the last day that continues."""
+        return self.harm is IncidentHarm.OUTAGE and self.is_of_last_day and self.is_newly_down
+
+    @property
+    def is_recent_outage(self) -> bool:
+        """Whether it is an outage of the last day, or a long one of the last three days of something that had worked."""
+        is_of_weekend = self.age_us <= _WEEKEND_US and self.had_worked and self.is_long
+        return self.harm is IncidentHarm.OUTAGE and (self.is_of_last_day or is_of_weekend)
+
+    @property
+    def is_dated_outage(self) -> bool:
+        """Whether it is an outage that is known to be of the last day."""
+        is_outage = self.harm is IncidentHarm.DATA_AT_RISK or self.is_recent_outage
+        return is_outage and self.age_us <= DAY and not self.is_of_unknown_age
+
+    @property
+    def is_recent_failure(self) -> bool:
+        """Whether it is a failure of the last day that is neither an outage nor a trifle."""
+        return self.harm is IncidentHarm.FAILURE and self.is_of_last_day
+
+    @property
+    def is_older_failure(self) -> bool:
+        """Whether it is an outage or a failure, but no recent one."""
+        has_failed = self.harm in (IncidentHarm.OUTAGE, IncidentHarm.FAILURE)
+        return has_failed and not (self.is_recent_outage or self.is_recent_failure)
+
+    @property
+    def is_loss_of_last_week(self) -> bool:
+        """Whether it is an older failure of the last week, of something that had worked."""
+        return self.is_older_failure and self.had_worked and self.age_us <= WEEK
+
+    @property
+    def is_chronic(self) -> bool:
+        """Whether it is a known problem that was already there a week ago, or for all that the logs show."""
+        return self.is_older_failure and self.incident.long_standing and not self.is_news
+
+    @property
+    def is_undated_message(self) -> bool:
+        """Whether it has no time, and may be long over."""
+        return self.incident.at is None and not self.incident.ongoing
+
+    @property
+    def is_short_work(self) -> bool:
+        """Whether nothing failed in it, and nothing was out for 15 minutes."""
+        return not (self.incident.has_failed or self.is_long)
+
+    @property
+    def is_serious_risk(self) -> bool:
+        """Whether it is a risk of high severity."""
+        return self.harm is IncidentHarm.RISK and self.incident.view.head.criticality.rank >= Criticality.HIGH.rank
+
+    @property
+    def is_new_dropout(self) -> bool:
+        """Whether a storage for guests was briefly out on the last day."""
+        view = self.incident.view
+        if self.harm is not IncidentHarm.TRIFLE or self.age_us > DAY or view.incident.is_familiar:
+            return False
+        has_lost_storage = view.head.class_ == "storage_failure" and view.head.course is Course.OUTAGE
+        return has_lost_storage and not all(map(is_spare_storage, view.problems))
+
+    def is_wider_than(self, other: "IncidentStanding") -> bool:
+        """Return whether this outage took more away than a failure of a job, of a daemon or of a single guest."""
+        rows, others = _rows_of_losses(self.incident), _rows_of_losses(other.incident)
+        if not self.incident.is_outage:
+            return False
+        if not other.incident.is_outage and _kinds_of(others).isdisjoint((*_VITAL, "web")):
+            return not _kinds_of(rows).isdisjoint(_VITAL)
+        if not _is_of_one_guest(others) or other.incident.view.depth is Depth.DATA:
+            return False
+        if _kinds_of(rows).isdisjoint(_VITAL):
+            # Every user shares the web interface.
+            return self.length_us > other.length_us and any(map(interrupts_web_interface, self.incident.view.problems))
+        return _was_cluster_out(rows, other.incident.start_us)
+
+
+def _kinds_of(rows: Iterable[OutageRow]) -> set[str]:
+    return {row.kind for row in rows}
+
+
+def _is_of_one_guest(rows: Sequence[OutageRow]) -> bool:
+    return len({row.subject for row in rows}) == 1 and rows[0].kind == "guest"
+
+
+def _was_cluster_out(rows: Sequence[OutageRow], at_us: int) -> bool:
+    """Return whether several guests were out, and a node or quorum was at this time."""
+    guests = {row.subject for row in rows if row.kind == "guest"}
+    of_nodes = (row for row in rows if row.kind in ("node", "quorum"))
+    return len(guests) > 1 and any(row.start_us <= at_us <= row.end_us for row in of_nodes)
+
+
+def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int, *, is_excerpt: bool) -> IncidentStanding:
+    """Return the standing of an incident at the end of the logs. Whatever a pasted excerpt has is the complaint."""
+    age_us, length_us = now_us - _last_change_us(incident, now_us), _length_us(incident, now_us)
     if not incident.has_failed:
-        return standing
+        return IncidentStanding(incident, _harm_without_failure(incident), age_us, length_us)
     if incident.at and _has_left_guest_down(index, incident):
         # Without a list of the guests or a complete log, its row has no end and thus no duration.
-        standing = standing._replace(length_us=max(standing.length_us, now_us - incident.at.us))
-    endangers_data = any(map(_endangers_data, incident.ongoing))
-    age = incident.view.incident.age
+        length_us = max(length_us, now_us - incident.at.us)
+    was_seen_working = incident.view.incident.age is FailureAge.SEEN_WORKING
     is_mere_attempt = is_failed_start(incident.view.head) and not outage_rows(incident.impact)
-    standing = standing._replace(
-        had_worked=age is FailureAge.SEEN_WORKING and not is_mere_attempt,
-        endangers_data=endangers_data,
+    is_of_unknown_age = not (is_excerpt or was_seen_working) and _can_go_unnoticed(index, incident)
+    standing = IncidentStanding(
+        incident,
+        IncidentHarm.FAILURE,
+        age_us,
+        length_us,
+        had_worked=was_seen_working and not is_mere_attempt,
+        is_newly_down=_is_newly_down(index, incident, now_us - DAY),
+        is_of_unknown_age=is_of_unknown_age,
         holds_up_guest=_holds_up_guest(index, incident),
-        is_of_unknown_age=age is not FailureAge.SEEN_WORKING and _can_go_unnoticed(index, incident),
+        is_inherited=is_of_unknown_age and _is_inherited(index, incident),
     )
-    return _with_tier(index, incident, standing, now_us, is_excerpt=is_excerpt)
+    harm = _harm_of_failure(index, standing, is_excerpt=is_excerpt)
+    return replace(standing, harm=harm, is_news=_is_news(standing, harm))
 
 
-def _with_tier(
-    index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding, now_us: int, *, is_excerpt: bool
-) -> IncidentStanding:
-    """Return the standing of a failure with its tier, and with whether it is news."""
-    is_old = incident.view.incident.age is FailureAge.OLD
-    if standing.is_of_unknown_age and is_old and is_failed_start(incident.view.head):
-        tier = Tier.OLDER_FAILURE if incident.long_standing else Tier.RECENT_FAILURE
-        return standing._replace(tier=tier, is_news=not incident.long_standing)
-    if standing.is_of_unknown_age and not is_excerpt and _is_inherited(index, incident):
-        return standing._replace(tier=Tier.OLDER_FAILURE, is_inherited=True)
-    if not is_excerpt and not standing.is_long and _is_futile_request(incident):
-        return standing._replace(tier=Tier.TRIFLE, is_futile_request=True, is_news=standing.age_us <= WEEK)
-    tier = _tier_of_failure(index, incident, standing, now_us)
-    if tier is Tier.HABIT or _was_only_retried(incident):
-        return standing._replace(tier=tier)
-    return standing._replace(tier=tier, is_news=tier is Tier.URGENT or _began_this_week(incident, standing))
+def _harm_without_failure(incident: AssessedIncident) -> IncidentHarm:
+    if incident.is_requested_stop or incident.is_routine_work:
+        return IncidentHarm.REQUESTED
+    return IncidentHarm.RISK if incident.category is IncidentCategory.RISK else IncidentHarm.SIDE_EFFECT
 
 
-def _began_this_week(incident: AssessedIncident, standing: IncidentStanding) -> bool:
+def _harm_of_failure(index: CaseIndex, standing: IncidentStanding, *, is_excerpt: bool) -> IncidentHarm:
+    incident = standing.incident
+    if any(map(_endangers_data, incident.ongoing)):
+        return IncidentHarm.DATA_AT_RISK
+    is_old_failed_start = incident.view.incident.age is FailureAge.OLD and is_failed_start(incident.view.head)
+    if standing.is_inherited or (standing.is_of_unknown_age and is_old_failed_start):
+        return IncidentHarm.FAILURE  # Nobody has lost anything that had worked.
+    if not (is_excerpt or standing.is_long) and _is_futile_request(incident):
+        return IncidentHarm.FUTILE_REQUEST
+    if incident.view.incident.is_habit:
+        return IncidentHarm.HABIT
+    if _was_only_retried(incident):
+        return IncidentHarm.TRIFLE
+    if standing.is_of_last_day and _was_prepared(incident):
+        return IncidentHarm.REQUESTED
+    if _counts_as_outage(index, incident, standing):
+        return IncidentHarm.OUTAGE
+    return IncidentHarm.TRIFLE if _is_trifle(incident, standing) else IncidentHarm.FAILURE
+
+
+def _is_news(standing: IncidentStanding, harm: IncidentHarm) -> bool:
+    """Return whether a failure endangers data, or is shown to have begun or ended in the last week."""
+    incident = standing.incident
+    if harm is IncidentHarm.DATA_AT_RISK:
+        return True
+    if harm is IncidentHarm.HABIT or standing.is_inherited:
+        return False
+    if harm is IncidentHarm.TRIFLE and _was_only_retried(incident):
+        return False
     has_shown_beginning = standing.had_worked or not incident.long_standing
     return has_shown_beginning and standing.age_us <= WEEK
 
@@ -168,39 +310,6 @@ def is_dispensable(incident: AssessedIncident) -> bool:
     return are_spare and bool(incident.ongoing) and not incident.impact
 
 
-def is_ended_lesser_failure(incident: AssessedIncident) -> bool:
-    """Return whether a failure is over, and had cost nobody a guest, a node, quorum or the web interface."""
-    was_noticeable = incident.is_outage or any(row.kind in (*_VITAL, "web") for row in _rows_of_losses(incident))
-    return incident.status is Status.RECOVERED and not was_noticeable
-
-
-def is_ended_stop_of_one_guest(incident: AssessedIncident) -> bool:
-    """Return whether nothing was out but a single guest, which is back with all its data."""
-    rows = _rows_of_losses(incident)
-    is_of_one_guest = len({row.subject for row in rows}) == 1 and rows[0].kind == "guest"
-    has_lost_data = incident.view.depth is Depth.DATA
-    return incident.status is Status.RECOVERED and is_of_one_guest and not has_lost_data
-
-
-def has_web_outage(incident: AssessedIncident) -> bool:
-    """Return whether a web interface was out while the guests, the nodes and quorum were not."""
-    is_of_web = any(map(interrupts_web_interface, incident.view.problems))
-    return incident.is_outage and is_of_web and not has_vital_outage(incident)
-
-
-def has_vital_outage(incident: AssessedIncident) -> bool:
-    """Return whether a guest, a node or quorum was out."""
-    return incident.is_outage and any(row.kind in _VITAL for row in _rows_of_losses(incident))
-
-
-def is_within_outage_of_cluster(stop: AssessedIncident, outage: AssessedIncident) -> bool:
-    """Return whether something began while another incident had taken out several guests, and a node or quorum."""
-    rows = _rows_of_losses(outage)
-    guests = {row.subject for row in rows if row.kind == "guest"}
-    of_nodes = (row for row in rows if row.kind in ("node", "quorum"))
-    return len(guests) > 1 and any(row.start_us <= stop.start_us <= row.end_us for row in of_nodes)
-
-
 def is_mere_message(incident: AssessedIncident) -> bool:
     """Return whether a failure is not known to have stopped anything, or to have left data less protected."""
     problems = incident.view.problems
@@ -215,38 +324,9 @@ def _impairs_storage(failure: Finding) -> bool:
     return is_of_storage and failure.criticality.rank >= Criticality.MEDIUM.rank
 
 
-def _is_long_outage_of_weekend(standing: IncidentStanding) -> bool:
-    return standing.age_us <= _WEEKEND_US and standing.had_worked and standing.is_long
-
-
 def _was_prepared(incident: AssessedIncident) -> bool:
     """Return whether a backup, a deletion and a restore were work on request, even if the guest ran on in between."""
     return all(any(match.first.fields.get("prepared") for match in each.facts) for each in incident.view.problems)
-
-
-def _tier_of_failure(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding, now_us: int) -> Tier:
-    if standing.endangers_data:
-        return Tier.URGENT
-    if incident.view.incident.is_habit:
-        return Tier.HABIT
-    if _was_only_retried(incident):
-        return Tier.TRIFLE
-    is_recent = standing.age_us <= DAY and not incident.long_standing
-    if is_recent and _was_prepared(incident):
-        return Tier.REQUESTED
-    if _counts_as_outage(index, incident, standing):
-        if is_recent and _is_newly_down(index, incident, now_us - DAY):
-            return Tier.URGENT
-        return Tier.RECENT_OUTAGE if is_recent or _is_long_outage_of_weekend(standing) else Tier.OLDER_FAILURE
-    if _is_trifle(incident, standing):
-        return Tier.TRIFLE
-    return Tier.RECENT_FAILURE if is_recent else Tier.OLDER_FAILURE
-
-
-def _tier_without_failure(incident: AssessedIncident) -> Tier:
-    if incident.is_requested_stop or incident.is_routine_work:
-        return Tier.REQUESTED
-    return Tier.RISK if incident.category is IncidentCategory.RISK else Tier.SIDE_EFFECT
 
 
 def _last_change_us(incident: AssessedIncident, now_us: int) -> int:
@@ -284,11 +364,13 @@ def _counts_as_outage(index: CaseIndex, incident: AssessedIncident, standing: In
         return True
     if any(row.kind in _VITAL for row in _rows_of_losses(incident)) or _has_left_guest_down(index, incident):
         return True
-    losses = list(filter(is_loss, incident.view.problems))
+    # A few pasted lines can show such a loss without giving it a row.
+    losses = filter(is_loss, incident.view.problems)
     if any(loss.is_node_end or loss.class_ == "quorum_loss" or runs_twice(loss) for loss in losses):
         return True
     has_lasted = standing.is_long or incident.status is not Status.RECOVERED
-    return (bool(losses) and has_lasted) or _has_continuing_loss(incident) or _was_worked_on(incident)
+    is_lasting_loss = incident.category is IncidentCategory.OUTAGE and has_lasted
+    return is_lasting_loss or _has_continuing_loss(incident) or _was_worked_on(incident)
 
 
 def _has_continuing_loss(incident: AssessedIncident) -> bool:

@@ -31,7 +31,7 @@ from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import is_followed_by_planned_work, sum_downtimes_of_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
-from pveforensics.incidents.selection import find_requested, mark_background_errors
+from pveforensics.incidents.selection import find_requested, list_answers, mark_background_errors
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import (
@@ -341,7 +341,7 @@ def _summarize(
 
 def _describe_selection(index: CaseIndex, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:
     if lead and lead.tickets:
-        return describe_answers(index, incidents)
+        return describe_answers(index, list_answers(incidents, index.case.history.tickets))
     return describe_selection(index.case.options.at, lead)
 
 

@@ -108,7 +108,8 @@ def _without_logged_restart(context: StateContext) -> Iterator[tuple[str, Findin
     unknown = {state.guest for state in context.case.at_end.guests if state.state is GuestState.UNKNOWN}
     first = first_ranked(context.incidents)
     for incident in context.incidents:
-        if incident.status is Status.ONGOING or (incident is first and incident.status is Status.UNKNOWN):
+        may_lead = incident is first or bool(incident.tickets)
+        if incident.status is Status.ONGOING or (may_lead and incident.status is Status.UNKNOWN):
             rows = (row for row in incident.impact if row.effect == "down" and row.end is None)
             yield from ((row.guest, incident.view.head) for row in rows if row.guest in unknown)
 

@@ -1,11 +1,10 @@
 """Finds or makes the incident that answers each ticket.
 
-This follows the assessment of the measured incidents, so that a ticket cannot change their findings or causes.
+This follows the assessment of the measured incidents, so that a ticket cannot change their findings, causes or ranks.
 An incident that answers a ticket is then assessed again with it, by the same function as any other.
 """
 
 from collections.abc import Callable, Iterable, Sequence
-from operator import attrgetter
 
 from msgspec.structs import replace
 
@@ -18,7 +17,8 @@ from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.order import make_incident
 from pveforensics.incidents.notable import last_round, view_equals
 from pveforensics.incidents.outage_rows import OutageTable
-from pveforensics.incidents.record import AssessedIncident, Tier
+from pveforensics.incidents.rank import rank_last
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, match_ticket
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
@@ -30,7 +30,7 @@ WordTickets = Callable[[CaseIndex, Sequence[TicketMatch]], Sequence[Finding]]
 
 
 def answer_tickets(case: Case, assessment: Assessment, word: WordTickets) -> tuple[Case, Assessment]:
-    """Return the case with the outcome of each ticket, and the assessment in which their incidents rank first."""
+    """Return the case with the outcome of each ticket, and the assessment in which their incidents have them."""
     answers = _Answers(assessment, word)
     owners = answers.answer(case.history.tickets)
     outcomes = tuple(_outcome_of(match, incident) for match, incident in owners.items())
@@ -157,15 +157,14 @@ class _Answers:
         self._table = OutageTable(tuple(downtimes), tuple(outages))
 
     def finish(self, owners: dict[TicketMatch, str], outcomes: tuple[TicketOutcome, ...]) -> Assessment:
-        """Return the assessment with the reported rows, and with the incidents of the tickets in the first ranks."""
+        """Return the assessment with the reported rows, and with the tickets in their incidents."""
         index = CaseIndex(replace(self._index.case, reported=outcomes, outages=self._table.rows))
         # The sort is stable, so the order of the options decides among equally good answers.
         best_first = sorted(owners, key=lambda match: match.verdict)
         tickets = group_by_key((owners[match], self._complete(match, owners[match])) for match in best_first)
-        others = sorted((each for each in self._incidents.values() if each.id not in tickets), key=attrgetter("rank"))
         answers = {key: self._assess(index, key, matches) for key, matches in tickets.items()}
-        ranks = {key: rank for rank, key in enumerate((*answers, *(other.id for other in others)), 1)}
-        incidents = [replace(each, rank=ranks[each.id]) for each in (self._incidents | answers).values()]
+        ranked = [answers.get(key, incident) for key, incident in self._incidents.items()]
+        incidents = rank_last(ranked, [answer for key, answer in answers.items() if key not in self._incidents])
         reported = (row for matches in tickets.values() for match in matches for row in match.reported)
         measured = _with_skipped_guests(self._table.rows, answers.values())
         rows = sorted((*measured, *reported), key=lambda row: row.start_us or FOREVER_US)
@@ -185,12 +184,13 @@ class _Answers:
         """Return the record of an incident with its tickets. Whatever somebody reports is no known problem."""
         if measured := self._incidents.get(key):
             incident = assess_incident(index, measured.view, self._table, impact=measured.impact, tickets=tickets)
-            incident = replace(incident, tier=measured.tier, is_of_unknown_age=measured.is_of_unknown_age)
+            incident = replace(
+                incident, tier=measured.tier, rank=measured.rank, is_of_unknown_age=measured.is_of_unknown_age
+            )
         elif shutdown := self._shutdowns.get(key):
-            incident = replace(assess_incident(index, shutdown, self._table, tickets=tickets), tier=Tier.REQUESTED)
+            incident = assess_incident(index, shutdown, self._table, tickets=tickets)
         else:
             incident = assess_incident(index, self.own_views[key], self._table, impact=(), tickets=tickets)
-            incident = replace(incident, tier=Tier.RECENT_FAILURE)
         return replace(incident, long_standing=False, is_news=True)
 
 

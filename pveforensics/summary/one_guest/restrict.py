@@ -19,8 +19,8 @@ from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
 from pveforensics.incidents.one_guest.lookup import find_guest
 from pveforensics.incidents.one_guest.scope import select_incidents, with_state_of_guest
-from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import list_answers
 from pveforensics.incidents.tickets.matching import TicketVerdict
 from pveforensics.model import (
     AdvisedStep,
@@ -104,9 +104,10 @@ def restrict_to_guest(
 def _open(scope: CaseIndex, opener: GuestOpener, incidents: Sequence[AssessedIncident]) -> tuple[Opening, str]:
     """Return the opening and the sentence on its selection. The first ticket that concerns the guest decides."""
     opening, selection = opener.open(incidents)
-    answer = first_ranked([incident for incident in incidents if incident.tickets])
-    if answer is None:
+    answers = list_answers(incidents, scope.case.history.tickets)
+    if not answers:
         return opening, selection
+    answer = answers[0]
     match = answer.tickets[0]
     is_confirmed = match.verdict is TicketVerdict.CONFIRMED and not opener.has_found_nothing(incidents)
     if is_confirmed and answer.impact and opening.incident is answer:

@@ -28,14 +28,11 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     first = matches[0]
     labels = join_names([label_ticket(logs, match.ticket) for match in matches], _MOST_NAMED)
     statement = f"{start_with_label(labels)} {'was' if len(matches) == 1 else 'were'} reported unavailable"
+    # Only the times of the ticket are reported ones. The row and the story have the edges of traffic or of a defect.
+    report = (Phrase(statement, strong=True), *_date_ticket(first, times))
     if len(matches) == 1 and because:
-        ending = Phrase(f", likely because {because}.")
-        return HeadlinePart((Phrase(statement, strong=True), *_date_period(first, times), ending))
-    if len(matches) == 1 and first.ticket.dating_fall:
-        when = _date_period(first, times)
-        opening = HeadlinePart((Phrase(f"{statement}, and sent little traffic", strong=True), *when, Phrase(".")))
-    else:
-        opening = HeadlinePart((Phrase(statement, strong=True), *_date_ticket(first, times), Phrase(".")))
+        return HeadlinePart((*report, Phrase(f", likely because {because}.")))
+    opening = HeadlinePart((*report, Phrase(".")))
     if is_outside_logs(logs, first):
         return opening + remark("The logs do not cover that time." if logs.end else "The bundle has no dated log.")
     if len(matches) == 1 and first.stops and (length := describe_length(sum_by_subject(first.stops)[:1])):
@@ -70,13 +67,6 @@ def _longest_total(match: TicketMatch) -> SubjectTotal:
     return max(sum_by_subject(join_restarts(match.measured)), key=lambda total: total.seconds or 0)
 
 
-def _date_period(match: TicketMatch, times: TimePhrases) -> Sentence:
-    start, end = match.rows[0].start, match.rows[-1].end
-    if start is None:
-        return ()
-    return times.between(start, end) if end else times.at("starting at", start)
-
-
 def _date_ticket(match: TicketMatch, times: TimePhrases, preposition: str = "starting at") -> Sentence:
     start, end = match.ticket.start, match.ticket.end
     if start is None:
@@ -97,9 +87,8 @@ def remark_on_downtime(logs: LogContext, match: TicketMatch) -> HeadlinePart:
     return remark(f"{label} {verb} {state} for {length}." if length else f"{label} was {state}.")
 
 
-def describe_answers(logs: LogContext, incidents: Sequence[AssessedIncident]) -> str:
+def describe_answers(logs: LogContext, answering: Sequence[AssessedIncident]) -> str:
     """Return a sentence on what the bundle says to each ticket, except those that the headline answers."""
-    answering = sorted((incident for incident in incidents if incident.tickets), key=lambda incident: incident.rank)
     matches = [match for incident in answering for match in incident.tickets]
     stated = answering[0].tickets if answering[0].is_only_reported else ()
     in_headline = (*stated, answering[0].late_ticket)

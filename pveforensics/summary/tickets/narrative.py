@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
-from pveforensics.incidents.failures import failure_time, is_failed_start, is_skipped_at_boot
+from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.network_restarts import as_network_restart, guests_running_through
 from pveforensics.incidents.record import AssessedIncident
@@ -22,9 +22,7 @@ from pveforensics.metrics.samples import Quantity
 from pveforensics.model import (
     Evidence,
     NarrativeSentence,
-    OutageRow,
     cite_sample,
-    join_names,
 )
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
@@ -37,7 +35,6 @@ from pveforensics.summary.clauses import describe
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.tickets.headline import label_ticket
-from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import MINUTE
 
 _MOST_TICKETS = 3
@@ -126,17 +123,14 @@ def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[Narrat
 
 
 def _tell_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
-    """Yield the fall of a guest's traffic, with its times unless the reported row has them."""
+    """Yield the fall of a guest's traffic with its times."""
     fall = ticket.fall
     if fall is None:
         return
     traffic = f"outgoing traffic of {guest_label(ticket.guest)}"
-    text = f"{traffic} fell from about {rate_words(fall.usual_rate)} to a fraction of that"
-    if fall.has_edges_of_ticket:
-        text = f"The {text}."
-    else:
-        until = f", until about {fall.end.utc_words()}" if fall.end else ""
-        text = f"At about {fall.start.utc_words()}, the {text}{until}."
+    change = f"fell from about {rate_words(fall.usual_rate)} to a fraction of that"
+    until = f", until about {fall.end.utc_words()}" if fall.end else ""
+    text = f"At about {fall.start.utc_words()}, the {traffic} {change}{until}."
     yield _fact(text if ticket.defect else f"{text} A fault at its clients would look the same.", fall.evidence)
 
 
@@ -285,21 +279,13 @@ def _is_blind_edit(action: Action) -> bool:
 
 
 def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
-    """Yield what a measured incident leaves open of its tickets. One that it confirms only selects it."""
+    """Yield what was logged about the subjects of the tickets that a measured incident does not confirm."""
     for match in incident.tickets[:_MOST_TICKETS]:
-        label = label_ticket(index, match.ticket)
-        yield from _tell_start_at_boot(index, incident, match)
-        if match.verdict not in (TicketVerdict.CONFIRMED, TicketVerdict.SHORTER_FAILURE):
+        if match.verdict in (TicketVerdict.RELATED_FAILURE, TicketVerdict.EARLIER_OUTAGE):
             yield from _tell_fall(match.ticket)
-        if match.verdict is TicketVerdict.RELATED_FAILURE and not any(map(_is_loss_of_node, match.measured)):
-            question = _unknown(f"Whether this is why {label} was reported unavailable{_stated_period(match)}.")
-            yield _tell_failed_start(index, incident, match) or question
-        elif match.verdict is TicketVerdict.EARLIER_OUTAGE:
-            yield from _tell_last_downtime(label, match)
+        if match.verdict is TicketVerdict.EARLIER_OUTAGE:
+            yield from _tell_last_downtime(label_ticket(index, match.ticket), match)
             yield from _tell_reported_time(index, match)
-            yield _unknown(f"Whether {label} was unavailable again{_stated_period(match)}, or was only reported late.")
-    if incident.tickets and incident.rank == 1:
-        yield from _tell_other_subjects(index, incident)
 
 
 def _tell_last_downtime(label: str, match: TicketMatch) -> Iterator[NarrativeSentence]:
@@ -321,46 +307,3 @@ def _tell_reported_time(index: CaseIndex, match: TicketMatch) -> Iterator[Narrat
     yield from _tell_changes(changes[-_MOST_CHANGES:])
     if match.ticket.guest:
         yield from _tell_own_log(index, as_reported)
-
-
-def _is_loss_of_node(row: OutageRow) -> bool:
-    """Return whether a node was down, which leaves no doubt about anything on it."""
-    return row.kind == "node" and row.effect == Effect.DOWN
-
-
-def _tell_other_subjects(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
-    """Yield the further subjects that nothing confirms, which the page of the leading incident would otherwise omit."""
-    others = (each for each in index.case.reported if each.incident != incident.id and not each.confirmed)
-    if labels := [label_ticket(index, Ticket(outcome.subject)) for outcome in others]:
-        verb = "was" if len(labels) == 1 else "were"
-        yield _unknown(f"Why {join_names(labels, _MOST_TICKETS)} {verb} also reported unavailable.")
-
-
-def _tell_start_at_boot(
-    index: CaseIndex, incident: AssessedIncident, match: TicketMatch
-) -> Iterator[NarrativeSentence]:
-    """Yield why a planned reboot of its node became an outage for the guest of a ticket."""
-    if is_skipped_at_boot(incident.view.head):
-        return  # The headline has the reason.
-    starts = {row.start for row in match.measured if row.planned and row.subject == match.ticket.guest}
-    for down in index.outages_of(match.ticket.guest):
-        if down.down_from in starts and "left_out" in down.interval.fields:
-            text = f"{guest_label(down.guest)} had to be started manually, because “Start at boot” was not enabled."
-            yield _fact(text, down.interval.evidence[-1:])
-
-
-def _tell_failed_start(index: CaseIndex, incident: AssessedIncident, match: TicketMatch) -> NarrativeSentence | None:
-    """Return that the guest of a ticket could not be started in an incident, which shows how that affected it."""
-    starts = [each for each in incident.view.problems if is_failed_start(each) and match.ticket.guest in each.guests]
-    failure = starts[-1] if starts else None
-    if failure is None or failure.start is None or failure in incident.view.group:
-        return None
-    because = f" because {name_guests(failure.headline.because)}" if failure.headline.because else ""
-    return _fact(f"At {failure.start.utc_words()}, {describe([failure], index)}{because}.", failure.proof)
-
-
-def _stated_period(match: TicketMatch) -> str:
-    start, end = match.ticket.start, match.ticket.end
-    if start is None or (match.ticket.day_end and not match.ticket.has_length):
-        return ""
-    return f" from {start.utc_words()} to {end.utc_words()}" if end and end != start else f" {sentence_time(start)}"

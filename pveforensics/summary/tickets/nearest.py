@@ -9,6 +9,7 @@ from pveforensics.incidents.tickets.matching import TicketMatch, known_span_us
 from pveforensics.incidents.totals import sum_periods
 from pveforensics.model import KeyFact, OutageRow
 from pveforensics.model.subject_labels import label_subject, start_with_label
+from pveforensics.model.tickets import OVERNIGHT_US
 from pveforensics.timebase import Instant
 
 _MOST_OUTAGES = 3
@@ -19,7 +20,7 @@ def describe_nearest_outages(logs: LogContext, lead: AssessedIncident, table: Se
     match = lead.tickets[0]
     now_us = logs.end.us if logs.end else 0
     dated = [row for row in table if row.start and not row.is_reported]
-    own = [row for row in dated if match.ticket.is_about(row.subject)]
+    own = [row for row in dated if _may_be_meant(row, match)]
     others = [row for row in dated if not row.planned and row.kind in ("guest", "node") and row not in own]
     own, others = (sorted(rows, key=lambda row: _distance_us(row, match, now_us)) for rows in (own, others))
     nearest = [*own[: _MOST_OUTAGES - 1], *others][:_MOST_OUTAGES]
@@ -27,6 +28,13 @@ def describe_nearest_outages(logs: LogContext, lead: AssessedIncident, table: Se
         return None
     first, *rest = (_describe_row(row, row.start) for row in nearest if row.start)
     return KeyFact("nearest_outages", first, " ".join(rest))
+
+
+def _may_be_meant(row: OutageRow, match: TicketMatch) -> bool:
+    """Return whether a row is of its subject, except a requested stop that the headline has or that is of another day."""
+    if not match.ticket.is_about(row.subject):
+        return False
+    return not row.planned or (row not in match.stops and abs(row.start_us - match.start_us) <= OVERNIGHT_US)
 
 
 def _distance_us(row: OutageRow, match: TicketMatch, now_us: int) -> tuple[int, int]:

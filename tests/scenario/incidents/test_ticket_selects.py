@@ -3,12 +3,12 @@
 import pytest
 from support.bundles.busy_nodes import BusyNodes, time_at
 from support.checks.case_facts import leading_incident, missing_from, sentences_about
-from support.recordings.index import names_with_check
+from support.recordings.index import names_with_ticket
 from support.shared_cases import recording_case, ticket_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.story.statements import StatementKind
+from pveforensics.report.story.statements import StatementKind, StoryPart
 
 NO_POWERDOWN = "VM quit/powerdown failed - got timeout"
 
@@ -19,24 +19,74 @@ def nodes(tmp_path):
 
 
 def story_of(case):
-    """Return the status, the table and the statements of the leading story, except the sentence about the ticket."""
+    """Return the status, the table and the statements of the leading story, except what the ticket states."""
     story = ToldReport(make_document(case)).story
-    rows = [(row.what, row.effect, row.start, row.until) for row in story.impact]
+    rows = [(row.what, row.effect, row.start, row.until) for row in story.impact if "reported" not in row.effect]
     told = [(each.part, each.text) for each in story.statements if each.kind != StatementKind.SELECTION]
     return story.outcome.name, story.outcome.end, rows, told
 
 
-@pytest.mark.parametrize("name", names_with_check("ticket"))
+def ranks_of(case):
+    return {incident.incident: incident.rank for incident in case.summary.incidents}
+
+
+def without_other_matters(story):
+    *outcome_and_rows, told = story
+    return *outcome_and_rows, [(part, text) for part, text in told if part != StoryPart.OTHER_MATTERS]
+
+
+@pytest.mark.parametrize("name", names_with_ticket())
 def test_the_ticket_of_a_recording_changes_nothing_but_the_choice(name):
     plain, answered = recording_case(name), ticket_case(name)
-    if answered.reported[0].confirmed and answered.summary.incident == plain.summary.incident:
+    assert sorted(ranks_of(answered).values()) == list(range(1, len(answered.summary.incidents) + 1))
+    assert ranks_of(plain).keys() <= ranks_of(answered).keys()
+    if answered.summary.incident != plain.summary.incident:
+        of_lead = (row for row in plain.outages if row.incident and row.incident == plain.summary.incident)
+        assert not any(answered.history.tickets[0].is_about(row.subject) for row in of_lead)
+    elif any(finding.needs_ticket for finding in answered.findings):
+        # A silent VLAN counts only with a ticket, and then gets its line like any other outage.
+        assert without_other_matters(story_of(answered)) == without_other_matters(story_of(plain))
+    else:
         assert story_of(answered) == story_of(plain)
-        return
-    # Its subject is no part of the incident that leads without it, and that incident stays in the report.
-    assert answered.reported[0].subject not in {
-        row.subject for row in plain.outages if row.incident == plain.summary.incident
-    }
-    assert plain.summary.incident in {incident.incident for incident in answered.summary.incidents}
+        assert ranks_of(answered) == ranks_of(plain)
+
+
+def test_a_ticket_selects_an_incident_without_changing_any_rank(nodes):
+    nodes.task(2000, "stop", 100).task(3200, "start", 100).crash(9000, 9100)
+    plain, answered = nodes.analyze(), nodes.analyze(outages=("100",), at=time_at(2100), ended=time_at(3180))
+    assert (leading_incident(plain).rank, leading_incident(answered).rank) == (1, 2)
+    assert ranks_of(answered) == ranks_of(plain)
+
+
+def test_an_incident_that_only_a_ticket_shows_leads_the_page_but_ranks_last(nodes):
+    case = nodes.crash(9000, 9100).analyze(outages=("100",), at=time_at(2100), ended=time_at(3180))
+    assert (leading_incident(case).kind, leading_incident(case).rank) == ("reported-outage", 2)
+
+
+@pytest.mark.parametrize(("subjects", "selected"), [(("100", "200"), "vm:100"), (("200", "100"), "ct:200")])
+def test_the_first_of_two_confirmed_subjects_selects_its_incident(nodes, subjects, selected):
+    nodes.task(2000, "stop", 100).task(2900, "start", 100).task(3200, "stop", 200).task(4100, "start", 200)
+    case = nodes.analyze(outages=subjects, at=time_at(2400), ended=time_at(3720))
+    assert [outcome.subject for outcome in case.reported if outcome.incident == case.summary.incident] == [selected]
+
+
+@pytest.mark.parametrize(
+    ("name", "stated", "of_traffic"),
+    [("guest-firewall-lacks-port", "12:51", "12:46"), ("branch-office-offline", "12:34", "12:31")],
+)
+def test_a_reported_time_is_that_of_the_ticket_and_not_that_of_the_traffic(name, stated, of_traffic):
+    assert missing_from(ticket_case(name).summary.headline, stated, of_traffic) == [of_traffic]
+
+
+def test_a_firewall_that_likely_explains_a_ticket_is_named_with_its_ports():
+    assert "TCP port 443" in sentences_about(leading_incident(ticket_case("guest-firewall-lacks-port")))
+
+
+@pytest.mark.parametrize(("at", "is_offered"), [(9000, True), (90000, False), (2100, False)])
+def test_a_requested_stop_is_offered_instead_only_if_it_is_of_that_day_and_not_in_the_headline(nodes, at, is_offered):
+    nodes.task(2200, "stop", 100).task(2240, "start", 100)
+    case = nodes.analyze(end=100000, outages=("100",), at=time_at(at), ended=time_at(at + 900))
+    assert ("nearest_outages" in {fact.topic for fact in case.summary.facts}) is is_offered
 
 
 @pytest.mark.parametrize(

@@ -43,6 +43,12 @@ def names_with_file(suffix):
     return sorted(name for name in RECORDINGS if recording_file(name, suffix).exists())
 
 
+def names_with_ticket():
+    """Return the recordings whose truth says what somebody reported."""
+    truths = {name: recording_file(name, ".truth.json").read_bytes() for name in names_with_file(".truth.json")}
+    return [name for name, truth in truths.items() if msgspec.json.decode(truth).get("reported")]
+
+
 def all_archives():
     """Return the recordings that are a single archive, under names such as `storage.nas-dies`."""
     paths = {f"{subject}.{name}": recording_path(name) for name, subject in sorted(_SUBJECTS.items())}
