@@ -323,6 +323,16 @@
   within: 2m
   because: a network failure can interrupt both the cluster links and the storage traffic if they share a path
 
+# Kronosnet probes the path in steps, and reports the result minutes after the first large packet was lost.
+- causes: network_failure
+  effects: network_failure
+  cause_rules: path-mtu
+  effect_rules: retransmits-never-arrive
+  shared: same
+  within: 5m
+  logged_late: 10m
+  because: corosync keeps retransmitting the messages that are too large for the path
+
 - causes: network_failure
   effects: storage_failure
   cause_rules: [path-mtu, retransmits-never-arrive]

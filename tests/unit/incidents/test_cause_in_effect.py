@@ -57,6 +57,11 @@ def test_a_recovered_cause_explains_nothing_later(cause, effect, shared):
     assert not are_joined(recovered, finding(effect, 200, **shared))
 
 
+@pytest.mark.parametrize(("reported_at", "is_joined"), [(380, True), (3600, False)])
+def test_the_late_result_of_a_path_mtu_discovery_belongs_to_the_lost_messages(reported_at, is_joined):
+    assert are_joined(finding("path-mtu", reported_at), finding("retransmits-never-arrive", 0, 300)) is is_joined
+
+
 def test_a_quorum_loss_that_ended_in_a_reset_lasts_until_quorum_returns():
     lost, waiting = finding("lost-quorum", 0, 60, ending=Ending.INTERRUPTED), finding("start-without-quorum", 500)
     assert are_linked(lost, waiting)
