@@ -24,7 +24,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all golden timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all golden statements timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -68,6 +68,14 @@ golden: $(DEV)
 	@PYTHONPATH=$(CURDIR) UPDATE_GOLDEN=1 $(BIN)/python -P -m pytest -q -n auto --snapshot-update $(GOLDEN)
 	@git diff --stat -- tests
 	@PYTHONPATH=tests $(BIN)/python -m support.checks.report_verdicts
+
+# Count the recorded outages that have each kind of statement. BUNDLES names further bundles.
+# Their reports are kept until the code or the rules change.
+statements: $(DEV) build/statements/.current
+	@PYTHONPATH=$(CURDIR):$(CURDIR)/tests $(BIN)/python -m support.checks.statement_kinds build/statements $(BUNDLES)
+
+build/statements/.current: $(SHIPPED)
+	@rm -rf $(@D) && mkdir -p $(@D) && touch $@
 
 check: lint types contracts rules
 

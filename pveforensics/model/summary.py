@@ -180,12 +180,14 @@ class NarrativeTopic(enum.StrEnum):
 
 
 class SentenceBasis(enum.StrEnum):
-    """How a sentence is known."""
+    """How a sentence is known. The members after the first are in descending order of certainty."""
 
     UNKNOWN = "unknown"  # It says what the bundle does not show.
     LOGGED = "logged"  # A line states it.
     DERIVED = "derived"  # It follows from several lines, or from how Proxmox VE works.
+    STATED = "stated"  # The administrator says so.
     LIKELY = "likely"  # The lines only point to it.
+    POSSIBLE = "possible"  # The lines allow it, but other explanations fit too.
 
 
 class NarrativeSentence(Struct, frozen=True, gc=False, kw_only=True):

@@ -18,10 +18,11 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact
+from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact, SentenceBasis
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.quotes import quote_error
@@ -38,7 +39,11 @@ from pveforensics.summary.triggers import (
 )
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
-_AS_CAUSE = {"likely": "the likely cause", "possible": "a possible cause"}
+_KINDS_OF_COMMON_PARTS = {
+    CommonPart.POWER: kinds.SHARED_POWER,
+    CommonPart.NETWORK: kinds.SHARED_SWITCH,
+    CommonPart.STORAGE_SERVER: kinds.SHARED_SERVER,
+}
 _COMMON_PARTS = {
     CommonPart.POWER: "The nodes stopped at the same time, which points to something that they share, such as power.",
     CommonPart.NETWORK: (
@@ -78,12 +83,16 @@ def tell_cause(logs: LogContext, incident: AssessedIncident, *, is_reason_said: 
         return
     lines = lines_of([cause.finding])
     is_likely = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) >= LIKELY
-    is_in_doubt = (cause.confidence or 0) < CONFIRMED
     if (cause.basis is CauseBasis.STATED or is_likely) and not is_reason_said:
-        yield Statement(kinds.CAUSE, _own_reason(incident).brief, lines).hedged(is_in_doubt=is_in_doubt)
-    is_origin_at_top = bool(name_revealed_cause(logs, incident)) and not incident.view.failures_under_repair
-    if not (told_trigger(incident) or is_origin_at_top) and (origin := _name_origin(logs, incident)):
-        yield Statement(kinds.CAUSE, origin, lines).hedged()
+        yield Statement(kinds.CAUSE, _own_reason(incident).brief, lines).resting_on(basis_at(cause.confidence or 0))
+    if told_trigger(incident):
+        return
+    change = name_revealed_cause(logs, incident)
+    # The top of the story has the change, unless it begins with a failure that people were repairing.
+    if change and incident.view.failures_under_repair:
+        yield Statement(kinds.CAUSE, change, lines).resting_on(SentenceBasis.DERIVED)
+    elif incident.common_part and not change:
+        yield Statement(_KINDS_OF_COMMON_PARTS[incident.common_part], _name_origin(logs, incident), lines)
 
 
 def name_change(logs: LogContext, incident: AssessedIncident) -> str:
@@ -155,12 +164,13 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     clause = describe(group, logs)
     at = min(filter(None, map(failure_time, group)), default=None)
     statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
-    role = "" if certainty >= CONFIRMED else f"This is {_AS_CAUSE[confidence_word(certainty)]} of the failure."
+    article = "the" if certainty >= LIKELY else "a"
+    role = hedge(basis_at(certainty), f"This is {article} {{adjective}} cause of the failure.")
     detail = f"{role} {_underlying_cause(root)}".strip()
     # The headline gives the reason that the main failure states, so the cause has to name it too.
     if incident.view.head.headline.because not in ("", root.headline.because):
         detail = f"{detail} The immediate reason was that {incident.view.head.headline.because}.".strip()
-    brief = _hedge(_name_earlier_fault(logs, incident), certainty)
+    brief = _with_confidence(_name_earlier_fault(logs, incident), certainty)
     return CauseWords(as_sentence(doubt_about(root) + statement), detail, brief)
 
 
@@ -190,10 +200,10 @@ def _own_reason(incident: AssessedIncident) -> CauseWords:
     detail = _quote(head) or head.headline.lead
     if reason := incident.cause.reason:
         detail = "" if reason.is_complete else detail
-        return CauseWords(_qualify(reason.clause, certainty), detail, _hedge(reason.clause, certainty))
+        return CauseWords(_qualify(reason.clause, certainty), detail, _with_confidence(reason.clause, certainty))
     names = " or ".join(cause_name(cause.cause) for cause in claimed_causes(head))
     answer = f"{confidence_word(certainty).capitalize()}: {names}."
-    return CauseWords(answer, detail, _hedge(names[0].upper() + names[1:], certainty))
+    return CauseWords(answer, detail, _with_confidence(names[0].upper() + names[1:], certainty))
 
 
 def _unexplained_failure(logs: LogContext, view: IncidentView) -> CauseWords:
@@ -216,9 +226,8 @@ def _quote(finding: Finding) -> str:
 
 def _qualify(statement: str, confidence: float) -> str:
     """Return the statement as a sentence that begins with `Likely:` or `Possible:` unless it is confirmed."""
-    if confidence >= CONFIRMED:
-        return as_sentence(statement)
-    return f"{confidence_word(confidence).capitalize()}: {statement}."
+    opening = hedge(basis_at(confidence), "{Adjective}: ")
+    return f"{opening}{statement}." if opening else as_sentence(statement)
 
 
 def _underlying_cause(root: Finding) -> str:
@@ -238,6 +247,6 @@ def _underlying_cause(root: Finding) -> str:
     return f"{root.headline.lead} {_UNDETERMINED_REASON}".lstrip()
 
 
-def _hedge(clause: str, confidence: float) -> str:
+def _with_confidence(clause: str, confidence: float) -> str:
     """Return a cause as a sentence, followed by its confidence unless it is confirmed."""
-    return as_sentence(clause if confidence >= CONFIRMED else f"{clause} ({confidence_word(confidence)})")
+    return as_sentence(clause + hedge(basis_at(confidence), " ({adjective})"))

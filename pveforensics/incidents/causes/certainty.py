@@ -16,8 +16,8 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.failures import confidence_word
-from pveforensics.model import CONFIRMED, LIKELY, POSSIBLE, Case, Cause, Finding
+from pveforensics.model import LIKELY, POSSIBLE, Case, Cause, Finding, SentenceBasis
+from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.resources import read_table
 
 CAUSES: dict[str, dict[str, Any]] = read_table(__file__, "causes.toml")
@@ -57,13 +57,17 @@ def is_unconfirmed(finding: Finding | schema.Finding) -> bool:
     return not finding.headline.logged and finding.confidence < LIKELY
 
 
-def doubt_about(finding: Finding | schema.Finding) -> str:
-    """Return the words that mark a claim as uncertain. A fence leaves no line of its own, so it is marked sooner."""
-    if is_unconfirmed(finding):
-        return "Not confirmed: "
+def basis_of_failure(finding: Finding | schema.Finding) -> SentenceBasis:
+    """Return how the headline of a finding is known. A fence leaves no line of its own, so it is a guess sooner."""
     if finding.headline.logged:
-        return ""
-    return "Likely: " if finding.class_ == "fencing" and finding.confidence < CONFIRMED else ""
+        return SentenceBasis.LOGGED
+    basis = basis_at(finding.confidence)
+    return SentenceBasis.DERIVED if basis is SentenceBasis.LIKELY and finding.class_ != "fencing" else basis
+
+
+def doubt_about(finding: Finding | schema.Finding) -> str:
+    """Return the words that mark a claim as uncertain."""
+    return "Not confirmed: " if is_unconfirmed(finding) else hedge(basis_of_failure(finding), "{Adverb}: ")
 
 
 def settle_causes(case: Case) -> Case:
@@ -103,7 +107,7 @@ def _own_limit(cause: Cause, finding: Finding) -> float:
     if not is_claimed(cause.cause, cause.confidence, finding.class_):
         return finding.confidence
     # Without a time, nothing shows that another error coincided with the failure.
-    is_undated_guess = finding.is_undated and confidence_word(cause.confidence) == "likely"
+    is_undated_guess = finding.is_undated and basis_at(cause.confidence) is SentenceBasis.LIKELY
     if is_undated_guess or not _is_supported(cause):
         return min(finding.confidence, ONLY_POSSIBLE)
     return finding.confidence
@@ -155,6 +159,6 @@ def _at_level(cause: Cause, level: float) -> Cause:
     It is unchanged if both give the same word (confirmed, likely or possible). A higher confidence is lowered to
     `level`. A lower one is never raised, so it is dropped below the threshold at which the report names a cause.
     """
-    if confidence_word(cause.confidence) == confidence_word(level):
+    if basis_at(cause.confidence) is basis_at(level):
         return cause
     return _lower(cause, level if cause.confidence > level else _TOO_LOW_TO_REPORT)

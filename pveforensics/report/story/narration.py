@@ -70,13 +70,13 @@ def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change
         return view.guest is not None  # The headline is then about that guest.
     if sentence.topic == NarrativeTopic.CHANGE:
         return not has_change
-    if sentence.kind == kinds.CAUSE.name:
+    if sentence.kind in kinds.CAUSES:
         return view.is_failure and view.id not in view.report.stated_causes
     return sentence.topic == NarrativeTopic.EXPLANATION or sentence.role != NarrativeRole.RECOVERY
 
 
 def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
-    kind = StatementKind.CAUSE if sentence.kind == kinds.CAUSE.name else StatementKind.EVENT
+    kind = StatementKind.CAUSE if sentence.kind in kinds.CAUSES else StatementKind.EVENT
     # An older report has no basis, but cites lines for each of these sentences.
     basis = _BASES.get(sentence.basis if sentence.kind else "", StoryBasis.DERIVED)
     # A later stop is no event of the outage, but those who read its downtimes have noticed that one too.

@@ -30,7 +30,7 @@ def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(kinds.FAILED_HOOK, f"This error came from a {hook} hook of the container.", lines_of([root]))
     elif lacks_path_in_hook(root) and not incident.trigger:
         text = "The exit status of that hook points to a missing path, such as the source of a bind mount."
-        yield Statement(kinds.HINT, text, lines_of([root]))
+        yield Statement(kinds.MISSING_PATH, text, lines_of([root]))
 
 
 def tell_full_storages(storages: Iterable[FullStorage]) -> Iterator[Statement]:
@@ -58,7 +58,7 @@ def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[S
     if sign := find_stale_mount(index, incident):
         at, first = sign
         text = f"{opening_time(at)}, the server responded again, but the mount stayed unusable, likely because it was stale."
-        yield Statement(kinds.HINT, text, first.evidence, "stale", at)
+        yield Statement(kinds.STALE_MOUNT, text, first.evidence, "stale", at)
 
 
 def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:

@@ -9,9 +9,9 @@ from pveforensics.findings.matched_facts import conditions_hold, fill_placeholde
 from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.model import Evidence, NarrativeRole, SentenceBasis
 from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
-from pveforensics.rulepack.stories import SentenceTemplate, SharedPart, StoryTemplate
+from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.stories.kinds import CONSEQUENCE, SentenceKind
+from pveforensics.summary.stories.kinds import kind_in_story
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.stories.values import word_value
 from pveforensics.summary.times import sentence_time
@@ -29,15 +29,15 @@ class FilledSentence(NamedTuple):
     facts: Sequence[StoryFact]
 
 
-class Doubts(NamedTuple):
-    """What is less than certain about the failure of a story."""
+class FailureBases(NamedTuple):
+    """How the failure of a story and its reason are known."""
 
-    is_about_failure: bool = False
-    is_about_reason: bool = False
+    failure: SentenceBasis = SentenceBasis.LOGGED
+    reason: SentenceBasis = SentenceBasis.LOGGED
 
 
 def fill_story(
-    story: StoryTemplate, facts: KnownFacts, lines: Sequence[Evidence], doubts: Doubts = Doubts()
+    story: StoryTemplate, facts: KnownFacts, lines: Sequence[Evidence], bases: FailureBases = FailureBases()
 ) -> Iterator[FilledSentence]:
     """Yield the sentences whose facts are known. One whose facts have no lines cites `lines`."""
     if not _applies(story, facts):
@@ -45,7 +45,7 @@ def fill_story(
     for template in story.sentences:
         if not _applies(template, facts):
             continue
-        sentences = (_fill_sentence(story, template, each, facts, lines, doubts) for each in template.alternatives)
+        sentences = (_fill_sentence(story, template, each, facts, lines, bases) for each in template.alternatives)
         if sentence := next(filter(None, sentences), None):
             yield sentence
 
@@ -56,7 +56,7 @@ def _fill_sentence(
     alternative: ConditionalText,
     facts: KnownFacts,
     lines: Sequence[Evidence],
-    doubts: Doubts,
+    bases: FailureBases,
 ) -> FilledSentence | None:
     if not _applies(alternative, facts):
         return None
@@ -75,25 +75,19 @@ def _fill_sentence(
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
-    kind = SentenceKind(
-        _name_kind(story, template), template.role, _basis_of(template, placeholders, doubts), template.topic
-    )
-    return FilledSentence(Statement(kind, text, evidence, link, at, template.paragraph), template, used)
+    statement = Statement(kind_in_story(story, template), text, evidence, link, at, template.paragraph)
+    return FilledSentence(statement.resting_on(*_bases_of(template, placeholders, bases)), template, used)
 
 
-def _name_kind(story: StoryTemplate, template: SentenceTemplate) -> str:
-    return CONSEQUENCE if SharedPart.CONSEQUENCE in template.replaces else f"story.{story.id}"
-
-
-def _basis_of(template: SentenceTemplate, placeholders: Sequence[re.Match[str]], doubts: Doubts) -> SentenceBasis:
-    """Return how a sentence is known. One that gives a time tells a logged event, and any other explains events."""
-    if template.role is NarrativeRole.UNKNOWN:
-        return SentenceBasis.UNKNOWN
-    gives_reason = any(placeholder["name"] == "reason" for placeholder in placeholders)
-    if doubts.is_about_failure or (doubts.is_about_reason and gives_reason):
-        return SentenceBasis.LIKELY
+def _bases_of(
+    template: SentenceTemplate, placeholders: Sequence[re.Match[str]], bases: FailureBases
+) -> Iterator[SentenceBasis]:
+    """Yield what a sentence rests on. One that gives a time reports a logged event, and any other explains events."""
     is_dated = any(placeholder["form"] for placeholder in placeholders)
-    return template.basis or (SentenceBasis.LOGGED if is_dated else SentenceBasis.DERIVED)
+    yield template.basis or (SentenceBasis.LOGGED if is_dated else SentenceBasis.DERIVED)
+    yield bases.failure
+    if any(placeholder["name"] == "reason" for placeholder in placeholders):
+        yield bases.reason
 
 
 def _look_up(names_or_conditions: Sequence[str], facts: KnownFacts) -> list[StoryFact]:

@@ -8,22 +8,15 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.findings.time_order import start_us
-from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.certainty import basis_of_failure
 from pveforensics.incidents.causes.fences import describe_lost_locks
 from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk, lines_of
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
-from pveforensics.model import (
-    CONFIRMED,
-    LIKELY,
-    STEADY_FROM,
-    Course,
-    Ending,
-    Finding,
-    NarrativeRole,
-)
+from pveforensics.model import STEADY_FROM, Course, Ending, Finding, NarrativeRole, SentenceBasis
+from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline_parts import HeadlineFact
@@ -111,8 +104,8 @@ class GeneralForm:
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
         link = next((phrase for phrase in phrases if phrase and phrase in text), "")
-        is_in_doubt = bool(doubt_about(group[0])) or (bool(reason) and has_uncertain_reason(self._incident, group))
-        return Statement(kinds.FAILURE, text, lines, link, at).in_role(role).hedged(is_in_doubt=is_in_doubt)
+        statement = Statement(kinds.FAILURE, text, lines, link, at).in_role(role).resting_on(basis_of_failure(group[0]))
+        return statement.resting_on(basis_of_reason(self._incident, group)) if reason else statement
 
     def _time_of(self, group: _Group) -> Instant | None:
         """Return when the first of equal findings showed, or None if that time would confuse the order.
@@ -134,9 +127,8 @@ class GeneralForm:
         """Return what happened. A state that only undated output or a setting shows is in the present tense."""
         is_state = at is None and not any(map(self._logs.is_from_logs, group))
         clause = describe(group, self._logs, is_state=is_state)
-        if doubt_about(group[0]):
-            word = "likely" if group[0].confidence >= LIKELY else "possible"
-            return f"It is {word} that {in_mid_sentence(clause, self._logs.nodes)}"
+        if opening := hedge(basis_of_failure(group[0]), "It is {adjective} that "):
+            return opening + in_mid_sentence(clause, self._logs.nodes)
         return clause
 
     def _quote(self, finding: Finding) -> Iterator[Statement]:
@@ -188,17 +180,14 @@ def describe_reason(incident: AssessedIncident, group: _Group) -> str:
     own_reason = describe_own_reason(incident, group)
     if own_reason or incident.view.head not in group or incident.cause.finding in group:
         return own_reason
-    certainty = incident.cause.confidence or 0
-    if certainty >= CONFIRMED:
-        return " as a result"
-    return ", likely as a result" if certainty >= LIKELY else ", possibly as a result"
+    return hedge(basis_of_reason(incident, group), ", {adverb}") + " as a result"
 
 
-def has_uncertain_reason(incident: AssessedIncident, group: _Group) -> bool:
-    """Return whether the reason that a sentence gives for these findings is less than confirmed."""
-    if incident.view.head not in group:
-        return group[0].headline.inferred
-    return (incident.cause.confidence or 0) < CONFIRMED
+def basis_of_reason(incident: AssessedIncident, group: _Group) -> SentenceBasis:
+    """Return how the reason that a sentence gives for these findings is known."""
+    if incident.view.head in group:
+        return basis_at(incident.cause.confidence or 0)
+    return SentenceBasis.LIKELY if group[0].headline.inferred else SentenceBasis.LOGGED
 
 
 def stated_reason(finding: Finding) -> str:

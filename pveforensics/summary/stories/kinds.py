@@ -1,10 +1,16 @@
-"""The kinds of statement in a narrative. Each has its role, and the surest basis on which it is ever made."""
+"""The table of the kinds of statement, each with the highest basis on which it is ever stored.
 
+A kind whose highest basis is a guess needs three recorded outages. `make statements` counts them.
+"""
+
+from collections.abc import Mapping
 from typing import NamedTuple
 
 from pveforensics.model import NarrativeRole as Role
 from pveforensics.model import NarrativeTopic as Topic
 from pveforensics.model import SentenceBasis as Basis
+from pveforensics.model.hedges import GUESSES
+from pveforensics.rulepack.stories import SentenceTemplate, SharedPart, StoryTemplate
 
 
 class SentenceKind(NamedTuple):
@@ -37,7 +43,12 @@ SERVER = SentenceKind("server", Role.MECHANISM, Basis.LOGGED)
 SILENCE = SentenceKind("silence", Role.MECHANISM, Basis.DERIVED)
 UNAFFECTED_PEERS = SentenceKind("unaffected_peers", Role.MECHANISM, Basis.DERIVED)
 HINT = SentenceKind("hint", Role.MECHANISM, Basis.LIKELY)
+MISSING_PATH = SentenceKind("missing_path", Role.MECHANISM, Basis.LIKELY)
+STALE_MOUNT = SentenceKind("stale_mount", Role.MECHANISM, Basis.LIKELY)
 CAUSE = SentenceKind("cause", Role.MECHANISM, Basis.LOGGED)
+SHARED_POWER = SentenceKind("shared_power", Role.MECHANISM, Basis.LIKELY)
+SHARED_SWITCH = SentenceKind("shared_switch", Role.MECHANISM, Basis.LIKELY)
+SHARED_SERVER = SentenceKind("shared_server", Role.MECHANISM, Basis.LIKELY)
 
 # Why it spread or lasted
 CONTRIBUTING_FAULT = SentenceKind("contributing_fault", Role.CONTRIBUTING, Basis.DERIVED)
@@ -57,5 +68,28 @@ OBSERVATION = SentenceKind("observation", Role.EFFECT, Basis.DERIVED, Topic.EXPL
 QUESTION = SentenceKind("question", Role.UNKNOWN, Basis.UNKNOWN)
 NEXT_TEST = SentenceKind("next_test", Role.UNKNOWN, Basis.UNKNOWN, Topic.NEXT_TEST)
 
+# What a page adds to the narrative. `report/story/` words these, and places the sentences above as events or causes.
+OF_PAGES: Mapping[str, Basis] = {
+    **{kind.name: kind.basis for kind in (FAILURE, TRIGGER, CAUSE, QUESTION)},
+    **dict.fromkeys(("event", "step"), Basis.LOGGED),
+    **dict.fromkeys(("remark", "fix", "selection", "state", "gap", "key_fact"), Basis.DERIVED),
+    **dict.fromkeys(("still_affected", "data_loss", "effect"), Basis.DERIVED),
+    **dict.fromkeys(("other_problem", "other_outage", "hazard"), Basis.DERIVED),
+    **dict.fromkeys(("next_step", "change", "test", "goal", "action", "caution"), Basis.DERIVED),
+    **dict.fromkeys(("stated_cause", "stated_fix", "note"), Basis.STATED),
+    "unread": Basis.UNKNOWN,
+}
+
+CAUSES = frozenset(kind.name for kind in (CAUSE, SHARED_POWER, SHARED_SWITCH, SHARED_SERVER))
+"""The sentences that a cause which the administrator states replaces."""
+
 CONSEQUENCE = "consequence"
-"""The name for a sentence of a story that says more than the consequence of its rule. Others have that of the story."""
+"""The name for a sentence of a story that says more than the consequence of its rule."""
+
+
+def kind_in_story(story: StoryTemplate, sentence: SentenceTemplate) -> SentenceKind:
+    """Return the kind of a sentence in `rules/stories/`. The guesses of a story are counted apart from its facts."""
+    basis = Basis.UNKNOWN if sentence.role is Role.UNKNOWN else sentence.basis or Basis.LOGGED
+    name = f"{'guess' if basis in GUESSES else 'story'}.{story.id}"
+    is_consequence = SharedPart.CONSEQUENCE in sentence.replaces
+    return SentenceKind(CONSEQUENCE if is_consequence else name, sentence.role, basis, sentence.topic)

@@ -6,6 +6,7 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, SentenceBasis
+from pveforensics.model.hedges import limit_basis, lowest_basis
 from pveforensics.summary.stories.kinds import SentenceKind
 from pveforensics.timebase import SECOND, Instant
 
@@ -43,9 +44,9 @@ class Statement(Struct, frozen=True):
         """Return the statement with another topic than that of its kind."""
         return replace(self, kind=self.kind._replace(topic=topic))
 
-    def hedged(self, *, is_in_doubt: bool = True) -> "Statement":
-        """Return the statement as one that is only likely, if it is in doubt."""
-        return replace(self, kind=self.kind._replace(basis=SentenceBasis.LIKELY)) if is_in_doubt else self
+    def resting_on(self, *bases: SentenceBasis) -> "Statement":
+        """Return the statement with the lowest of these bases, which is never above that of its kind."""
+        return replace(self, kind=self.kind._replace(basis=lowest_basis(self.kind.basis, *bases)))
 
     def finish(self) -> NarrativeSentence:
         """Return the sentence as the report stores it."""
@@ -54,7 +55,7 @@ class Statement(Struct, frozen=True):
         name, role, basis, topic = self.kind
         return NarrativeSentence(
             kind=name,
-            basis=basis,
+            basis=limit_basis(basis, self.text),
             role=role,
             topic=topic,
             text=self.text,

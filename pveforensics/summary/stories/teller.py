@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.certainty import doubt_about
+from pveforensics.incidents.causes.certainty import basis_of_failure, doubt_about
 from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
@@ -21,8 +21,8 @@ from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
-from pveforensics.summary.stories.fill import Doubts, FilledSentence, fill_story
-from pveforensics.summary.stories.general import GeneralForm, has_uncertain_reason
+from pveforensics.summary.stories.fill import FailureBases, FilledSentence, fill_story
+from pveforensics.summary.stories.general import GeneralForm, basis_of_reason
 from pveforensics.summary.stories.guests import GuestPart
 from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.maintenance import tell_chores
@@ -79,8 +79,8 @@ class Storyteller:
                 continue
             loss = f"the story {story.id} was left out"
             facts = attempt(self.notes, None, gather_facts, story.facts, context, loss=loss)
-            doubts = Doubts(bool(doubt_about(group[0])), has_uncertain_reason(incident, group))
-            sentences = list(fill_story(story, facts, lines_of(group), doubts)) if facts else []
+            bases = FailureBases(basis_of_failure(group[0]), basis_of_reason(incident, group))
+            sentences = list(fill_story(story, facts, lines_of(group), bases)) if facts else []
             if any(sentence.statement.role not in (*_LABELED_ROLES, NarrativeRole.RECOVERY) for sentence in sentences):
                 return sentences
         return []

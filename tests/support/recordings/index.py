@@ -1,9 +1,12 @@
 """Finds the lab recordings by their names and properties. `tests/fixtures/recordings/README.md` describes them."""
 
+import json
 from pathlib import Path
 from typing import Literal
 
 import msgspec
+
+from pveforensics.model import Options
 
 FOLDER = Path(__file__).parents[2] / "fixtures" / "recordings"
 ARCHIVE_SUFFIXES = (".tar.xz", ".tgz")
@@ -35,6 +38,19 @@ def recording_path(name):
     return next(filter(Path.exists, archives), recording_file(name, ""))
 
 
+def recording_bundles(name):
+    """Return the paths that an analysis of a recording reads."""
+    path = recording_path(name)
+    return sorted(path.iterdir()) if path.is_dir() else [path]
+
+
+def ticket_options(name):
+    """Return the ticket in the truth of a recording."""
+    truth = _read_truth(name)
+    times = truth["reported"]
+    return Options(at=times["from"], ended=times["to"], outages=(truth["ticket_subject"],))
+
+
 def names_with_check(check):
     return sorted(name for name, recording in RECORDINGS.items() if check in recording.checks)
 
@@ -45,8 +61,11 @@ def names_with_file(suffix):
 
 def names_with_ticket():
     """Return the recordings whose truth says what somebody reported."""
-    truths = {name: recording_file(name, ".truth.json").read_bytes() for name in names_with_file(".truth.json")}
-    return [name for name, truth in truths.items() if msgspec.json.decode(truth).get("reported")]
+    return [name for name in names_with_file(".truth.json") if _read_truth(name).get("reported")]
+
+
+def _read_truth(name):
+    return json.loads(recording_file(name, ".truth.json").read_text())
 
 
 def all_archives():

@@ -1,10 +1,10 @@
 """The facts about nodes that were reset by their watchdogs."""
 
-from pveforensics.incidents.causes.certainty import claimed_causes, doubt_about
+from pveforensics.incidents.causes.certainty import basis_of_failure, claimed_causes
 from pveforensics.incidents.causes.fences import WITHOUT_QUORUM, describe_lost_locks, find_fence_facts, mechanism_clause
 from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
-from pveforensics.model import LIKELY
+from pveforensics.model.hedges import hedge
 from pveforensics.summary.stories.general import describe_own_reason, describe_reason
 from pveforensics.timebase import MINUTE
 
@@ -33,7 +33,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     is_split = bool(context.findings_of("cluster-split-completely"))
     return {
         "reset": context.fact_of(context.group),
-        "doubt": _describe_doubt(context),
+        "doubt": hedge(basis_of_failure(context.finding), "{adverb}"),
         "without_quorum": StoryFact(len(without_quorum) == node_count, lines),
         "is_cluster_without_quorum": 1 < len(without_quorum) == context.index.count_nodes(context.finding.start),
         "implied_quorum_loss": context.fact_of(context.findings_of("lost-quorum")) if is_split else None,
@@ -46,12 +46,6 @@ def _happened_together(context: StoryContext) -> bool:
     starts_us = [fence.start.us for fence in context.group if fence.start]
     is_once_per_node = len(starts_us) == len(context.group) == len(nodes_of(context.group))
     return is_once_per_node and max(starts_us) - min(starts_us) <= _TOGETHER_US
-
-
-def _describe_doubt(context: StoryContext) -> str:
-    if not doubt_about(context.finding):
-        return ""
-    return "likely" if context.finding.confidence >= LIKELY else "possibly"
 
 
 def _reason_behind_mechanism(context: StoryContext) -> str:
