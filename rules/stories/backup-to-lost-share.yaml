@@ -16,9 +16,8 @@ sentences:
         when: store.fields.hung_backup=ongoing
       - "The backup of {store.fields.backing_up} to this storage hung and kept the guest locked."
     replaces: consequence
-  - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
+  - text: "Storage {other_storages} on the same server failed too."
     link: failed too
-    basis: likely
 examples:
   - name: the backup does not end
     lines:

@@ -19,9 +19,8 @@ sentences:
       - {text: "A process that accesses the share waits for a timeout and then gets an error.", when: type=cifs}
       - "Without its iSCSI session, the node holds back I/O until a timeout and then fails it."
     covers: iscsi-session-down
-  - text: "Storage {other_storages} on the same server failed too, which points to the server or the network path to it."
+  - text: "Storage {other_storages} on the same server failed too."
     link: failed too
-    basis: likely
 examples:
   - name: an NFS server that comes back
     lines:

@@ -9,10 +9,6 @@ sentences:
     text: "The log of {nodes} ends at {log_end.time} without a shutdown or a reason for stopping."
     unless: has_long_silence
     link: without a shutdown
-  - text: "The node may have been reset manually, because somebody had logged in during the failure. The logs do not confirm that."
-    when: responder
-    link: logged in
-    basis: likely
 examples:
   - name: the log stops in ordinary traffic
     lines:

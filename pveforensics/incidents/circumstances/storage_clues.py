@@ -13,8 +13,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
-from pveforensics.model import CauseBasis, Event, Finding
-from pveforensics.model.actions import Verb
+from pveforensics.model import CauseBasis, Finding
 from pveforensics.model.outages import Depth
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.timebase import MINUTE, Instant
@@ -101,20 +100,3 @@ def _find_undisturbed_poll(
     samples = view.timeline.metric_store.samples(MetricSubject("storage", storage, node), start, end)
     within = (sample for sample in samples if start <= sample.start and sample.at <= end)
     return next((sample for sample in within if sample.percent(Quantity.DISK_USED) is not None), None)
-
-
-def find_stale_mount(index: CaseIndex, incident: AssessedIncident) -> tuple[Instant, Event] | None:
-    """Return the first sign that a share stayed unusable after its server was back, until somebody unmounted it.
-
-    Proxmox VE looks at the mount only after the server has passed its check (pve-storage:src/PVE/Storage.pm).
-    """
-    steps = incident.response.steps if incident.response else ()
-    if not any(step.action.verb is Verb.UNMOUNT and step.result.is_credited for step in steps):
-        return None
-    cited = [(event.at, event) for event in index.events_cited_by(incident.cause.finding) if event.at]
-    last_offline = max((at for at, event in cited if event.kind == "storage.offline"), default=None)
-    unusable = [(at, event) for at, event in cited if event.kind == "storage.unreachable"]
-    if last_offline is None or not unusable:
-        return None
-    at, first = min(unusable, key=lambda dated: dated[0])
-    return (at, first) if at > last_offline else None

@@ -3,13 +3,8 @@
 from collections.abc import Iterable, Iterator
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.storage_clues import FullStorage, UnaffectedClients, find_stale_mount
-from pveforensics.incidents.failures import (
-    is_orderly_shutdown,
-    lacks_path_in_hook,
-    lines_of,
-    quoted_reason,
-)
+from pveforensics.incidents.circumstances.storage_clues import FullStorage, UnaffectedClients
+from pveforensics.incidents.failures import is_orderly_shutdown, lines_of, quoted_reason
 from pveforensics.incidents.notable import find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.metrics.samples import Quantity
@@ -17,20 +12,16 @@ from pveforensics.model import cite_sample
 from pveforensics.model.wording import list_guests, list_nodes
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
-from pveforensics.summary.times import opening_time
 
 
 def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield in which hook the start of a container failed, or what its exit status means."""
+    """Yield in which hook the start of a container failed."""
     root = incident.cause.finding
     hooks = {match.first.fields.get("hook", "") for match in root.facts}
-    if incident.cause.reason or len(hooks) != 1 or not (hook := hooks.pop()):
+    if incident.cause.reason or len(hooks) != 1 or not quoted_reason(root):
         return
-    if quoted_reason(root):
+    if hook := hooks.pop():
         yield Statement(kinds.FAILED_HOOK, f"This error came from a {hook} hook of the container.", lines_of([root]))
-    elif lacks_path_in_hook(root) and not incident.trigger:
-        text = "The exit status of that hook points to a missing path, such as the source of a bind mount."
-        yield Statement(kinds.MISSING_PATH, text, lines_of([root]))
 
 
 def tell_full_storages(storages: Iterable[FullStorage]) -> Iterator[Statement]:
@@ -51,14 +42,6 @@ def tell_unaffected_clients(clients: UnaffectedClients | None) -> Iterator[State
     yield Statement(kinds.UNAFFECTED_PEERS, text, lines)
     test = f"To determine the cause, check the network path from {node} to the storage server, and whether the server blocked {node}."
     yield Statement(kinds.NEXT_TEST, test)
-
-
-def tell_stale_mount(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield that a share stayed unusable after its server was back, until somebody unmounted it."""
-    if sign := find_stale_mount(index, incident):
-        at, first = sign
-        text = f"{opening_time(at)}, the server responded again, but the mount stayed unusable, likely because it was stale."
-        yield Statement(kinds.STALE_MOUNT, text, first.evidence, "stale", at)
 
 
 def tell_left_out(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statement]:

@@ -43,8 +43,6 @@ SERVER = SentenceKind("server", Role.MECHANISM, Basis.LOGGED)
 SILENCE = SentenceKind("silence", Role.MECHANISM, Basis.DERIVED)
 UNAFFECTED_PEERS = SentenceKind("unaffected_peers", Role.MECHANISM, Basis.DERIVED)
 HINT = SentenceKind("hint", Role.MECHANISM, Basis.LIKELY)
-MISSING_PATH = SentenceKind("missing_path", Role.MECHANISM, Basis.LIKELY)
-STALE_MOUNT = SentenceKind("stale_mount", Role.MECHANISM, Basis.LIKELY)
 CAUSE = SentenceKind("cause", Role.MECHANISM, Basis.LOGGED)
 SHARED_POWER = SentenceKind("shared_power", Role.MECHANISM, Basis.LIKELY)
 SHARED_SWITCH = SentenceKind("shared_switch", Role.MECHANISM, Basis.LIKELY)
@@ -65,6 +63,7 @@ END = SentenceKind("end", Role.RECOVERY, Basis.DERIVED)
 
 # What the bundle shows about a ticket, and what it leaves open
 OBSERVATION = SentenceKind("observation", Role.EFFECT, Basis.DERIVED, Topic.EXPLANATION)
+DETACHED_GUEST = SentenceKind("detached_guest", Role.MECHANISM, Basis.LIKELY)
 QUESTION = SentenceKind("question", Role.UNKNOWN, Basis.UNKNOWN)
 NEXT_TEST = SentenceKind("next_test", Role.UNKNOWN, Basis.UNKNOWN, Topic.NEXT_TEST)
 

@@ -207,7 +207,7 @@ class _Narration:
             [*clues.tell_full_storages(self._found.full_storages)],
             [*particulars.tell_cron_run(incident)],
         ]
-        effects = [*particulars.tell_server(incident), *clues.tell_stale_mount(index, incident)]
+        effects = list(particulars.tell_server(incident))
         effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)
         events += merge_by_time([*circumstances, stops, *chain, effects, *consequences, setbacks, restarts])
         # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.

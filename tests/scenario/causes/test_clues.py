@@ -3,31 +3,12 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
-from support.bundles.repair_logs import GUEST, START, RepairLog
+from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import leading_incident, sentences_about
-
-NAS = {
-    "alpha/etc/pve/storage.cfg": "nfs: nas\n\tserver 192.0.2.9\n\texport /vm\n\tcontent images\n",
-    "alpha/etc/pve/nodes/alpha/qemu-server/100.conf": f"{GUEST}scsi0: nas:100/vm-100-disk-0.qcow2\n",
-}
-OFFLINE = "storage 'nas' is not online"
-UNUSABLE = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
 
 
 def story(report):
     return sentences_about(leading_incident(report))
-
-
-@pytest.mark.parametrize(
-    ("first", "later", "is_stale"), [(OFFLINE, UNUSABLE, True), (UNUSABLE, OFFLINE, False), (OFFLINE, OFFLINE, False)]
-)
-def test_a_mount_is_stale_only_if_it_fails_after_its_server_is_back(first, later, is_stale):
-    log = RepairLog()
-    for second in range(400, 900, 10):
-        log.say(second, f"pvestatd[900]: {first if second < 500 else later}")
-    log.sudo(895, "umount -f /mnt/pve/nas")
-    log.task(930, "qmstart", 100)
-    assert ("stale" in story(case(log.files() | NAS, rules=True))) is is_stale
 
 
 @pytest.mark.parametrize(("name", "has_changed"), [("debian", True), ("alpha", False)])

@@ -57,11 +57,6 @@ def container_with_failed_hook(status, repair="", error=""):
     return case(log.files())
 
 
-@pytest.mark.parametrize(("status", "is_told"), [(ENOENT, True), (EACCES, False)])
-def test_only_one_exit_status_of_a_hook_points_to_a_missing_path(status, is_told):
-    assert ("missing path" in story(container_with_failed_hook(status))) is is_told
-
-
 @pytest.mark.parametrize(
     ("status", "repair", "lack"),
     [

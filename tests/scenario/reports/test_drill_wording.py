@@ -27,7 +27,6 @@ CAUSES = (
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
     Wording("for a reason that was not determined", "damaged-disk-after-power-loss"),
-    Wording("may have been reset manually", "share-hangs-until-reset", ("power-cut",)),
 )
 EFFECTS = (
     Wording("created no backup", "backup-deadlock-stopped"),
