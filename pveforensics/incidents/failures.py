@@ -6,7 +6,8 @@ from collections.abc import Iterable, Sequence
 from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lock_holders import lock_in_error
-from pveforensics.model import CONFIRMED, LIKELY, Course, Criticality, Ending, Evidence, FailureHarm, Finding, Interval
+from pveforensics.model import Course, Criticality, Ending, Evidence, FailureHarm, Finding, Interval
+from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.outages import Aspect
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -133,9 +134,7 @@ def lacks_path_in_hook(finding: Finding) -> bool:
 
 def confidence_word(confidence: float) -> str:
     """Return `confirmed`, `likely` or `possible`."""
-    if confidence >= CONFIRMED:
-        return "confirmed"
-    return "likely" if confidence >= LIKELY else "possible"
+    return hedge(basis_at(confidence), "{adjective}") or "confirmed"
 
 
 def nodes_of(group: Sequence[Finding]) -> list[str]:

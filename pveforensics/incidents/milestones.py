@@ -10,7 +10,8 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime import is_loss_inferred, network_loss_before
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, GuestOutage, Interval
+from pveforensics.model import ClosedBy, Course, Event, Evidence, Finding, GuestOutage, Interval, SentenceBasis
+from pveforensics.model.hedges import hedge
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _FENCE_WINDOW_US = 5 * MINUTE
@@ -31,7 +32,8 @@ _LOST_LOCK = ("The LRM on {} entered the state `lost_agent_lock`", "The LRMs on 
 _FENCE_ORDERED = ("The HA manager marked {} for fencing",) * 2
 _FENCE_CONFIRMED = ("The HA manager confirmed the fencing of {}",) * 2
 _NEARFULL = ("Ceph warned of low space",) * 2
-_NETWORK_LIKELY_LOST = ("{} likely lost its network connection", "{} likely lost their network connections")
+_LIKELY = hedge(SentenceBasis.LIKELY)
+_NETWORK_LIKELY_LOST = (f"{{}} {_LIKELY}lost its network connection", f"{{}} {_LIKELY}lost their network connections")
 _NETWORK_LOST = ("{} lost its network connection", "{} lost their network connections")
 _BOOTED = ("{} booted",) * 2
 _QUORATE = ("{} was back in the cluster with quorum", "{} were back in the cluster with quorum")

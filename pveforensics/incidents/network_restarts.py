@@ -5,9 +5,10 @@ from typing import NamedTuple
 from pveforensics.findings.errors.relevance import STARTUP_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.selection import NEAR_US
-from pveforensics.model import Evidence
+from pveforensics.model import Evidence, SentenceBasis
 from pveforensics.model.actions import NETWORKING, Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.hedges import hedge
 from pveforensics.model.scope import CheckedArea
 from pveforensics.setup.parts import GUEST_PORT
 from pveforensics.timebase import HOUR, Instant, parse_moment
@@ -26,7 +27,7 @@ class NetworkRestart(NamedTuple):
     @property
     def confidence(self) -> str:
         """The adverb for the statement that the guests were cut off, which no line confirms."""
-        return "likely" if self.is_stop_logged else "possibly"
+        return hedge(SentenceBasis.LIKELY if self.is_stop_logged else SentenceBasis.POSSIBLE, "{adverb}")
 
 
 def has_just_restarted_network(index: CaseIndex, node: str) -> bool:

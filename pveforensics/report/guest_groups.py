@@ -7,7 +7,8 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import join_names
+from pveforensics.model import SentenceBasis, join_names
+from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label
 from pveforensics.report.impact_table import duration_text, model_row, worst_first
 from pveforensics.timebase import upper_bound_words
@@ -21,7 +22,7 @@ class ImpactOutcome(enum.Enum):
 
     STILL_DOWN = ("Still down", "still down")
     STILL_AFFECTED = ("Still affected", "still affected")
-    UNDECIDED = ("Possibly still down", "undecided")
+    UNDECIDED = (hedge(SentenceBasis.POSSIBLE, "{Adverb} still down"), "undecided")
     LOST_WRITES = ("Lost writes", "lost writes")
     NO_RESTART = ("No restart logged", "not restarted")
     BY_HA = ("Restarted by HA", "by HA")

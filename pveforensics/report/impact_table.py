@@ -8,6 +8,7 @@ from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import total_of_impact
 from pveforensics.model import ImpactRow
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
 from pveforensics.report.phrases import known_times, time_us
@@ -140,7 +141,7 @@ def data_loss_cell(row: schema.ImpactRow) -> str:
     """Return the period of data that may be lost, `Yes` for a loss of unknown size, or `Unknown`."""
     if row.newer_data_on:
         extent = f" by up to {upper_bound_words(row.data_age_s)}" if row.data_age_s else ""
-        preserved = "likely preserved" if row.newer_data_presumed else "preserved"
+        preserved = f"{hedge(likely_if(row.newer_data_presumed))}preserved"
         return f"Rolled back{extent}, but the newer data is {preserved} on {row.newer_data_on}"
     if row.data_age_s:
         return f"Up to {upper_bound_words(row.data_age_s)}"

@@ -10,6 +10,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.response import in_brief, key_of_deed
 
@@ -33,7 +34,7 @@ def word_fix(incident: AssessedIncident) -> FixWords:
         deeds += " again"
     if fix.kind is FixKind.AFTERMATH:
         return FixWords(_describe_return(fix.changes, deeds))
-    likely = "likely " if fix.is_likely else ""
+    likely = hedge(likely_if(fix.is_likely))
     result = "worked around" if fix.is_workaround else "fixed"
     return FixWords(f"The fault was {likely}{result} when {deeds}.", [change.action for change in fix.changes])
 

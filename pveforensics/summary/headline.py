@@ -17,7 +17,8 @@ from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject
-from pveforensics.model import LIKELY, Finding, NarrativeSentence, Phrase
+from pveforensics.model import LIKELY, Finding, NarrativeSentence, Phrase, SentenceBasis
+from pveforensics.model.hedges import hedge
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
     guest_label,
@@ -189,7 +190,7 @@ def _reasons(incident: AssessedIncident, qualifier: str) -> Iterator[HeadlinePar
     reason = incident.cause.reason
     if reason is None:
         if deed := suspected_deed(incident):
-            yield HeadlinePart((Phrase(f", likely because {deed}."),))
+            yield HeadlinePart((Phrase(f", {hedge(SentenceBasis.LIKELY)}because {deed}."),))
         return
     conjunction = _conjunction(reason, qualifier)
     if deed := deed_as_reason(incident):

@@ -4,7 +4,8 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.model import Finding
+from pveforensics.model import Finding, SentenceBasis
+from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import list_guests, list_nodes
 
 
@@ -21,7 +22,7 @@ def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
     if at_risk := by_likelihood.get(False):
         yield f"The next replication overwrites {_name_data(at_risk)}, unless one already has."
     if likely_lost := by_likelihood.get(True):
-        yield f"Replication has likely overwritten {_name_data(likely_lost)}."
+        yield f"Replication has {hedge(SentenceBasis.LIKELY)}overwritten {_name_data(likely_lost)}."
     if recoveries:
         sources = list_nodes(recovery["node_after"] for recovery in recoveries)
         yield f"To check, run `pvesr status` on {sources}."

@@ -18,6 +18,7 @@ from pveforensics.model.action_wording import describe_setting
 from pveforensics.model.change_wording import name_subject, word_edit
 from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.edit_phrases import phrase_of
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -102,7 +103,7 @@ def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterato
         yield f"This is why {guest_label(change.guest)} did not start at boot."
     elif _is_main_cause(incident, candidate):
         is_suspected = candidate.need is not None and candidate.need.basis == "suspected"
-        yield f"This change is the {'likely ' if is_suspected or _is_only_likely(incident) else ''}cause."
+        yield f"This change is the {hedge(likely_if(is_suspected or _is_only_likely(incident)))}cause."
         yield from _describe_correction(incident)
     elif candidate.role is ChangeRole.CAUSE:
         yield f"This change is the reason why {clause}."
@@ -149,16 +150,16 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     if not touching:
         return ""
     equal = _group_equal([(candidate.at, candidate.change) for candidate in touching])[0]
-    hedge = "likely " if _is_only_likely(incident) else ""
+    likely = hedge(likely_if(_is_only_likely(incident)))
     if action := told_trigger(incident):
-        return f"This was {hedge}triggered at {action.at.utc_words()}, when {describe_trigger(action)}."
+        return f"This was {likely}triggered at {action.at.utc_words()}, when {describe_trigger(action)}."
     if touching[0].role is not ChangeRole.CAUSE:
         is_suspect = not touching[0].change.has_unknown_content
         return f"A candidate cause is that {_describe_change(logs, equal)}." if is_suspect else ""
     cause = touching[0].change
     deed = _describe_edit(cause) or f"{cause.what}{_name_author(cause)}"
     where = "" if cause.guest else _name_nodes(logs, equal)
-    return f"The failure was {hedge}triggered{_name_time(equal)}, when {deed}{where}."
+    return f"The failure was {likely}triggered{_name_time(equal)}, when {deed}{where}."
 
 
 def _describe_edit(cause: Change, *, names_owner: bool = True) -> str:
@@ -171,9 +172,9 @@ def name_cause_briefly(incident: AssessedIncident) -> str:
     """Return the change that caused the first fault as a short sentence."""
     for candidate in incident.changes:
         if candidate.failure.id == incident.cause.finding.id and candidate.role is ChangeRole.CAUSE:
-            hedge = " (likely)" if _is_only_likely(incident) else ""
+            remark = hedge(likely_if(_is_only_likely(incident)), " ({adjective})")
             edit = _describe_edit(replace(candidate.change, actor=None))
-            return as_sentence((edit or candidate.change.what) + hedge)
+            return as_sentence((edit or candidate.change.what) + remark)
     return ""
 
 

@@ -15,6 +15,7 @@ from pveforensics.model import IncidentSummary, Status, join_names
 from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Notification, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
 from pveforensics.model.wording import count_words, list_nodes, sort_names
@@ -205,7 +206,7 @@ def _describe_part(group: _Group) -> str:
     """Return what a change restored in an incident that goes on."""
     repaired = [subject for judged in group for subject in judged.repaired]
     names = join_names(sort_names(set(map(_name_subject, repaired))), _MOST_NAMES)
-    return f"This {'likely ' if group[0].is_likely_fix else ''}restored {names}, but did not end the incident."
+    return f"This {hedge(likely_if(group[0].is_likely_fix))}restored {names}, but did not end the incident."
 
 
 def _name_subject(disruption: Disruption) -> str:
@@ -229,7 +230,7 @@ def _what_followed(group: _Group) -> str:
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:
         return _describe_continuation(first.disruption)
-    return "This was likely the fix." if first.is_likely_fix else ""
+    return hedge(likely_if(first.is_likely_fix), "This was {adverb} the fix.")
 
 
 def _explain_replication_run(group: _Group, groups: Sequence[_Group]) -> str:

@@ -41,9 +41,11 @@ from pveforensics.model import (
     ImpactRow,
     NodeAtEnd,
     NodeState,
+    SentenceBasis,
     Status,
     join_names,
 )
+from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import count_words, list_guests, list_nodes, sort_names, start_with_nodes
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
@@ -78,8 +80,9 @@ _BAD_GUESTS = {
     "hung": ("{} is not responding.", "{} are not responding."),
 }
 _STOPPED_GUESTS = {"stopped": ("{} is stopped.", "{} are stopped.")}
+_LIKELY_DOWN = hedge(SentenceBasis.LIKELY, "{adverb} down.")
 _UNKNOWN_GUESTS = {
-    "likely_down": ("{} is likely down.", "{} are likely down."),
+    "likely_down": ("{} is " + _LIKELY_DOWN, "{} are " + _LIKELY_DOWN),
     "unknown": ("It is unknown whether {} is running.", "It is unknown whether {} are running."),
 }
 

@@ -20,7 +20,6 @@ from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.linking.links import CLASSES, HA_CLASSES, names_as_cause, reach_all
 from pveforensics.incidents.seriousness import is_more_harmful, seriousness_of
 from pveforensics.model import (
-    CONFIRMED,
     LIKELY,
     NODE_ENDING_CLASSES,
     POSSIBLE,
@@ -32,6 +31,7 @@ from pveforensics.model import (
     Finding,
     GuestOutage,
 )
+from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.outages import Aspect, Depth, Outage
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -69,9 +69,7 @@ class Explanation(Struct, frozen=True):
         """Return the words that join the reason to the failure."""
         if self.confidence is None:
             return " after"
-        if self.confidence >= CONFIRMED:
-            return " because"
-        return ", likely because" if self.confidence >= LIKELY else ", possibly because"
+        return hedge(basis_at(self.confidence), ", {adverb}") + " because"
 
 
 class RootCause(Struct, frozen=True):

@@ -8,6 +8,7 @@ from pveforensics.history.operations.logged_tasks import automatic_channel_of
 from pveforensics.history.operations.record import Channel
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_nodes
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -51,7 +52,8 @@ def _with_network_loss(index: CaseIndex, row: ImpactRow, outage: GuestOutage) ->
     is_likely = is_loss_inferred(loss)
     if is_likely and (row.end is None or row.end_bound == "earliest"):
         return row
-    text = f"{'Likely unreachable' if is_likely else 'Unreachable'}, then {row.text[:1].lower()}{row.text[1:]}"
+    state = hedge(likely_if(is_likely), "{Adverb} unreachable") or "Unreachable"
+    text = f"{state}, then {row.text[:1].lower()}{row.text[1:]}"
     row = replace(row, text=text, start=loss.start, start_bound="exact", bound="at_most" if is_likely else "exact")
     row = replace(row, lost_network_first=True, evidence=(*loss.evidence[:1], *row.evidence))
     return _with_bound(row)

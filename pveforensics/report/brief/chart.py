@@ -5,6 +5,8 @@ from itertools import chain
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.model import SentenceBasis
+from pveforensics.model.hedges import hedge
 from pveforensics.model.response import ActionResult
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.brief.graph import BriefGraph, draw_graph
@@ -23,7 +25,7 @@ _LEGEND = {
     "supporting": "Other outage",
     "planned": "Planned or requested",
     **CERTAINTY_LEGEND,
-    "tail": "Possibly longer",
+    "tail": hedge(SentenceBasis.POSSIBLE, "{Adverb} longer"),
 }
 _RESULTS = {f"act-{result}": RESULTS[result] for result in (ActionResult.PREPARED, ActionResult.ENDED)}
 

@@ -9,7 +9,9 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.phrases import length_words
 from pveforensics.compare.schema import Comparison, Difference, LostSight, Observation, Period, Row
 from pveforensics.compare.summary import is_problem, is_recovery_leading
+from pveforensics.model import SentenceBasis
 from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.labels import TOPICS, label_of
@@ -88,7 +90,7 @@ class ComparisonContent:
         if not _is_improvement(rows, gain):
             return "Unknown" if has_gaps else "Unchanged"
         # An event that was not seen again may have happened outside the logs.
-        return "Better" if "repaired" in statuses and not has_gaps else "Possibly better"
+        return "Better" if "repaired" in statuses and not has_gaps else hedge(SentenceBasis.POSSIBLE, "{Adverb} better")
 
     @property
     def _are_inputs_complete(self) -> bool:

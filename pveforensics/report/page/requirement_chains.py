@@ -6,6 +6,7 @@ from typing import NamedTuple
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import join_names
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.report.phrases import capitalize
 from pveforensics.resources import read_table
@@ -50,7 +51,7 @@ def _join_rows(rows: Sequence[schema.RequirementRow], evidence: Collection[str])
     is_expected_shown = first.expected == _box_of(first.needs).names
     return RequirementChain(
         boxes=[_join_boxes(level) for level in levels],
-        defect=f"likely {defect}" if first.basis == "suspected" else defect,
+        defect=hedge(likely_if(first.basis == "suspected")) + defect,
         expected=first.expected if has_same_values and not is_expected_shown else "",
         actual=first.actual if has_same_values and first.defect != "full" else "",
         line=next((key for key in first.evidence if key in evidence), ""),

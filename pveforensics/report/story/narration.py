@@ -3,8 +3,10 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.case import schema
-from pveforensics.model import CONFIRMED, IncidentCategory, NarrativeRole, NarrativeTopic
+from pveforensics.incidents.causes.certainty import basis_of_failure
+from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic
 from pveforensics.model.case import FIX
+from pveforensics.model.hedges import basis_at
 from pveforensics.report.clock import timestamp
 from pveforensics.report.response import is_credited
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
@@ -28,12 +30,11 @@ def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
     of_triggers = (sentence.evidence for sentence in narrative if sentence.topic == NarrativeTopic.CHANGE)
     of_change = next(of_triggers, None) or view.proof_of([incident.cause.finding])
     change_kind = StatementKind.CAUSE if _is_change_concluded(incident) else StatementKind.TRIGGER
-    basis_of_title = _basis_of(view.head.confidence) if view.head else StoryBasis.DERIVED
-    basis_of_cause = _basis_of(incident.cause.confidence)
+    basis_of_title = basis_of_failure(view.head) if view.head else StoryBasis.DERIVED
     return [
         state(StoryPart.TITLE, StatementKind.FAILURE, basis_of_title, title, of_failure),
         *(state(StoryPart.LEAD, StatementKind.REMARK, StoryBasis.DERIVED, text, of_guests) for text in remarks),
-        *(state(StoryPart.LEAD, change_kind, basis_of_cause, text, of_change) for text in change),
+        *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, of_change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
         *_tell_events(view, narrative, has_change=bool(change)),
         *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
@@ -59,7 +60,7 @@ def _tell_stored_origin(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     origin = cause.brief if cause.conclusion is None else cause.origin
     if view.report.doc.stories is None and is_open and origin and origin != cause.change:
         lines = view.proof_of([cause.finding])
-        yield state(StoryPart.EVENTS, StatementKind.CAUSE, _basis_of(cause.confidence), origin, lines)
+        yield state(StoryPart.EVENTS, StatementKind.CAUSE, basis_at(cause.confidence or 0), origin, lines)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:
@@ -82,10 +83,6 @@ def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
     # A later stop is no event of the outage, but those who read its downtimes have noticed that one too.
     part = StoryPart.IMPACT if sentence.kind == kinds.LATER_STOP.name else StoryPart.EVENTS
     return state(part, kind, basis, sentence.text, sentence.evidence)
-
-
-def _basis_of(confidence: float | None) -> StoryBasis:
-    return StoryBasis.LOGGED if (confidence or 0) >= CONFIRMED else StoryBasis.LIKELY
 
 
 def _select_narrative(view: Viewpoint) -> list[schema.NarrativeSentence]:

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import Status
+from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import is_unjudged, may_lack_logs
@@ -18,7 +19,7 @@ from pveforensics.timebase import Instant, Meaning
 _NOT_CHECKED = "Applications inside the guests and the external network were not checked."
 _NAMES: Mapping[str, str] = {
     OutcomeStatus.ONGOING: "Ongoing",
-    OutcomeStatus.POSSIBLY_ONGOING: "Possibly ongoing",
+    OutcomeStatus.POSSIBLY_ONGOING: hedge(StoryBasis.POSSIBLE, "{Adverb} ongoing"),
     OutcomeStatus.UNCONFIRMED: "Recovery not confirmed",
     OutcomeStatus.PARTLY_CONFIRMED: "Recovery not confirmed",
     OutcomeStatus.RECOVERED: "Recovered",

@@ -5,6 +5,9 @@ from enum import StrEnum
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model import SentenceBasis
+from pveforensics.model.hedges import limit_basis, lowest_basis
+from pveforensics.summary.stories import kinds
 
 _SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
 _MOST_LINES = 3
@@ -61,24 +64,15 @@ class StatementKind(StrEnum):
     CAUTION = "caution"
 
 
-class StoryBasis(StrEnum):
-    """How a statement is known."""
-
-    LOGGED = "logged"
-    """A line or the collected state says so."""
-    DERIVED = "derived"
-    """It is calculated from such lines, or follows from a documented mechanism."""
-    LIKELY = "likely"
-    UNKNOWN = "unknown"
-    STATED = "stated"
-    """The administrator says so."""
+StoryBasis = SentenceBasis
 
 
 def state(
     part: StoryPart, kind: StatementKind, basis: StoryBasis, text: str, evidence: Iterable[str] = ()
 ) -> schema.StoryStatement:
-    """Return a statement with its first few lines."""
+    """Return a statement with its first few lines. Its basis is no higher than its kind and its hedge allow."""
     lines = list(dict.fromkeys(evidence))[:_MOST_LINES]
+    basis = limit_basis(lowest_basis(basis, kinds.OF_PAGES[kind]), text)
     return schema.StoryStatement(part=part.value, kind=kind.value, basis=basis.value, text=text, evidence=lines)
 
 

@@ -20,6 +20,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.unanswered_commands import find_unanswered_commands
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import count_words, guest_label, name_guests
 from pveforensics.summary.clauses import Tense, as_sentence, in_mid_sentence, title_of, write_clause
 from pveforensics.summary.failure_clause import state_failure
@@ -114,7 +115,7 @@ class GuestHeadline:
         loss = network_loss_before(self._index, outage)
         if loss is None or loss.start != row.start:
             return ""
-        return f"It{' likely' if is_loss_inferred(loss) else ''} lost its network connection first."
+        return f"It {hedge(likely_if(is_loss_inferred(loss)))}lost its network connection first."
 
     def _lasting_obstacle(self, outage: GuestOutage) -> str:
         """Return a sentence on an ongoing failure that keeps the guest from starting, other than the stated cause."""

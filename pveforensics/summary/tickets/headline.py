@@ -7,7 +7,8 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.totals import SubjectTotal, join_restarts, sum_by_subject
-from pveforensics.model import Phrase, join_names
+from pveforensics.model import Phrase, SentenceBasis, join_names
+from pveforensics.model.hedges import hedge
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import date_words
@@ -31,7 +32,7 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     # Only the times of the ticket are reported ones. The row and the story have the edges of traffic or of a defect.
     report = (Phrase(statement, strong=True), *_date_ticket(first, times))
     if len(matches) == 1 and because:
-        return HeadlinePart((*report, Phrase(f", likely because {because}.")))
+        return HeadlinePart((*report, Phrase(f", {hedge(SentenceBasis.LIKELY)}because {because}.")))
     opening = HeadlinePart((*report, Phrase(".")))
     if is_outside_logs(logs, first):
         return opening + remark("The logs do not cover that time." if logs.end else "The bundle has no dated log.")

@@ -151,7 +151,9 @@ def _tell_detached_guest(
         if restart.is_stop_logged and guest in exposed:
             effect = "A restart of the network detaches running guests from their bridges"
             yield Statement(
-                kinds.HINT, f"{effect}, so {guest_label(guest)} was likely cut off.", restart.evidence[:1]
+                kinds.DETACHED_GUEST,
+                f"{effect}, so {guest_label(guest)} was {restart.confidence} cut off.",
+                restart.evidence[:1],
             ).finish()
 
 
