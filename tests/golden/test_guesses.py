@@ -17,7 +17,6 @@ _OF_ITS_RULE = "It is what a rule says about its own message."
 _SHARED_CAUSE = "Nodes that fail together point to what they share, as with `shared_power`."
 _ONLY_HEDGE = "The headline names a hook script as the requester, and only this sentence marks that as a guess."
 KEPT_ALTHOUGH_RARE = {
-    "detached_guest": "It is the ticket's form of the headline about a restart of the network.",
     "guess.all-nodes-lose-contact": _SHARED_CAUSE,
     "guess.guest-started-again": _ONLY_HEDGE,
     "guess.guest-was-paused": _OF_ITS_RULE,

@@ -63,7 +63,6 @@ END = SentenceKind("end", Role.RECOVERY, Basis.DERIVED)
 
 # What the bundle shows about a ticket, and what it leaves open
 OBSERVATION = SentenceKind("observation", Role.EFFECT, Basis.DERIVED, Topic.EXPLANATION)
-DETACHED_GUEST = SentenceKind("detached_guest", Role.MECHANISM, Basis.LIKELY)
 QUESTION = SentenceKind("question", Role.UNKNOWN, Basis.UNKNOWN)
 NEXT_TEST = SentenceKind("next_test", Role.UNKNOWN, Basis.UNKNOWN, Topic.NEXT_TEST)
 

@@ -10,7 +10,6 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.network_restarts import as_network_restart, guests_running_through
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.actions import find_earlier_changes
@@ -54,7 +53,6 @@ def tell_report(
     changes = sorted({action for match in matches for action in find_earlier_changes(index, match)}, key=_order)
     sentences = [*_tell_last_outage(index, matches[0]), *_tell_planned_losses(index, matches[0])]
     sentences += _tell_changes(changes[-_MOST_CHANGES:])
-    sentences += _tell_detached_guest(index, matches[0], changes[-_MOST_CHANGES:])
     of_guests = []
     for match in matches:
         if match.ticket.guest:
@@ -139,22 +137,6 @@ def _tell_changes(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
     by_deed = group_by_key((describe_deed(_without_login(action)), action) for action in changes)
     for deed, (first, *_) in by_deed.items():
         yield _fact(f"At {first.at.utc_words()}, {deed}.", first.evidence)
-
-
-def _tell_detached_guest(
-    index: CaseIndex, match: TicketMatch, changes: Sequence[Action]
-) -> Iterator[NarrativeSentence]:
-    """Yield the known effect of a restart of the network on the guest of a ticket, unless a start has undone it."""
-    guest = match.ticket.guest
-    for restart in filter(None, (as_network_restart(index, action) for action in changes)):
-        exposed = guests_running_through(index, restart.node, restart.at, match.start or restart.at)
-        if restart.is_stop_logged and guest in exposed:
-            effect = "A restart of the network detaches running guests from their bridges"
-            yield Statement(
-                kinds.DETACHED_GUEST,
-                f"{effect}, so {guest_label(guest)} was {restart.confidence} cut off.",
-                restart.evidence[:1],
-            ).finish()
 
 
 def _without_login(action: Action) -> Action:
