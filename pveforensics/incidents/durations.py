@@ -56,11 +56,6 @@ def bound_so_far(start_bound: str) -> str:
     return "at_most" if start_bound == "earliest" else "at_least"
 
 
-def duration_between(start: Instant, end: Instant) -> str:
-    """Return the time from a start to an end, with the bound that follows from their meanings."""
-    return bounded_duration(end.seconds_since(start), bound_of_span(start, end))
-
-
 BRIEF_S = 5
 """A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 

@@ -377,13 +377,14 @@ def _unconfirmed_web_interface(index: CaseIndex, times: TimePhrases) -> Opening 
     clause = f"The file {edit.path.rpartition('/')[2]} was modified"
     doubt = Phrase(f"It is unknown whether the web interface of {node} works.", strong=True)
     restarts = Phrase(f", and pveproxy was then restarted {times_words(len(edit.restarts))}.")
-    test = f"Open the web interface of {node} in a private browser window"
-    check = Remedy(f"{test}. If the page stays blank, undo the edit of {edit.path}", "look", expect="the login dialog.")
+    test = (
+        f"Open the web interface of {node} in a private browser window, because an error in this script leaves it blank"
+    )
+    check = Remedy(f"{test}. If it is blank, undo the edit of {edit.path}", "look", expect="the login dialog.")
     step = _check_now(check)
     events = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
     rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in events)
-    risk = Phrase(" An error in this script would leave the page blank.")
-    headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts, risk)
+    headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts)
     return Opening(headline, Status.UNKNOWN, timeline=tuple(rows), steps=(step,))
 
 
@@ -395,20 +396,19 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     clause = f"The network was restarted on {restart.node}"
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
     effect = f", which {restart.confidence} cut off {count_words(len(restart.guests), 'running guest')}."
-    if restarted := find_restarted_guests(index, restart):
-        has, them = ("has", "it") if len(restarted) == 1 else ("have", "them")
-        names = list_guests(restarted, _MOST_NAMED_GUESTS)
-        effect += f" {names} {has} since been restarted, which attached {them} to the network again."
-    headline = (Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect))
-    unconfirmed = find_unconfirmed_guests(index, restart)
+    failure = HeadlinePart((Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect)))
+    restarted, unconfirmed = find_restarted_guests(index, restart), find_unconfirmed_guests(index, restart)
+    has = "has" if len(restarted) == 1 else "have"
+    attached = f"{list_guests(restarted, _MOST_NAMED_GUESTS)} {has} since been restarted and attached again"
     if not unconfirmed:
-        return Opening(headline, Status.UNKNOWN, timeline=(row,))
+        forms = [failure.followed_by(f" {attached}."), failure] if restarted else [failure]
+        return Opening(first_that_fits(forms, MOST_WORDS).sentence, Status.UNKNOWN, timeline=(row,))
     guests = list_guests(unconfirmed, _MOST_NAMED_GUESTS)
-    doubt = Phrase(f" It is unknown whether {guests} {'is' if len(unconfirmed) == 1 else 'are'} connected again.")
-    goal = f"Check that {guests} can be reached over the network"
+    forms = [failure.followed_by(f" {guests} may still be cut off."), failure]
+    goal = f"Check that {guests} can be reached over the network" + (f". {attached}" if restarted else "")
     expect = "a port of each running guest on its `vmbr` bridge. A reboot through Proxmox VE attaches a missing one."
     step = _check_now(Remedy(goal, "look", "bridge link show", node=restart.node, expect=expect))
-    return Opening((*headline, doubt), Status.UNKNOWN, timeline=(row,), steps=(step,))
+    return Opening(first_that_fits(forms, MOST_WORDS).sentence, Status.UNKNOWN, timeline=(row,), steps=(step,))
 
 
 def _unanswered_command(index: CaseIndex, times: TimePhrases) -> Opening | None:

@@ -138,11 +138,16 @@ def test_a_reboot_of_the_guest_attaches_it_again(tmp_path, is_rebooted):
     assert ("bridge link show" in commands(case)) is not is_rebooted
 
 
+def names_restarted_guest(case):
+    texts = (case.summary.headline, *(step.remedy.text for step in case.steps))
+    return any("since been restarted" in text for text in texts)
+
+
 @pytest.mark.parametrize("kinds", [("qmreset",), ("qmpause", "qmresume")])
 def test_a_guest_that_kept_its_process_is_not_attached_again(tmp_path, kinds):
     tasks = [line for minute, kind in enumerate(kinds, 20) for line in task(f"10:{minute}:00", kind)]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *tasks])
-    assert "since been restarted" not in case.summary.headline
+    assert not names_restarted_guest(case)
     assert "bridge link show" in commands(case)
 
 
@@ -159,7 +164,7 @@ def test_a_later_stop_of_the_network_undoes_the_restart_of_a_guest(tmp_path, ver
 def test_a_guest_that_started_after_a_further_restart_of_the_network_is_attached(tmp_path):
     again = [line.replace("10:10:", "10:22:") for line in RESTART]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), *again, *start("10:23:00")])
-    assert "since been restarted" in case.summary.headline
+    assert names_restarted_guest(case)
     assert "bridge link show" not in commands(case)
 
 
@@ -167,7 +172,7 @@ def test_a_guest_that_started_during_a_further_restart_of_the_network_may_be_det
     stopping, *rest = (line.replace("10:10:", "10:22:") for line in RESTART)
     lines = [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), stopping, *start("10:22:01"), *rest]
     case = analyze(tmp_path, lines)
-    assert "since been restarted" not in case.summary.headline
+    assert not names_restarted_guest(case)
     assert "bridge link show" in commands(case)
 
 
@@ -183,9 +188,9 @@ def test_a_guest_that_was_migrated_before_a_further_restart_of_the_network_was_n
         "oak/etc/pve/nodes/elm/qemu-server/100.conf": "name: web\nnet0: virtio=BC:24:11:00:01:00,bridge=vmbr0\n",
         "elm/commands/qm-list.txt": output("qm list", VM_LIST, node="elm"),
     }
-    headline = case_of(tmp_path, files).summary.headline
-    assert "network was restarted" in headline
-    assert "since been restarted" not in headline
+    case = case_of(tmp_path, files)
+    assert "network was restarted" in case.summary.headline
+    assert not names_restarted_guest(case)
 
 
 def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_path):
@@ -205,7 +210,7 @@ def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_
 def test_a_guest_that_stayed_off_is_not_attached_again(tmp_path, monkeypatch):
     monkeypatch.setitem(globals(), "VM_LIST", VM_LIST.replace("running", "stopped"))
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop")])
-    assert "since been restarted" not in case.summary.headline
+    assert not names_restarted_guest(case)
 
 
 @pytest.mark.parametrize(
