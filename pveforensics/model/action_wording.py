@@ -66,7 +66,7 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     if has_failed:
         return f"An attempt was made to {_verb_of(first)} {thing}{ending}"
     # Names keep their case at the start of a sentence.
-    is_name = not first.part and _begins_with_name(first.resource)
+    is_name = _begins_with_name(first.resource) and thing.startswith(_list_resources(actions)[0])
     subject = thing if is_name else thing[:1].upper() + thing[1:]
     return f"{subject} {'were' if is_plural else 'was'} {participle}{ending}"
 

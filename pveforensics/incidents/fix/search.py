@@ -96,6 +96,9 @@ class CreditSearch:
         if step.is_indispensable:
             return True
         change = step.action
+        # Only a storage is mounted again automatically. Any other unmount merely makes way for the fix.
+        if change.verb is Verb.UNMOUNT and change.resource and change.resource.kind is ResourceKind.PATH:
+            return False
         return self._test.addresses_error(change) and not self._is_against_error(change)
 
     def _is_against_error(self, change: Action) -> bool:

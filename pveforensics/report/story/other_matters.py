@@ -76,10 +76,12 @@ def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySta
     report, end = view.report, view.incident.end
     if not (view.is_lead and view.has_proof and end):
         return
-    later = [other for other in report.happened if (other.start or "") > end and not other.long_standing]
-    failures = (other for other in later if report.is_failure(other.incident))
-    noticeable = [other for other in failures if _noticeable_rows(report, other) or _has_lost_service(report, other)]
-    if latest := max(noticeable, key=lambda other: other.start or "", default=None):
+    failed_services = [
+        other for other in report.happened if other != view.incident and _has_lost_service(report, other)
+    ]
+    outages = [other for other in report.other_outages if _noticeable_rows(report, other)]
+    later = [other for other in (*outages, *failed_services) if (other.start or "") > end and not other.long_standing]
+    if latest := max(later, key=lambda other: other.start or "", default=None):
         line = describe_incident(clock, latest, describe_duration(report, latest))
         yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later, separate outage: {line}")
 

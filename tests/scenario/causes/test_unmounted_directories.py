@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.repair_logs import RepairLog
 from support.checks.case_facts import leading_incident
+from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import KERNEL
 
 from pveforensics.model import NarrativeTopic
@@ -37,3 +38,8 @@ def test_the_unmount_of_another_directory_is_a_bystander():
 
 def test_an_unmount_before_a_reboot_does_not_explain_a_directory_that_the_boot_left_unmounted():
     assert triggers("mnt-data", "/mnt/data", is_rebooted=True) == []
+
+
+def test_the_unmount_for_a_check_of_the_file_system_is_not_its_repair():
+    steps = leading_incident(recording_case("damaged-inode")).response
+    assert [step.result for step in steps if "unmounted" in step.text] in ([], ["unknown"])

@@ -124,7 +124,8 @@ def test_disk_activity_after_an_old_timeout_is_a_response(tmp_path, last_write, 
 def test_a_restart_of_the_network_soon_after_the_log_begins_is_not_its_boot():
     case = recording_case("networking-restarted-silently")
     assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "06:42:55")
-    assert missing_from(case.summary.headline, "likely", "4", "VM 300", "VM 301", "CT 302", "CT 303") == []
+    assert missing_from(case.summary.headline, "likely", "4", "VM 301", "CT 303") == []
+    assert names_restarted_guest(case)
     assert "bridge link show" in commands(case)
     assert unplanned_guests(case) == []
 
