@@ -121,7 +121,8 @@ def _still_names(change: Change, name: str) -> bool:
 def _can_detach(volume: str, options: Sequence[str], changes: Sequence[Change]) -> bool:
     """Return whether one of the edited options can have referred to a volume."""
     is_snippet = ":snippets/" in volume
-    possible = {option for option in options if (option in _OPTIONS_OF_SNIPPETS) == is_snippet}
+    of_volumes = (option for option in options if OPTION_GROUPS["volumes"].has_any([option]))
+    possible = {option for option in of_volumes if (option in _OPTIONS_OF_SNIPPETS) == is_snippet}
     # The tools of a storage have other names for a volume than the configuration does, but its file name stays.
     name = volume.rpartition("/")[2].rpartition(":")[2]
     others = {change.key for change in changes if ":" in change.old and name not in change.old}

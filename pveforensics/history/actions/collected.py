@@ -9,8 +9,9 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.setting_values import shown_options
 from pveforensics.history.actions.commands import interpret_command, is_read_only, with_command
-from pveforensics.history.actions.edits import with_answer
+from pveforensics.history.actions.edits import with_answer, with_options
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.actions.resources import CONFIGURATION, METADATA, guest_resource, resource_on, vmids_in
 from pveforensics.history.changes.edits import find_edits
@@ -279,4 +280,6 @@ def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:
             guest = guest_resource(f"{update['type'].lower()}:{update['vmid']}")
             cited = tuple(replace(line, text=update[0], derived=True) for line in lines)  # The values may be secret.
             edit = Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""))
-            yield with_answer(view, replace(edit, part=CONFIGURATION), row.get("tag", ""))
+            # The names of the options decide whether the edit can bear on a failure.
+            options = with_options(edit, shown_options(row["msg"][update.end() :].strip())).options
+            yield with_answer(view, replace(edit, part=CONFIGURATION, options=options), row.get("tag", ""))

@@ -64,7 +64,7 @@ def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
             seen.add(identity)
             actor = _requester_of_update(view, at, event, guest.name)
             update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], actor)
-            yield _with_options(with_answer(view, update, event.program), event.fields["options"])
+            yield with_options(with_answer(view, update, event.program), event.fields["options"])
 
 
 def _requester_of_update(view: TimelineIndex, at: Instant, update: Event, guest: str) -> str:
@@ -98,7 +98,7 @@ def _answers_to_edits(view: TimelineIndex) -> dict[tuple[str, str], TimeSequence
     return {key: TimeSequence(sorted(own), lambda answer: answer.at) for key, own in answers.items()}
 
 
-def _with_options(update: Action, options: str) -> Action:
+def with_options(update: Action, options: str) -> Action:
     """Return an update with the words for its options, whose values are already limited to what may be shown."""
     parts = _OPTION.split(options)[1:]
     values = {key: value for key, value in zip(parts[::2], parts[1::2], strict=True) if key not in _BOOKKEEPING_KEYS}

@@ -1,5 +1,7 @@
 """The fix is judged against the cause: a mere restart cures no lasting fault, and a useless edit gets no credit."""
 
+import json
+
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
@@ -46,6 +48,7 @@ def refused_start(error):
         (NO_SNIPPET, "-ide0 none,media=cdrom", "unknown"),
         (NO_IMAGE, "-ide0 none,media=cdrom", "prepared"),
         (NO_IMAGE, "-delete hookscript", "unknown"),
+        (NO_IMAGE, "-net1 virtio,bridge=vmbr0", "unknown"),
         (NO_MEMORY, "-memory 1024", "prepared"),
         (NO_MEMORY, "-memory 4096", "unknown"),
         (TOO_MANY_CORES, "-cores 2", "prepared"),
@@ -58,6 +61,23 @@ def test_an_edit_of_known_content_must_be_able_to_remove_the_error(error, edit, 
     incident = leading_incident(log.analyze())
     assert results(incident)[900] == result
     assert has_open_fix(incident) == (not incident.fix) == (result == "unknown")
+
+
+@pytest.mark.parametrize(
+    ("error", "edit", "result"),
+    [
+        (NO_IMAGE, "-net1 virtio,bridge=vmbr0", "unknown"),
+        (NO_IMAGE, "-delete ide2", "prepared"),
+        (TOO_MANY_CORES, "-scsi1 data:8", "unknown"),
+        (TOO_MANY_CORES, "-cipassword hunter2 -cores 2", "prepared"),
+    ],
+)
+def test_the_cluster_log_shows_which_options_an_edit_changed(error, edit, result):
+    entry = {"uid": 1, "time": START.us // 10**6 + 900, "node": "alpha", "user": "bo@pve"}
+    cluster_log = json.dumps({"data": [entry | {"msg": f"update VM 100: {edit}"}]}, indent=1)
+    analyzed = case({**refused_start(error).files(), "alpha/etc/pve/.clusterlog": cluster_log})
+    assert results(leading_incident(analyzed))[900] == result
+    assert "hunter2" not in repr(make_document(analyzed))
 
 
 @pytest.mark.parametrize(
