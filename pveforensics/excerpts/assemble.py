@@ -139,6 +139,7 @@ class _ExcerptWriter:
         cited = SpanIndex(list(citations.lines.values()), lambda line: (line.at.us, line.at.us))
         passages = [self._read(period, citations, cited) for period in periods]
         self._mark_first_error(passages, incident)
+        self._keep_last_lines(passages, incident)
         outside = citations.times_outside(periods)
         passages += [
             self._read(period, citations, cited) for period in periods_around(sorted(outside), BACKGROUND, self._window)
@@ -270,6 +271,17 @@ class _ExcerptWriter:
         first = next((rated for rated in candidates if rated.is_error), candidates[0])
         first.relevance = Relevance.REQUIRED
         first.is_first_error = True
+
+    def _keep_last_lines(self, passages: Sequence[_Passage], incident: str) -> None:
+        """Keep the last line of each node before its crash, however routine it is. The page opens there."""
+        crashes = (finding for finding in self._steps.findings_of(incident) if finding.class_ == "unclean_boot")
+        for crash in crashes:
+            if crash.start is None:
+                continue
+            lines = (rated for passage in passages if passage.period.holds(crash.start) for rated in passage.lines)
+            earlier = [rated for rated in lines if rated.line.node in crash.nodes and rated.line.at <= crash.start]
+            if earlier:
+                earlier[-1].relevance = Relevance.REQUIRED
 
     def _lines_of_cause(self, lines: Iterable[RatedLine], incident: str) -> list[RatedLine]:
         """Return the lines that the cause of an incident cites, or else all errors since it began."""

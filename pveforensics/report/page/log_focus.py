@@ -39,10 +39,15 @@ def _before_crash(report: ReportContent, story: schema.Story, excerpts: Sequence
         own = (line for line in excerpt.lines if line.node in crash.nodes)
         earlier = [line for line in own if (time_us(line.at) or 0) <= crash_us + SECOND]
         if earlier and crash_us <= (time_us(excerpt.end) or 0):
-            last = earlier[-1]
-            scope = " in this excerpt" if last.node in excerpt.incomplete_nodes else ""
-            return LogFocus(last, f"Last line of {last.node}{scope} before it went down")
+            return _as_last_line(earlier[-1], excerpt, crash_us)
     return None
+
+
+def _as_last_line(line: schema.ExcerptLine, excerpt: schema.LogExcerpt, crash_us: int) -> LogFocus:
+    """Return the focus on a line. The time of a crash is that of the last line, so only an earlier one is in doubt."""
+    may_lack_later = line.node in excerpt.incomplete_nodes and (time_us(line.at) or 0) < crash_us
+    scope = " in this excerpt" if may_lack_later else ""
+    return LogFocus(line, f"Last line of {line.node}{scope} before it went down")
 
 
 def _find_crash(report: ReportContent, story: schema.Story) -> schema.Finding | None:

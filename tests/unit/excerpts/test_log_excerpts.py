@@ -4,6 +4,7 @@ import datetime as dt
 import json
 
 import pytest
+from support.bundles.busy_nodes import BusyNodes, second_of
 from support.checks.invariants import logs_are_shown
 
 import pveforensics
@@ -207,3 +208,16 @@ def test_the_result_of_a_task_is_not_shown_at_the_time_at_which_the_task_began(t
     assert [line.at.as_datetime() for line in lines_of(case) if error in line.text] == [
         START + dt.timedelta(seconds=40)
     ]
+
+
+@pytest.mark.parametrize("chatter", [0, 3 * LEADING.lines], ids=["quiet log", "full excerpt"])
+def test_the_last_line_before_a_crash_is_shown_however_routine_it_is(tmp_path, chatter):
+    nodes = BusyNodes(tmp_path).crash(3000, 3100)
+    for second in range(2900, 3000):
+        nodes.log(second, "pmxcfs[121]: [status] notice: received log")
+    nodes.log(3000, "pmxcfs[121]: [status] notice: received log")
+    # The same message after the boot makes that line the middle of a storm.
+    nodes.log(3130, *["pmxcfs[121]: [status] notice: received log"] * 3)
+    nodes.log(3101, *(f"{'abcdefg'[number % 7]}{number}d[5]: ready" for number in range(chatter)))
+    before = [line for line in lines_of(nodes.analyze()) if second_of(line.at) <= 3000]
+    assert (second_of(before[-1].at), before[-1].program) == (3000, "pmxcfs")

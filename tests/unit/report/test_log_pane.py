@@ -92,12 +92,14 @@ def test_the_logs_open_at_the_cited_line_and_not_at_an_earlier_error():
     assert (message, is_on_top) == (log_cases.LINK_DOWN, True)
 
 
-@pytest.mark.parametrize(("incomplete", "scope"), [((), ""), (("beta",), " in this excerpt")])
-def test_the_logs_of_a_crash_open_at_the_last_line_of_that_node(incomplete, scope):
+@pytest.mark.parametrize(
+    ("incomplete", "second", "scope"), [((), 596, ""), (("beta",), 596, " in this excerpt"), (("beta",), 611, "")]
+)
+def test_the_logs_of_a_crash_open_at_the_last_line_of_that_node(incomplete, second, scope):
     case = golden_cases.power_loss()
     lines = (
         log_cases.excerpt_line("beta", 580, 1, "an earlier error"),
-        log_cases.excerpt_line("beta", 590, 2, "the last message", routine=True),
+        log_cases.excerpt_line("beta", second, 2, "the last message", routine=True),
         log_cases.excerpt_line("alpha", 595, 3, "a message of a peer"),
         log_cases.excerpt_line("beta", 2400, 4, "journal corrupted or uncleanly shut down", first_error=True),
     )
