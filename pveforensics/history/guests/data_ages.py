@@ -6,7 +6,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_listings import listed_names
-from pveforensics.history.guests.lost_nodes import seconds_unseen, when_node_returned, when_node_was_lost
+from pveforensics.history.guests.lost_nodes import (
+    seconds_unseen,
+    when_node_returned,
+    when_node_was_free,
+    when_node_was_lost,
+)
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
 from pveforensics.history.nodes.states import unproven_fence
 from pveforensics.index.logged_runs import logged_runs
@@ -247,7 +252,8 @@ def _with_times(view: TimelineIndex, found: RecoveredGuest, replica: Replica, do
     if down.start is None:
         return found
     lost = when_node_was_lost(view, found.before, down.start)
-    returned = when_node_returned(view, found.before, lost)
+    freed = when_node_was_free(view, found.before, lost, down.end) if found.is_by_hand else None
+    returned = freed or when_node_returned(view, found.before, lost)
     # A guest that was merely seen on its new node had left the old one before that returned.
     is_seen_late = down.fields["end_basis"] == "seen_running" and returned and down.end and returned < down.end
     return found._replace(

@@ -2,7 +2,7 @@
 
 from pveforensics.history.cluster.membership import losses_by_span
 from pveforensics.history.nodes.states import WATCHDOG_S, ends_by_time, misses_of_node
-from pveforensics.index.by_node import remembered
+from pveforensics.index.by_node import boot_end_after, remembered
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy
@@ -59,6 +59,16 @@ def when_node_returned(view: TimelineIndex, node: str, lost: Instant) -> Instant
     losses = losses_by_span(view, node).touching(lost.us, lost.us + 2 * MINUTE)
     rejoined = (loss.end for loss in losses if loss.fields.get("closed_by") == ClosedBy.JOINED)
     return returned or max(filter(None, rejoined), default=None)
+
+
+def when_node_was_free(view: TimelineIndex, node: str, lost: Instant, moved: Instant | None) -> Instant | None:
+    """Return when a guest had `moved` off a node that stayed up and in the cluster. Such a node has no return to wait for."""
+    if moved is None or not view.covered(node, lost, moved):
+        return None
+    boot_end = boot_end_after(view, node, lost.plus(-1))
+    has_gone_down = boot_end is not None and boot_end <= moved
+    was_missed = bool(losses_by_span(view, node).touching(lost.us, moved.us))
+    return None if has_gone_down or was_missed else moved
 
 
 @remembered

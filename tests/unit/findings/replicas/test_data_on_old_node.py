@@ -260,3 +260,40 @@ def test_the_data_is_still_at_risk_while_a_failed_job_waits_for_its_retry():
 def test_the_snapshots_of_the_old_node_outrank_its_logins():
     recovery = restored({**after_return(logins()), "alpha/zfs": snap(DISK, EPOCH, GUID)})
     assert (recovery["overwritten"], recovery["ran_back_by"]) == ("no", "")
+
+
+def guest_task(time, node, kind):
+    upid = f"UPID:{node}:00001000:00002000:{EPOCH:08X}:{kind}:100:root@pam:"
+    return f"Mar 14 {time} {node} qm[4096]: <root@pam> end task {upid} OK\n"
+
+
+def after_manual_move(on_old_node, on_new_node):
+    """Return a bundle in which VM 100 was stopped on alpha, which stayed up, and then started on its replica."""
+    files = after_return("")
+    del files["alpha/etc/pve/ha/resources.cfg"]
+    own_lines = {
+        "alpha": guest_task("01:05:00", "alpha", "qmstart") + guest_task("01:19:00", "alpha", "qmstop") + on_old_node,
+        "beta": guest_task("01:20:00", "beta", "qmstart") + on_new_node,
+    }
+    for node, lines in own_lines.items():
+        boot = f"Mar 14 01:00:00 {node} kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP\n"
+        started = f"Mar 14 01:00:30 {node} systemd[1]: Started x.service.\n"
+        files[f"{node}/var/log/syslog"] = f"{boot}{started}{lines}Mar 14 01:23:00 {node} CRON[21]: (root) CMD (true)\n"
+    return files
+
+
+@pytest.mark.parametrize(
+    ("on_old_node", "on_new_node", "overwritten", "is_likely"),
+    [
+        (logins(), "", "possibly", True),
+        ("", "", "possibly", False),
+        (logins(), failed_run("01:21:09", "100-0"), "no", False),
+    ],
+    ids=["logins of a run", "silence", "error"],
+)
+def test_a_job_can_run_back_at_once_to_a_node_that_never_went_down(on_old_node, on_new_node, overwritten, is_likely):
+    report = case(after_manual_move(on_old_node, on_new_node))
+    (recovery,) = (state.fields for state in report.history.intervals if state.state == "restored")
+    assert (recovery["overwritten"], bool(recovery["ran_back_by"])) == (overwritten, is_likely)
+    assert is_likely or report.summary.status != "recovered"
+    assert report.repairs[0].steps[0].command == "pvesr disable 100-0"
