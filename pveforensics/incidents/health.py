@@ -102,6 +102,13 @@ def find_sign_of_work(index: CaseIndex, failure: Finding) -> Instant | None:
     return max(filter(None, signs), default=None)
 
 
+def find_removal(index: CaseIndex, failures: Sequence[Finding]) -> Instant | None:
+    """Return when the last guest of some failures was removed, if nothing else has ended any of them."""
+    proofs = [outage.worked_again for failure in failures for outage in _outages_of(failure, index.outages)]
+    removals = [proof.at for proof in proofs if proof and proof.is_removal]
+    return max(removals, default=None) if len(removals) == len(proofs) else None
+
+
 def _outages_of(failure: Finding, outages: Outages) -> Sequence[Outage]:
     return find_stated_outages(failure, outages) or outages.of_findings([failure])
 

@@ -165,7 +165,8 @@ def _split_at_end_of_hang(index: CaseIndex, outage: Outage, row: OutageRow) -> l
         return [row]
     until_us = hang.last_us + 1
     has_result = any(failure.at.us == until_us for failure in outage.failures)
-    ended = Instant(until_us, meaning=Meaning.ITSELF if has_result else Meaning.LAST_LINE)
+    # A hung task logs nothing when somebody stops it, so the end of its boot is only the latest time.
+    ended = Instant(until_us, meaning=Meaning.ITSELF if has_result else Meaning.DETECTED)
     hung = _with_times(index, row, hang.at, ended)
     if row.end_us <= until_us + SECOND:
         return [hung]

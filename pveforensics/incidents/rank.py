@@ -8,6 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.endings.outcome import as_failed_request
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
@@ -106,8 +107,10 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     listed = (other for other in others if not is_part_of_other_work(index, other.incident))
     ranked = {}
     for rank, own in enumerate((leader, *listed), 1):
+        outcome = own.incident.outcome
         ranked[own] = replace(
             own.incident,
+            outcome=as_failed_request(outcome) if own.harm is IncidentHarm.FUTILE_REQUEST else outcome,
             tier=positions[own].tier,
             rank=rank,
             long_standing=_is_known_problem(own, positions[own].tier, leads=own is leader),

@@ -41,6 +41,7 @@ from pveforensics.model.response import ActionResult
 from pveforensics.outages.ages import is_spare_service
 from pveforensics.outages.known_problems import is_spare_storage
 from pveforensics.rulepack.errors import what_error_means
+from pveforensics.sources.task_types import FREEZING_TASKS
 from pveforensics.timebase import DAY, MINUTE, SECOND, WEEK, Meaning
 
 _WEEKEND_US = 3 * DAY
@@ -448,13 +449,17 @@ def _is_futile_request(incident: AssessedIncident) -> bool:
         return False
     if incident.rows:
         return all(row.end for row in incident.rows)
-    return _timed_out_once(tasks[0])
+    return _was_refused_once(tasks[0])
 
 
-def _timed_out_once(task: Finding) -> bool:
-    """Return whether a task failed only once, while it waited for its guest or for the lock file."""
-    errors = [match.first.fields.get("reason", "") for match in task.facts]
-    return len(errors) == 1 and (what_error_means(errors[0]) == "timed_out" or lock_in_error(errors[0]) == LOCK_FILE)
+def _was_refused_once(task: Finding) -> bool:
+    """Return whether a task failed only once, and was unsupported, timed out or was a mere pause."""
+    if len(task.facts) != 1:
+        return False
+    fields = task.facts[0].first.fields
+    error = fields.get("reason", "")
+    is_refused = what_error_means(error) in ("timed_out", "unsupported") or lock_in_error(error) == LOCK_FILE
+    return is_refused or fields.get("type") in FREEZING_TASKS
 
 
 def _was_only_retried(incident: AssessedIncident) -> bool:

@@ -14,7 +14,7 @@ from pveforensics.incidents.failures import (
     is_undone_stop,
     storage_waited_for,
 )
-from pveforensics.incidents.health import find_last_error, find_sign_of_work, has_recovered
+from pveforensics.incidents.health import find_last_error, find_removal, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
 from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
@@ -45,6 +45,8 @@ def find_recovery_of(
     if is_undone_stop(view.head):
         return Recovery(_latest(stop.end for stop in view.group))
     awaited = _list_awaited(view)
+    if removed_at := find_removal(index, awaited):
+        return Recovery(removed_at, is_removal=True)
     # A job fails until its next run, however long ago its cause was over.
     losses = [row for row in rows if not (row.planned or row.is_reported) and row.kind not in _JOBS]
     errors = [row.end if row.end_bound == "earliest" else row.start for row in losses]

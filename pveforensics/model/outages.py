@@ -235,6 +235,8 @@ class Observation(Struct, frozen=True, gc=False):
     """Whether the bundle does not show which guests needed what failed."""
     has_done_harm: bool = False
     """Whether something else failed for lack of it, so that it counts however short it was."""
+    is_removal: bool = False
+    """Whether a success is only the removal of the guest, which ends a failure without showing that anything works."""
 
     @property
     def resource(self) -> Resource:

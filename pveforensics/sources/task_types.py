@@ -93,6 +93,9 @@ STOPPING_TASKS = _with_effect(TaskEffect.STOPS)
 REBOOTING_TASKS = _with_effect(TaskEffect.REBOOTS)
 """These tasks stop a guest in order to start it again."""
 
+FREEZING_TASKS = _with_effect(TaskEffect.PAUSES)
+"""These pause a guest without a lock or a saved state, so one that fails leaves it as it was."""
+
 PAUSING_TASKS = _with_effect(TaskEffect.PAUSES, TaskEffect.HIBERNATES)
 """The tasks that pause or hibernate a guest."""
 

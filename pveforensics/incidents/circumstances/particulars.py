@@ -1,6 +1,6 @@
 """Finds the particulars of an incident: the object behind it, and why it lasted or cannot be dated."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.findings.time_order import start_us
@@ -79,6 +79,8 @@ class Particulars(NamedTuple):
     """The guests that waited for their node, while HA recovered others."""
     silence: SilentPeriod | None = None
     interrupted_backups: Sequence[InterruptedBackup] = ()
+    repeated_backups: Mapping[str, GoodBackup] = {}
+    """The next successful backup of each guest whose backup hung."""
 
 
 def find_particulars(index: CaseIndex, view: IncidentView, cause: RootCause, holdup: Holdup | None) -> Particulars:
@@ -91,6 +93,7 @@ def find_particulars(index: CaseIndex, view: IncidentView, cause: RootCause, hol
         unmanaged=list(_find_unmanaged(index, view)),
         silence=_find_silence(index, view),
         interrupted_backups=list(_find_interrupted_backups(index, view)),
+        repeated_backups=dict(_find_repeated_backups(index, view)),
     )
 
 
@@ -100,10 +103,21 @@ def _find_interrupted_backups(index: CaseIndex, view: IncidentView) -> Iterator[
         for run in (match.first.fields for match in abort.facts):
             if run.get("how") != "node_down" or not run.get("interrupted"):
                 continue
-            vmid = run["interrupted"].partition(":")[2]
-            own = (backup for backup in index.case.history.backups if backup.vmid == vmid)
-            repeat = next((backup for backup in own if backup.at.us > start_us(abort)), None)
-            yield InterruptedBackup(abort, run["interrupted"], repeat)
+            yield InterruptedBackup(abort, run["interrupted"], _next_backup(index, run["interrupted"], abort))
+
+
+def _find_repeated_backups(index: CaseIndex, view: IncidentView) -> Iterator[tuple[str, GoodBackup]]:
+    """Yield the backups that made up for those which had hung on an offline storage."""
+    for failure in view.problems:
+        hung = (match.first.fields["backing_up"] for match in failure.facts if match.first.fields.get("hung_backup"))
+        for guest in hung:
+            if failure.start and (repeat := _next_backup(index, guest, failure)):
+                yield guest, repeat
+
+
+def _next_backup(index: CaseIndex, guest: str, failure: Finding) -> GoodBackup | None:
+    own = (backup for backup in index.case.history.backups if backup.vmid == guest.partition(":")[2])
+    return next((backup for backup in own if backup.at.us > start_us(failure)), None)
 
 
 def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:

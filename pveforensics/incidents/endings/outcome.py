@@ -23,6 +23,8 @@ class Recovery(Struct, frozen=True):
 
     sign: Instant | None
     last_error: Instant | None = None
+    is_removal: bool = False
+    """Whether the sign is only the removal of the guests whose backups had failed."""
 
     def __post_init__(self) -> None:
         if self.last_error is not None and self.sign is None:
@@ -67,8 +69,15 @@ def decide_outcome(
     if status == Status.ONGOING:
         return _outcome_while_ongoing(head, rows)
     if status == Status.RECOVERED and recovery is not None:
-        return _ended(OutcomeStatus.RECOVERED, recovery)
+        return _ended(OutcomeStatus.GUEST_REMOVED if recovery.is_removal else OutcomeStatus.RECOVERED, recovery)
     return _outcome_in_doubt(rows)
+
+
+def as_failed_request(outcome: IncidentOutcome) -> IncidentOutcome:
+    """Return the outcome of a request that changed nothing. Unless it was repeated, no recovery is to be expected."""
+    if outcome.status is not OutcomeStatus.UNCONFIRMED:
+        return outcome
+    return IncidentOutcome(OutcomeStatus.FAILED_REQUEST, basis=OutcomeBasis.LOGGED)
 
 
 def _outcome_in_doubt(rows: Sequence[OutageRow]) -> IncidentOutcome:

@@ -164,7 +164,7 @@ def observe_backups(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
             )
         yield from _space_for_backups(view, failure)
     for capability, storage in storages.items():
-        yield from _good_backups(view, capability, storage) if capability.name else _good_jobs(view, capability)
+        yield from good_backups(view, capability, storage) if capability.name else _good_jobs(view, capability)
 
 
 def _space_for_backups(view: TimelineIndex, failure: Interval) -> Iterator[Observation]:
@@ -202,7 +202,7 @@ def _good_jobs(view: TimelineIndex, capability: Capability) -> Iterator[Observat
             yield Observation(capability, run.task.end or run.start, None, run.task.evidence[:1])
 
 
-def _good_backups(view: TimelineIndex, capability: Capability, storage: str) -> Iterator[Observation]:
+def good_backups(view: TimelineIndex, capability: Capability, storage: str) -> Iterator[Observation]:
     """Yield the good backups of a guest, and its removal, after which it needs none."""
     vmid = capability.resource.name.partition(":")[2]
     backups = [backup for backup in good_backups_of(view, vmid, storage) if not backup.has_later_error]
@@ -213,4 +213,4 @@ def _good_backups(view: TimelineIndex, capability: Capability, storage: str) -> 
             yield Observation(capability, backup.end or backup.at, None, backup.evidence[:1])
     removal = last_removal(view, vmid)
     if removal is not None and removal.end is not None:
-        yield Observation(capability, removal.end, None, removal.evidence[:1])
+        yield Observation(capability, removal.end, None, removal.evidence[:1], is_removal=True)

@@ -5,7 +5,10 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.incidents.length_words import describe_length
+from pveforensics.incidents.totals import sum_by_subject
 from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow, RepairStage
+from pveforensics.model.incidents import SKIPPED_AT_BOOT
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
 from pveforensics.model.wording import count_words, list_guests
@@ -16,6 +19,7 @@ from pveforensics.report.phrases import as_sentence
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.subject_names import kind_of
+from pveforensics.summary.rounding import round_durations
 
 _NOTICEABLE = ("guest", "node", "quorum", "web")
 _WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
@@ -76,14 +80,22 @@ def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySta
     report, end = view.report, view.incident.end
     if not (view.is_lead and view.has_proof and end):
         return
-    failed_services = [
-        other for other in report.happened if other != view.incident and _has_lost_service(report, other)
-    ]
+    lesser = [other for other in report.happened if other != view.incident and _has_unintended_stop(report, other)]
     outages = [other for other in report.other_outages if _noticeable_rows(report, other)]
-    later = [other for other in (*outages, *failed_services) if (other.start or "") > end and not other.long_standing]
+    later = [other for other in (*outages, *lesser) if (other.start or "") > end and not other.long_standing]
     if latest := max(later, key=lambda other: other.start or "", default=None):
-        line = describe_incident(clock, latest, describe_duration(report, latest))
+        line = _describe_later(report, clock, latest)
         yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later, separate outage: {line}")
+
+
+def _describe_later(report: ReportContent, clock: ReportClock, incident: schema.IncidentSummary) -> str:
+    """Return the line of an incident. Of a planned reboot, only the guests that it left off are an outage."""
+    left_off = [row for row in report.rows_of(incident.incident) if row.condition == SKIPPED_AT_BOOT]
+    if not left_off or incident.category != IncidentCategory.PLANNED:
+        return describe_incident(clock, incident, describe_duration(report, incident))
+    title = f"A planned reboot left {list_guests(row.subject for row in left_off)} stopped"
+    length = round_durations(describe_length(sum_by_subject(left_off)))
+    return describe_incident(clock, replace(incident, title=title), length and f"down for {length}")
 
 
 def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schema.StoryStatement]:
@@ -138,8 +150,10 @@ def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) ->
     return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
 
 
-def _has_lost_service(report: ReportContent, incident: schema.IncidentSummary) -> bool:
-    return any(kind_of(row) == "service" and not row.planned for row in report.rows_of(incident.incident))
+def _has_unintended_stop(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    """Return whether a service failed, or a planned reboot left a guest off until somebody started it."""
+    rows = report.rows_of(incident.incident)
+    return any(row.condition == SKIPPED_AT_BOOT or (kind_of(row) == "service" and not row.planned) for row in rows)
 
 
 def _is_noticeable(row: OutageRow) -> bool:

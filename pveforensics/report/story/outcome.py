@@ -23,6 +23,8 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.UNCONFIRMED: "Recovery not confirmed",
     OutcomeStatus.PARTLY_CONFIRMED: "Recovery not confirmed",
     OutcomeStatus.RECOVERED: "Recovered",
+    OutcomeStatus.GUEST_REMOVED: "Guest removed",
+    OutcomeStatus.FAILED_REQUEST: "Failed request",
     OutcomeStatus.REPORTED_OPEN: "No end reported",
     OutcomeStatus.REPORTED_OVER: "Over",
     OutcomeStatus.STILL_STOPPED: "Still stopped",
@@ -32,8 +34,13 @@ _NAMES: Mapping[str, str] = {
 }
 _STATUSES_OF_FAILURES = {**STATUSES, Status.UNKNOWN.value: _NAMES[OutcomeStatus.UNCONFIRMED]}
 _WITH_DATA_AT_RISK = "Running again, but with data at risk"
-_ENDED = (OutcomeStatus.RECOVERED, OutcomeStatus.RUNNING_AGAIN, OutcomeStatus.REPORTED_OVER)
-_WITHOUT_TIME = (OutcomeStatus.PLANNED, OutcomeStatus.RISK)
+_ENDED = (
+    OutcomeStatus.RECOVERED,
+    OutcomeStatus.GUEST_REMOVED,
+    OutcomeStatus.RUNNING_AGAIN,
+    OutcomeStatus.REPORTED_OVER,
+)
+_WITHOUT_TIME = (OutcomeStatus.FAILED_REQUEST, OutcomeStatus.PLANNED, OutcomeStatus.RISK)
 _LATEST, _REPORTED = "latest", "reported"
 
 

@@ -88,7 +88,7 @@ def tell_unmanaged_guests(incident: AssessedIncident) -> Iterator[Statement]:
 
 
 def tell_interrupted_backups(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield which backup the end of a node cut off, and when it was made up for."""
+    """Yield which backup the end of a node cut off, and when that or a hung one was made up for."""
     for abort, guest, repeat in incident.particulars.interrupted_backups:
         text = f"The outage interrupted a backup of {list_guests([guest])}."
         lines = lines_of([abort])
@@ -96,6 +96,9 @@ def tell_interrupted_backups(incident: AssessedIncident) -> Iterator[Statement]:
             text += f" Its next successful backup began {sentence_time(repeat.at)}."
             lines += repeat.evidence[:1]
         yield Statement(kinds.RELATED_EVENT, text, lines, "interrupted", abort.start)
+    for guest, backup in incident.particulars.repeated_backups.items():
+        text = f"The next successful backup of {list_guests([guest])} began {sentence_time(backup.at)}."
+        yield Statement(kinds.RELATED_EVENT, text, backup.evidence[:1], "successful backup", backup.at)
 
 
 def tell_lost_alert(incident: AssessedIncident) -> Iterator[Statement]:

@@ -8,6 +8,7 @@ from pveforensics.model import IncidentCategory, Status
 
 LOCK_TIMEOUT = "can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout"
 NO_POWERDOWN = "VM quit/powerdown failed - got timeout"
+NO_CHECKPOINT = "command 'lxc-checkpoint -n 200 -s -D /var/lib/vz/dump' failed: exit code 1"
 OFFLINE = "storage 'nas' is not online"
 NO_DIRECTORY = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
 NOT_MOUNTED = (
@@ -78,8 +79,24 @@ def test_a_request_that_fails_for_a_defect_is_not_last(nodes):
     assert leading_incident(nodes.analyze()).kind == "task-failed"
 
 
-def test_a_request_that_timed_out_leads_if_nothing_else_happened(nodes):
-    assert leading_incident(nodes.task(5000, "shutdown", 100, NO_POWERDOWN).analyze()).kind == "task-failed"
+@pytest.mark.parametrize(
+    ("verb", "vmid", "error", "outcome"),
+    [
+        ("shutdown", 100, NO_POWERDOWN, "failed_request"),
+        ("suspend", 200, NO_CHECKPOINT, "failed_request"),
+        ("snapshot", 101, "snapshot feature is not available", "failed_request"),
+        ("snapshot", 101, "zfs error: out of space", "unconfirmed"),
+        ("suspend", 101, "unable to save VM state and RAM", "unconfirmed"),
+    ],
+)
+def test_a_request_that_changed_nothing_can_lead_but_awaits_no_recovery(nodes, verb, vmid, error, outcome):
+    incident = leading_incident(nodes.task(5000, verb, vmid, error).analyze())
+    assert (incident.kind, incident.outcome.status) == ("task-failed", outcome)
+
+
+def test_a_failed_start_that_was_repeated_leads_over_a_pause_that_failed(nodes):
+    nodes.task(3000, "shutdown", 100).task(3010, "start", 100, OFFLINE).task(3100, "start", 100)
+    assert leading_incident(nodes.task(5000, "suspend", 200, NO_CHECKPOINT).analyze()).kind != "task-failed"
 
 
 @pytest.mark.parametrize(("verb", "is_repair"), [("rollback", False), ("stop", True)])
