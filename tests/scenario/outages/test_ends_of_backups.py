@@ -7,8 +7,6 @@ from support.checks.case_facts import leading_incident, leading_rows, sentences_
 from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import ToldReport
 
-OFFLINE = "pvestatd[70]: storage 'nas' is not online"
-
 
 @pytest.fixture
 def nodes(tmp_path):
@@ -66,16 +64,15 @@ def test_a_guest_that_a_later_reboot_left_off_has_a_line(nodes, starts_at_boot):
 
 def hang_backup(nodes, vmid):
     nodes.backup(2000, vmid, lasts=None)
-    nodes.log(2200, "kernel: nfs: server 192.0.2.20 not responding, still trying")
-    for second in range(2020, 4020, 10):
-        nodes.log(second, OFFLINE)
+    for second in range(2010, 4020, 60):
+        nodes.log(second, "kernel: nfs: server 192.0.2.20 not responding, still trying")
     return nodes
 
 
 @pytest.mark.parametrize("vmid", [100, 200])
 @pytest.mark.parametrize("is_repeated", [False, True])
 def test_a_hung_backup_without_a_result_ended_with_its_boot_at_the_latest(nodes, vmid, is_repeated):
-    reboot(hang_backup(nodes, vmid), 4000, (100, 101, 200))
+    reboot(hang_backup(nodes, vmid), 4000, (100, 101, 200)).log(7190, "pvestatd[70]: storage 'usb' is not online")
     case = nodes.backup(5000, vmid if is_repeated else 101).analyze()
     (hang,) = (row for row in leading_rows(case) if (row.kind, row.effect) == ("backup", "hung"))
     assert (second_of(hang.end), hang.end_bound) == (4020, "latest")
