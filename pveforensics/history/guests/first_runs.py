@@ -26,7 +26,8 @@ def find_first_runs(
 ) -> Iterator[Interval]:
     """Yield `guest:<sid>` already_running, from the beginning of a log until the first downtime of the guest.
 
-    Something shows that the guest was running, and the complete log before that has no start of it.
+    Something shows that the guest was running, and the complete log before that has no start of it. Without a complete
+    log, only the uptime of the guest shows since when.
     """
     changes_by_guest = group_by_key((change.guest, change) for change in changes)
     first_downs = {down.guest: down for down in reversed(downs)}
@@ -44,6 +45,8 @@ def find_first_runs(
         run = _run_until(view, sign, changes_by_guest[guest]) if sign else None
         if run is not None:
             yield replace(run, end=down.start) if down else run
+        elif sign is not None and down is None and not changes_by_guest[guest]:
+            yield from _run_by_uptime(view, sign)
 
 
 def _sign_before(down: Interval, operation: GuestChange | None) -> GuestChange | None:
@@ -104,6 +107,16 @@ def _run_until(view: TimelineIndex, sign: GuestChange, changes: Sequence[GuestCh
     since = max(filter(None, (span[0], boot.start, _start_by_uptime(view, sign)))).meant_as(Meaning.LOG_START)
     until = boot.end if boot.has_ended else None
     return Interval(f"guest:{sign.guest}", "already_running", since, until, {"node": sign.node}, sign.evidence[:1])
+
+
+def _run_by_uptime(view: TimelineIndex, sign: GuestChange) -> Iterator[Interval]:
+    """Yield the run that the uptime of a guest shows, unless the logs continue long after that sign."""
+    started = _start_by_uptime(view, sign)
+    logs = view.coverage_of(sign.node)
+    if started is None or not logs or any(log.end.us > sign.at.us + _COLLECTION_US for log in logs):
+        return
+    since = max(started, logs[0].start).meant_as(Meaning.LOG_START)
+    yield Interval(f"guest:{sign.guest}", "already_running", since, None, {"node": sign.node}, sign.evidence[:1])
 
 
 def _implies_new_process(task: GuestRequest, seen: Instant) -> bool:
