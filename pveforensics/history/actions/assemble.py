@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import Span, SpanIndex
-from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks, web
+from pveforensics.history.actions import cluster, collected, commands, edits, nodes, tasks, unlocks, web
 from pveforensics.history.actions.ha_rules import with_guests_of_rule
 from pveforensics.history.actions.logins import sole_login
 from pveforensics.history.actions.operation_traces import OperationTraces
@@ -21,8 +21,8 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 SOURCES: tuple[Callable[[TimelineIndex], Iterable[Action]], ...] = (
     commands.logged_commands,
-    commands.find_unlocks,
-    commands.find_unlocks_at_boot,
+    unlocks.find_unlocks,
+    unlocks.find_unlocks_at_boot,
     tasks.find_tasks,
     tasks.find_aborts,
     tasks.find_refused_requests,

@@ -1,4 +1,4 @@
-"""The commands that were run through sudo or by cron, and those that log themselves."""
+"""The commands that were run through sudo or by cron."""
 
 import functools
 import posixpath
@@ -10,13 +10,13 @@ from msgspec.structs import replace
 
 from pveforensics.common.command_lines import shorten_command, split_commands, split_script
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.resources import CONFIGURATION, guest_resource, resource_on
+from pveforensics.history.actions.resources import CONFIGURATION, resource_on
 from pveforensics.history.actions.signals import interpret_signal
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
-from pveforensics.model.actions import CRON_JOB, START_AT_BOOT, Action, ActionTrace, Login, Verb
+from pveforensics.model.actions import CRON_JOB, Action, ActionTrace, Login, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.resources import read_table
@@ -170,22 +170,3 @@ def _apply_form(view: TimelineIndex, action: Action, form: _CommandForm, found: 
         is_guest_file = resource.kind is not form.kind
         phrase = EditPhrase(*(template.format(name=name, **groups) for template in form.says)) if form.says else None
         yield replace(action, resource=resource, part=CONFIGURATION if is_guest_file else form.part, phrase=phrase)
-
-
-def find_unlocks(view: TimelineIndex) -> Iterator[Action]:
-    """Yield the runs of `qm unlock` and `pct unlock`, which newer versions log without a user."""
-    for at, event in view.events_of_all("lock.manual_unlock"):
-        guest = guest_resource(name_guest(view, event.fields["vmid"], event.fields["tool"]))
-        yield Action(at, event.node, Verb.UNLOCK, guest, ActionTrace.EFFECT, event.evidence[:1], has_succeeded=True)
-
-
-def find_unlocks_at_boot(view: TimelineIndex) -> Iterator[Action]:
-    """Yield each backup lock that the start of all guests removed. Two processes log that."""
-    last_us: dict[str, int] = {}
-    for at, event in view.events_of_all("lock.stuck_lock_removed"):
-        guest = name_guest(view, event.fields["vmid"])
-        is_at_boot = event.program in ("pve-guests", "pvesh")
-        if is_at_boot and abs(at.us - last_us.get(guest, 0)) > MINUTE:
-            unlock = Action(at, event.node, Verb.UNLOCK, guest_resource(guest), ActionTrace.EFFECT, event.evidence[:1])
-            yield replace(unlock, actor=START_AT_BOOT, has_succeeded=True)
-        last_us[guest] = at.us
