@@ -315,7 +315,7 @@ states:
   card:
     hung: {fields: card driver pci interface how condition count closed_by has_gap intermittent guests partly}
     taken: {fields: card driver pci guest count closed_by}
-    without_ports: {fields: bond ports bridges has_gateway guests partly closed_by}
+    without_ports: {fields: bond ports other_nics bridges has_gateway guests partly closed_by}
     port_failed_first: {fields: nic bond}
     out_of_bond: {fields: nic bond}
     slowed: {fields: card speed before closed_by}

@@ -11,6 +11,8 @@ sentences:
     link: [lost its last link, lost all of its links]
   - text: "The bond is the only uplink of {bond.fields.bridges}."
     at: bond
+  - text: "{bond.fields.other_nics} went down at the same time."
+    at: bond
   - text: "{left.fields.nic} is still down, so the bond has less redundancy or none."
     at: bond
 examples:

@@ -80,6 +80,7 @@ def _without_ports(view: TimelineIndex, node: str, bond: CarrierLoss) -> Iterato
     fields = {
         "bond": bond.interface,
         "ports": join_names(sort_names(port.interface for port in ports)),
+        "other_nics": join_names(sort_names(_nics_lost_with(view, node, bond))),
         "bridges": join_names(sort_names(bridges)),
         "has_gateway": "yes" if has_gateway else "",
         "closed_by": bond.closed_by,
@@ -89,6 +90,14 @@ def _without_ports(view: TimelineIndex, node: str, bond: CarrierLoss) -> Iterato
         if bond.start.us - port.start.us > _TOGETHER_US:
             fields = {"nic": port.interface, "bond": bond.interface}
             yield Interval(subject, "port_failed_first", port.start, bond.start, fields, port.evidence[:1])
+
+
+def _nics_lost_with(view: TimelineIndex, node: str, bond: CarrierLoss) -> set[str]:
+    """Return the NICs outside of any bond that lost their links together with a bond."""
+    earliest_us = bond.start.us - _TOGETHER_US
+    losses = carriers_of(view, node).during(bond.start.us, bond.start.us + _TOGETHER_US)
+    single = (loss for loss in losses if loss.start.us >= earliest_us and not loss.is_bond and not loss.bond)
+    return {loss.interface for loss in single if not explain_lost_link(view, node, loss.event)}
 
 
 def _undated_ports(view: TimelineIndex, node: str) -> Iterator[Interval]:

@@ -490,7 +490,7 @@ def _name_links(signs: list[NetworkSign]) -> dict[str, str]:
     """Return the fields that name the affected corosync links, and whether any of them came up again."""
     links = {sign.link for sign in signs if sign.link}
     numbers = {link.rpartition("/")[2] for link in links} - {ALL_LINKS}
-    has_returned = any(sign.kind == "link" and sign.until is not None for sign in signs)
+    has_returned = any(sign.kind == "link" and sign.until is not None and not sign.is_interrupted for sign in signs)
     return {
         "links": _sorted_names(links),
         "numbers": join_names(sorted(numbers)),

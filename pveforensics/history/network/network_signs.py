@@ -33,6 +33,7 @@ _SIGN_OF_LINE = {
 }
 _SIGN_OF_LINE |= dict.fromkeys((*HANGS, UNBOUND), "nic")
 _LEAVE_US = MINUTE
+_FAILOVER_US = 5 * SECOND  # Knet has moved to another link within this time after a NIC failed.
 
 LOST_CARD = "lost_card"
 """The explanation for a hung or unbound NIC, or a failed bond. That has its own state, unless a peer was lost too."""
@@ -217,7 +218,17 @@ def find_network_signs(view: TimelineIndex) -> tuple[NetworkSign, ...]:
         or not each.pairs
         or failures.any_between(each.at.us - _LEAVE_US, each.at.us + _LEAVE_US)
     )
-    return tuple(sorted(certain, key=lambda sign: sign.at.us))
+    return tuple(_with_signs_of_dead_links(sorted(certain, key=lambda sign: sign.at.us)))
+
+
+def _with_signs_of_dead_links(signs: Sequence[NetworkSign]) -> Iterator[NetworkSign]:
+    """Yield the signs, and keep the NIC error and the late token of a failover with the link that failed first."""
+    dead_links = SortedTimes.build(sign.at for sign in signs if sign.is_apart)
+    other_losses = SortedTimes.build(sign.at for sign in signs if sign.pairs and not sign.is_apart)
+    for sign in signs:
+        near = sign.at.us - _FAILOVER_US, sign.at.us + _FAILOVER_US
+        is_of_failover = sign.kind in ("nic", "token_warning") and dead_links.any_between(*near)
+        yield replace(sign, is_apart=True) if is_of_failover and not other_losses.any_between(*near) else sign
 
 
 def _signs_of_links(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:

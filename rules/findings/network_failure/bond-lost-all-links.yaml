@@ -4,14 +4,14 @@ class: network_failure
 check: "Bonds that lost all of their links"
 component: bond
 title: "Bond {bond.fields.bond}[[ on {node}]] lost all of its links"
-summary: "Bond {bond.fields.bond}[[ on {node}]] had no working member[[ ({bond.fields.ports})]][[ from {bond.start}]][[ until {bond.end}]].[[ It is the only uplink of {bond.fields.bridges}.]][[ {first.fields.nic} had already been down since {first.start}.]][[ One of several networks of {bond.fields.partly} was affected.]]"
+summary: "Bond {bond.fields.bond}[[ on {node}]] had no working member[[ ({bond.fields.ports})]][[ from {bond.start}]][[ until {bond.end}]].[[ It is the only uplink of {bond.fields.bridges}.]][[ {bond.fields.other_nics} went down at the same time.]][[ {first.fields.nic} had already been down since {first.start}.]][[ One of several networks of {bond.fields.partly} was affected.]]"
 headline:
   subject: "Bond {bond.fields.bond}[[ on {node}]]"
   says: "lost all of its links"
   since: "has had no link"
   now: "has no link"
   recovered: "had a link again"
-  reason: "bond {bond.fields.bond}[[ on {elsewhere}]] lost all of its links"
+  reason: "bond {bond.fields.bond}[[ on {elsewhere}]] lost all of its links[[ and {bond.fields.other_nics} went down at the same time]]"
 criticality: high
 severity_reason: "a bond without a working member carries no cluster, storage or guest traffic"
 confidence: 0.97

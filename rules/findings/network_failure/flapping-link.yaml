@@ -7,6 +7,9 @@ title: "A corosync link of {nodes}[[ over NIC {nic.fields.ifname}]] {trouble.fie
 summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages in the first 10 minutes.]][[ NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
+  missed.fields.numbers:
+    "": "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
+    "*": "the corosync links[[ of {elsewhere}]] failed in turn"
   trouble.fields.link_state: {"": "unreliable"}
   trouble.fields.redundancy:
     held: "No corosync token loss was detected at that time."
@@ -20,7 +23,7 @@ headline:
   recovered: "came up again"
   lead: "[[NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]]"
   consequence: "[[{trouble.fields.redundancy}]]"
-  reason: "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
+  reason: "{missed.fields.numbers}"
 criticality: high
 severity_reason: "corosync needs at least one stable link to every node"
 criticality_when:
@@ -35,6 +38,7 @@ find:
   - {as: trouble, state: node.network_trouble, where: {shape: [flapping, link], pattern: "", explained_by: ""}, on: same}
   - {as: again, threshold: {event: knet_link_down, on: same, between: [trouble.start, trouble.start + 10m]}, count: 3, within: 10m, optional: true}
   - {as: nic, event: nic_link_down, on: same, between: [trouble.start - 5s, trouble.start + 1s], pick: last, optional: true}
+  - {as: missed, state: node.link_down_before, on: same, between: [trouble.start, trouble.start], optional: true}
 causes:
   - name: network
     cause: network
@@ -54,9 +58,9 @@ diagnose:
     command: "corosync-cfgtool -n; ip -s -s link"
     expect: "every link shows `connected`, and the `errors` and `carrier` counters do not rise between two runs."
 avoid:
-  - text: "Do not start maintenance on another corosync link while this one is unstable"
+  - text: "Do not start maintenance on another corosync link while this one is {trouble.fields.link_state}"
 fix:
-  - text: "If the link keeps failing, replace its cable, transceiver and switch port one at a time. If the node has no other link, first stop pve-ha-lrm and then pve-ha-crm on it, or it is fenced"
+  - text: "If the link is still down or keeps failing, replace its cable, transceiver and switch port one at a time. If the node has no other link, first stop pve-ha-lrm and then pve-ha-crm on it, or it is fenced"
     aim: restore
 why: |
   While a corosync link is down, the cluster depends on any remaining links. A node that loses all its links drops out

@@ -37,7 +37,7 @@ fix:
     acts: ["reconnect nodes"]
     while: lasting
 prevent:
-  - text: "Check the switch log for the cause, and connect each bond to two switches"
+  - text: "Connect each bond to two switches"
 why: |
   A switch failure interrupts all storage, Ceph and corosync traffic that passes through the switch. Each of these
   services then reports its own errors.

@@ -1,10 +1,14 @@
 """Who is cut off follows from the history of each NIC, bond and corosync link. A redundant one cuts off nobody."""
 
+from datetime import datetime
+
 import pytest
+from support.bundles.pve import case as case_of
 from support.bundles.redundant_cluster import IDS, RedundantCluster
-from support.checks.case_facts import guests_out, headline_rules, time_of_day
+from support.checks.case_facts import fields_of, guests_out, headline_rules, time_of_day
 
 from pveforensics.model import CONFIRMED, LIKELY, Criticality
+from pveforensics.model.actions import Verb
 
 BONDS = ("active-backup", "802.3ad", "vlan", "named vlan", "vlan-aware", "ovs")
 NO_INTERFACE = "kernel: bond0: now running without any active interface!"
@@ -309,3 +313,71 @@ def test_a_disarm_that_has_ended_explains_nothing():
     case = disarmed(FREEZE).log("08:20:00", "pve-ha-lrm[19]: watchdog active").case()
     assert "ha_disarmed" not in {row.stays_down for row in case.impact}
     assert ARM_AND_START[0] not in commands_that_start(case)
+
+
+def test_a_failed_nic_and_a_late_token_belong_to_the_link_that_failed_first():
+    cluster = RedundantCluster("single", links=2).nic("07:59:59", "eno3", "Down").knet("08:00:00", 0, "down")
+    cluster.log("08:00:01", "corosync[15]:   [TOTEM ] Token has not been received in 2737 ms")
+    case = rejoin(isolate(cluster, 1), 1).case()
+    assert {each.rule for each in case.findings if each.class_ == "network_failure"} == {
+        "flapping-link",
+        "node-cut-off",
+    }
+
+
+def test_the_nic_of_a_link_that_stays_down_still_explains_the_isolation():
+    cluster = RedundantCluster("single", links=2).nic("09:00:00", "eno3", "Down").knet("09:00:01", 0, "down")
+    assert spans(rejoin(isolate(cluster, 1), 1).case(), "card-lost-link")
+
+
+@pytest.mark.parametrize(("has_returned", "state"), [(False, "down"), (True, "unstable")])
+def test_a_reset_of_the_node_is_no_return_of_its_link(has_returned, state):
+    cluster = RedundantCluster(links=2).knet("08:00:00", 0, "down")
+    if has_returned:
+        cluster.knet("08:00:05", 0, "up").knet("08:00:10", 0, "down").knet("08:00:15", 0, "up")
+    case = isolate(cluster, 1).reset("09:00:55", "09:02:00").case()
+    first = min(troubles(case), key=lambda trouble: trouble.start)
+    assert first.fields["link_state"] == state
+
+
+def troubles(case):
+    return [each for each in case.history.intervals if each.state == "network_trouble"]
+
+
+@pytest.mark.parametrize(("lost_at", "named"), [("09:00:00", "eno3"), ("09:00:02", "eno3"), ("07:00:00", "")])
+def test_a_dead_bond_names_the_nics_that_went_down_with_it(lost_at, named):
+    case = dead_bond("active-backup").nic(lost_at, "eno3", "Down").case()
+    assert [fields["other_nics"] for fields in fields_of(case, "without_ports")] == [named]
+
+
+def epoch(at):
+    return int(datetime.fromisoformat(f"2026-03-14T{at}Z").timestamp())
+
+
+@pytest.mark.parametrize(
+    ("status", "uptime_s", "sampled", "is_cut_off"),
+    [
+        ("running", 86400, "09:10:00", True),
+        ("running", 60, "09:10:00", False),
+        ("stopped", 0, "09:10:00", False),
+        ("running", 86400, "07:00:00", False),
+    ],
+    ids=["ran throughout", "started afterward", "stopped", "old status"],
+)
+def test_the_uptime_of_a_guest_shows_that_it_ran_during_an_excerpt(status, uptime_s, sampled, is_cut_off):
+    files = dead_bond("active-backup").nic("09:08:00", "eno1", "Up").bundle()
+    kernel_lines = (line for line in files["alpha/var/log/syslog"].splitlines(keepends=True) if "kernel:" in line)
+    files["alpha/var/log/syslog"] = "".join(kernel_lines)
+    cpu = "0.1" if uptime_s else "U"
+    row = f"{uptime_s}:erp:{status}:0:{epoch(sampled)}:1:{cpu}:67108864:4869734:1073741824:0:70:0:0:0"
+    files["alpha/etc/pve/.rrd"] = f"pve2.3-vm/100:{row}\n"
+    assert bool(cut_off(case_of(files))) is is_cut_off
+
+
+@pytest.mark.parametrize(("unlocked_at", "is_action"), [("09:00:29", False), ("09:02:00", True)])
+def test_the_unlock_that_ends_a_migration_is_no_action(unlocked_at, is_action):
+    task = "UPID:alpha:0000A030:0521DFE1:69B52390:qmigrate:100:root@pam:"
+    cluster = RedundantCluster().log("09:00:00", f"pvedaemon[17]: <root@pam> starting task {task}")
+    cluster.log("09:00:30", f"pvedaemon[17]: <root@pam> end task {task} OK")
+    case = cluster.log(unlocked_at, "qm[489]: executed 'qm unlock 100'", node="beta").case()
+    assert any(action.verb is Verb.UNLOCK for action in case.history.actions) is is_action
