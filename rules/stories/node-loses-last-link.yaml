@@ -8,7 +8,7 @@ sentences:
     link: last corosync link
   - text: "Link {spare.fields.numbers} had already been down {spare.since}, so no other link could take over."
     at: trouble
-  - text: "Check also why link {trouble.fields.numbers} of {nodes} failed, because one working link would have been enough."
+  - text: "To determine the cause, check the NICs, cables, switch ports and VLANs of each corosync link of {nodes}."
     at: trouble
     topic: next_test
 examples:

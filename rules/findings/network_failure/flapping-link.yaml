@@ -7,9 +7,7 @@ title: "A corosync link of {nodes}[[ over NIC {nic.fields.ifname}]] {trouble.fie
 summary: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]] went down[[ at least {trouble.fields.repeated} times]].[[ The connection to {trouble.fields.peer_names} was affected.]][[ The problem was detected at {trouble.start}.]][[ {again.node} logged at least {again.count} link-down messages in the first 10 minutes.]][[ NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]][[ {trouble.fields.redundancy}]]"
 phrases:
   trouble.fields.shape: {flapping: "flapped", link: "went down"}
-  missed.fields.numbers:
-    "": "a corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
-    "*": "the corosync links[[ of {elsewhere}]] failed in turn"
+  missed.fields.numbers: {"*": "second"}
   trouble.fields.link_state: {"": "unreliable"}
   trouble.fields.redundancy:
     held: "No corosync token loss was detected at that time."
@@ -23,7 +21,7 @@ headline:
   recovered: "came up again"
   lead: "[[NIC {nic.fields.ifname} on {nic.node} lost its link when the problem began.]]"
   consequence: "[[{trouble.fields.redundancy}]]"
-  reason: "{missed.fields.numbers}"
+  reason: "a[[ {missed.fields.numbers}]] corosync link[[ of {elsewhere}]] {trouble.fields.shape}"
 criticality: high
 severity_reason: "corosync needs at least one stable link to every node"
 criticality_when:

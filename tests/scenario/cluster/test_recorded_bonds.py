@@ -3,7 +3,7 @@
 from datetime import datetime
 
 import pytest
-from support.checks.case_facts import cause_rule, fields_of, leading_incident, leading_rows
+from support.checks.case_facts import cause_rule, fields_of, headline_gives_cause, leading_incident, leading_rows
 from support.shared_cases import recording_case
 
 from pveforensics.timebase import SECOND
@@ -44,6 +44,7 @@ def test_the_second_link_dates_the_isolation_and_the_first_is_still_down():
     starts = {each.rule: each.start.us / SECOND for each in case.findings if each.class_ == "network_failure"}
     assert starts == {"flapping-link": measured("14:50:11"), "node-cut-off": measured("14:51:16")}
     assert findings_of(case, "fencing") == [("self-fence", "pve2")]
+    assert headline_gives_cause(case)
     assert fields_of(case, "link_down_before") == fields_of(case, "link_still_down") == [{"numbers": "0"}]
     assert [fields["link_state"] for fields in fields_of(case, "network_trouble") if fields["nic"]] == ["down"]
     assert case.summary.status == "ongoing"
