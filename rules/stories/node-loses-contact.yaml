@@ -3,6 +3,7 @@ title: A node lost its only corosync link
 rules: node-cut-off
 facts: corosync_link
 when: [contact_lost, only_link]
+unless: spare
 sentences:
   - role: trigger
     text: "{contact_lost.at}, {nodes} lost contact on {nodes:its|their} only corosync link[[ ({interface})]][[{reason}]]."
