@@ -314,6 +314,7 @@ class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     immediate: bool = False
     requires: list[str] | None = None  # It is None in the report of an earlier release.
     alternative_to: str | None = None
+    precaution: bool = False
     untested: bool = False
     manual: str = ""
 

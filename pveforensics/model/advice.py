@@ -202,6 +202,8 @@ class Repair(Struct, frozen=True, kw_only=True):
     """The ids of the earlier repairs that must be completed first."""
     alternative_to: str | None = None
     """The goal of the repair that this one replaces if its condition holds."""
+    precaution: bool = False
+    """Whether the data that it saves has likely been overwritten already."""
     untested: bool = False
     """Whether it has a risky step and has never been run against the real programs."""
     manual: str = ""

@@ -48,6 +48,7 @@ class DisplayedRepair(NamedTuple):
     is_immediate: bool
     protects_data: bool
     is_alternative: bool = False
+    is_precaution: bool = False
     goal: str = ""
     """The title without its label."""
     id: str = ""
@@ -204,6 +205,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
         is_immediate=repair.immediate,
         protects_data=repair.stage == RepairStage.DATA,
         is_alternative=is_alternative,
+        is_precaution=repair.precaution,
         goal=as_sentence(repair.goal),
         id=repair.id,
     )

@@ -66,9 +66,10 @@ class TeamReading(StoryReading):
         super().__init__(report, story, (statement for statement in story.statements if not statement.in_repair))
         self.repairs = RepairSelection([repair for repair in report.repairs if repair.id in story.repairs])
         self.has_repair = bool(self.repairs.whole or self.actions or self.cautions)
-        self.is_repair_urgent = self.has_repair and (
-            not story.outcome.is_over or any(repair.protects_data for repair in self.repairs.whole)
-        )
+        are_precautions = bool(self.repairs.whole) and all(repair.is_precaution for repair in self.repairs.whole)
+        self.is_repair_precaution = story.outcome.is_over and are_precautions
+        saves_data = any(repair.protects_data for repair in self.repairs.whole) and not self.is_repair_precaution
+        self.is_repair_urgent = self.has_repair and (saves_data or not story.outcome.is_over)
         self.columns = filled_columns(self.rows, ("start", "until", "duration", "last_backup"))
 
     @property

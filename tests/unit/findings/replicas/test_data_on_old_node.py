@@ -4,11 +4,12 @@ import msgspec
 import pytest
 from support.bundles.pve import EPOCH, case, job, snap, tree, vm
 
-from pveforensics.case.document import case_document
+from pveforensics.case.document import case_document, make_document
 from pveforensics.case.schema import Document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.reading import TeamReading
 
 DISK = "rpool/data/vm-100-disk-0"
 GUID = "1111111111111111111"
@@ -297,3 +298,11 @@ def test_a_job_can_run_back_at_once_to_a_node_that_never_went_down(on_old_node, 
     assert (recovery["overwritten"], bool(recovery["ran_back_by"])) == (overwritten, is_likely)
     assert is_likely or report.summary.status != "recovered"
     assert report.repairs[0].steps[0].command == "pvesr disable 100-0"
+
+
+@pytest.mark.parametrize(("name", "is_precaution"), [("due", True), ("due without logins", False), ("error", False)])
+def test_the_repair_is_folded_below_the_story_only_after_a_likely_run(name, is_precaution):
+    report = case((LIKELY_RUNS | UNLIKELY_RUNS)[name])
+    reading = TeamReading(tell_report(make_document(report)))
+    assert (report.repairs[0].precaution, reading.is_repair_urgent) == (is_precaution, not is_precaution)
+    assert report.repairs[0].id in reading.story.repairs
