@@ -1,18 +1,21 @@
 """Determines where a restarted or migrated guest runs at the end of the logs."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_listings import listed_as_stopped, undated_listings
+from pveforensics.history.guests.guest_witnesses import last_report
 from pveforensics.history.guests.moves import (
     Whereabouts,
     basis_of_arrival,
     starts_migration,
 )
 from pveforensics.history.nodes.states import may_have_gone_down
+from pveforensics.index.command_outputs import listed_guests
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
+from pveforensics.setup.dated import setup_of
 
 
 def running_at_end(
@@ -56,6 +59,20 @@ def listed_at_end(
             fields = {"node": listing.node, "status": status}
             yield Interval(f"guest:{listing.guest}", "listed", listing.at, listing.at, fields, listing.evidence)
     yield from undated_listings(view)
+    yield from _sampled_guests(view, changes_by_guest)
+
+
+def _sampled_guests(view: TimelineIndex, changes: Mapping[str, Sequence[GuestChange]]) -> Iterator[Interval]:
+    """Yield the guests that the last sample in /etc/pve shows running. A plain bundle has no list of guests."""
+    listed = {guest for guest, _, _ in listed_guests(view)}
+    for guest, node in setup_of(view).last_nodes.items():
+        report = None if guest in listed else last_report(view, guest)
+        if report is None or not (report.is_measured and report.is_running):
+            continue
+        is_latest = all(change.at < report.at for change in changes.get(guest, ()))
+        if is_latest and not may_have_gone_down(view, node, report.at):
+            fields = {"node": node, "status": "running"}
+            yield Interval(f"guest:{guest}", "listed", report.at, report.at, fields, report.evidence)
 
 
 def _leaves_source_running(change: GuestChange, source: str) -> bool:
