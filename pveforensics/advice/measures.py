@@ -33,9 +33,14 @@ def _as_steps(lead: AssessedIncident, texts: Iterable[str]) -> list[AdvisedStep]
 
 def _correct_cron_job(lead: AssessedIncident) -> Iterator[str]:
     """Yield the correction of a job that stopped guests. The stop may be wanted, so the step has a condition."""
-    if run := lead.particulars.cron_run:
-        guests = list_guests(run.guests, _MOST_NAMED)
-        yield f"If {guests} should keep running at that time, correct the cron job on {run.node} that runs `{run.command}`"
+    run = lead.particulars.cron_run
+    if run is None:
+        return
+    if run.later_edit:
+        yield f"Check the schedule of `{run.command}` in {run.later_edit} on {run.node}, which was changed after the stop"
+        return
+    guests = list_guests(run.guests, _MOST_NAMED)
+    yield f"If {guests} should keep running at that time, correct the cron job on {run.node} that runs `{run.command}`"
 
 
 def _spare_snapshots(lead: AssessedIncident) -> Iterator[str]:

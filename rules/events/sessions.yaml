@@ -219,3 +219,18 @@
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (iptables-save > /root/rules)'
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (find /tmp -mtime +7 -exec rm {} +)'
     - 'Mar 14 06:17:01 alpha CRON[991]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)'
+
+- id: cron-table-changed
+  kind: cron.table_changed
+  says: Cron read a file of /etc/cron.d again, because it had been changed in the last minute.
+  program: [cron, crond]
+  match: '^\(\*system\*[\w.-]+\) RELOAD \((?P<path>/etc/cron\.d/[\w.-]+)\)$'
+  general: true
+  versions: all
+  source: 'Debian package cron: database.c'
+  severity: info
+  samples:
+    - line: 'Mar 14 06:26:01 alpha cron[203]: (*system*night-off) RELOAD (/etc/cron.d/night-off)'
+      fields: {path: /etc/cron.d/night-off}
+  not:
+    - 'Mar 14 06:26:01 alpha cron[203]: (root) RELOAD (crontabs/root)'

@@ -54,7 +54,7 @@
     - '^\(CRON\) info \(No MTA installed, discarding output\)'
   says: Cron started, reloaded a changed table, or had no mail server for the output of a job.
   source: cron
-  samples: ['cron[1200]: (*system*vzdump) RELOAD (/etc/cron.d/vzdump)']
+  samples: ['cron[1200]: (root) RELOAD (crontabs/root)']
 
 - id: routine.mail-queue
   program: [postfix/pickup, postfix/cleanup, postfix/qmgr, postfix/local, postfix/smtp, postfix/master, postfix/postfix-script, postfix]

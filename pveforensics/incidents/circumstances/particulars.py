@@ -26,6 +26,8 @@ class CronRun(NamedTuple):
     node: str
     command: str
     guests: tuple[str, ...]
+    later_edit: str
+    """The table of that job, if it has been changed since."""
     evidence: Sequence[Evidence]
 
 
@@ -134,7 +136,8 @@ def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:
     if first is None or first.start is None:
         return None
     guests = tuple(run.fields["guest"] for run in runs if run.evidence == first.evidence)
-    return CronRun(first.start, first.subject.removeprefix("cron:"), first.fields["command"], guests, first.evidence)
+    node = first.subject.removeprefix("cron:")
+    return CronRun(first.start, node, first.fields["command"], guests, first.fields["later_edit"], first.evidence)
 
 
 def _is_near(one: Instant | None, other: Instant | None) -> bool:

@@ -36,8 +36,11 @@ def say_task(cluster, node, at, kind, vmid, status="OK"):
     cluster.say(node, at + 2, "pvedaemon", f"<root@pam> end task {upid} {status}")
 
 
-def stop_after_cron(*jobs, is_logged_in=False):
+def stop_after_cron(*jobs, is_logged_in=False, edit=None):
     log = RepairLog()
+    if edit:
+        second, table = edit
+        log.say(second, f"cron[203]: (*system*{table}) RELOAD (/etc/cron.d/{table})")
     log.task(20, "qmstart", 100)
     for second, command in jobs:
         log.say(second, f"CRON[700]: (root) CMD ({command})")
@@ -83,6 +86,14 @@ def test_a_script_that_may_be_a_bystander_is_not_named(jobs, is_logged_in):
 def test_the_job_that_stopped_a_guest_is_to_be_corrected(command):
     [measure] = prevention(stop_after_cron((601, command)))
     assert command in measure
+
+
+@pytest.mark.parametrize(
+    ("edit", "is_named"), [((1300, "power-save"), True), ((1300, "vzdump"), False), ((300, "power-save"), False)]
+)
+def test_a_later_edit_of_the_table_of_that_job_is_to_be_checked(edit, is_named):
+    [measure] = prevention(stop_after_cron((601, "/opt/site/power-save.sh"), edit=edit))
+    assert ("/etc/cron.d/" in measure) is is_named
 
 
 @pytest.mark.parametrize(("is_logged_in", "requester"), [(False, CRON_JOB), (True, "root@pam")])
