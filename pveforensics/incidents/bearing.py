@@ -492,7 +492,8 @@ def _has_unknown_effect(action: Action) -> bool:
 
 def is_restart_of_daemon(action: Action) -> bool:
     """Return whether a daemon of Proxmox VE was restarted. They report every failure, so people try them first."""
-    return action.verb is Verb.RESTART and bool(_roles_of_service(action))
+    # A service that only runs on Perl, such as the proxy of SPICE consoles, takes no part in any task.
+    return action.verb is Verb.RESTART and bool(_roles_of_service(action) - {ServiceRole.PERL})
 
 
 def _roles_of_service(action: Action) -> frozenset[ServiceRole]:

@@ -365,3 +365,10 @@ def test_the_disabled_job_behind_an_old_replica_is_told(job, is_told):
     report = case(files)
     assert [bool(row.data_age_s) for row in report.impact] == [True]
     assert (f"`pvesr disable {job}`" in story(leading_incident(report))) is is_told
+
+
+@pytest.mark.parametrize(("unit", "is_listed"), [("pvedaemon", True), ("spiceproxy", False)])
+def test_the_restart_of_a_daemon_is_an_attempt_only_if_that_takes_part_in_tasks(unit, is_listed):
+    log = failed_start()
+    log.restart(400, unit)
+    assert any(unit in step.text for step in leading_incident(log.analyze()).response) is is_listed
