@@ -21,7 +21,7 @@ REASONS_TO_STAY_DOWN = {
     "ha_disarmed": ("HA is disarmed", "HA is disarmed"),
 }
 """The reasons that the failure itself does not suggest, for one guest and for several."""
-_UNPROVEN = {
+UNPROVEN_EFFECTS = {
     "not_started": ("{} could not be started.", "{} could not be started."),
     "stopped": (
         "{} is stopped, but the logs do not show that this incident stopped it.",
@@ -273,7 +273,7 @@ def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield sentences on the guests whose rows have no effect. Doubt is left for failures that can stop a guest."""
     unproven = (row for row in rows if not row.has_known_effect and row.observed != "spared")
     by_outcome = group_by_key((_unproven_outcome(row), row.guest) for row in unproven)
-    for outcome, (singular, plural) in _UNPROVEN.items():
+    for outcome, (singular, plural) in UNPROVEN_EFFECTS.items():
         if named := by_outcome.get(outcome):
             yield (singular if len(named) == 1 else plural).format(list_guests(named))
 
@@ -281,4 +281,4 @@ def describe_unproven_effects(rows: Sequence[ImpactRow]) -> Iterator[str]:
 def _unproven_outcome(row: ImpactRow) -> str:
     if row.undecided and row.observed == "stopped":
         return "undecided"
-    return row.observed if row.observed in _UNPROVEN else "unknown"
+    return row.observed if row.observed in UNPROVEN_EFFECTS else "unknown"

@@ -186,7 +186,8 @@ def _guests_on_storage(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     head = incident.view.head
     guests = {row.guest for row in incident.impact if row.observed == "on_storage"}.intersection(head.guests)
     if guests and head.class_ == "storage_failure":
-        yield remark(f"{list_guests(guests, 3)} {'uses' if len(guests) == 1 else 'use'} this storage.", strong=False)
+        use = "uses" if len(guests) == 1 else "use"
+        yield remark(f"{list_guests(guests, 3)} {use} this storage.", strong=False).as_abridgment()
 
 
 def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:

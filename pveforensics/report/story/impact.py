@@ -16,6 +16,7 @@ from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.unavailable import UnavailableCells
+from pveforensics.summary.impact import UNPROVEN_EFFECTS
 from pveforensics.timebase import SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -117,7 +118,10 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
     if table.omitted:
         text = f"The appendix of the report has the events of {count_words(table.omitted, 'more row')}."
         yield state(StoryPart.IMPACT, StatementKind.GAP, StoryBasis.DERIVED, text)
-    if not view.has_proof or has_alert or any(row.is_of_guests for row in table.rows):
+    exposed = [row for row in view.impact if row.observed == "on_storage" and row.effect == "unknown"]
+    if exposed and view.has_proof:
+        yield _tell_exposed_guests(exposed)
+    if not view.has_proof or has_alert or exposed or any(row.is_of_guests for row in table.rows):
         return
     reason, *remarks = split_sentences(view.incident.impact_reason) or [""]
     has_row = any(subject.startswith(_OPERATIONS) for row in table.rows for subject in row.subjects)
@@ -127,6 +131,14 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
     if text := " ".join(dict.fromkeys(sentences)):
         lines = view.proof_of([view.incident.head])
         yield state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
+
+
+def _tell_exposed_guests(rows: Sequence[schema.ImpactRow]) -> schema.StoryStatement:
+    """Return the guests that have a disk on a failed storage, but no row, because no line shows what they noticed."""
+    names = join_names(sort_names(guest_label(row.guest, row.name) for row in rows), _MOST_NAMED_GUESTS)
+    singular, plural = UNPROVEN_EFFECTS["on_storage"]
+    text = (singular if len(rows) == 1 else plural).format(names)
+    return state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, rows[0].evidence)
 
 
 def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
