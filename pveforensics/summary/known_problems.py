@@ -9,7 +9,7 @@ from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Course, Finding, IncidentCategory, Phrase, Status, join_names
-from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests
+from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests, time_words
 from pveforensics.outages.known_problems import is_spare_storage
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
@@ -83,6 +83,9 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
         [row.start for row in incident.main.rows if row.start] if incident.has_relapsed else _starts_of_events(group)
     )
     days = len({local_time(moment, logs.clock).date() for moment in starts})
+    if days > 1 and incident.main.last.ongoing and (lasting := write_clause(group, "perfect", logs)):
+        earlier = date if days == 2 else f"{days - 1} earlier days"
+        return f"{lasting} since {_last_beginning(logs, max(starts))}, as on {earlier}"
     if days > 1:
         return f"{describe(group, logs)} on {days} different days, starting on {date}"
     head = incident.view.head
@@ -91,6 +94,12 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
     if lasting := write_clause(group, "perfect", logs):
         return f"{lasting} {since}"
     return f"{describe(group, logs)}, without a recovery {since}"
+
+
+def _last_beginning(logs: LogContext, start: Instant) -> str:
+    """Return the time of day for a start on the last day of the logs, and otherwise its date."""
+    date = date_words(start, logs.clock)
+    return time_words(start, logs.clock) if logs.end and date == date_words(logs.end, logs.clock) else date
 
 
 def _starts_of_events(group: Sequence[Finding]) -> list[Instant]:

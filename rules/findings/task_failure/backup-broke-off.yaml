@@ -39,7 +39,7 @@ fix:
     aim: restore
     acts: [vzdump]
     explained: false
-  - text: "Run the backup[[ of {guests}]] again once the cause is fixed"
+  - text: "Run the backup[[ of {guests}]] again"
     aim: protect_data
     acts: ["retry backup"]
     explained: true

@@ -37,11 +37,11 @@ diagnose:
     where: {upid: "", reason: ""}
 avoid: []
 fix:
-  - text: "Run the backup[[ of {guests}]] again once the cause is fixed"
+  - text: "Run the backup[[ of {guests}]] again"
     aim: protect_data
     where: {saved: "", pending: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
-  - text: "Run the backup[[ of {guests}]] again once the cause is fixed[[. Its {task.fields.disruptive_mode} mode interrupts running guests, so choose a maintenance window]]"
+  - text: "Run the backup[[ of {guests}]] again[[. Its {task.fields.disruptive_mode} mode interrupts running guests, so choose a maintenance window]]"
     aim: protect_data
     on: "{node}"
     command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode {task.fields.mode} --compress zstd --prune-backups keep-all=1"

@@ -34,7 +34,7 @@ fix:
     aim: restore
     acts: [vzdump]
     explained: false
-  - text: "Run the backup[[ of {guests}]] again once the cause is fixed"
+  - text: "Run the backup[[ of {guests}]] again"
     aim: restore
     where: {reason: {lacks: unable to find VM}}
     acts: [vzdump]
