@@ -10,7 +10,6 @@ from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Event, Finding, GuestOutage, NodeEndQuery
 from pveforensics.model.findings import ErrorRelevance, has_no_effect
-from pveforensics.model.tickets import Ticket
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, parse_moment
 
 _MILLISECOND = SECOND // 1000
@@ -21,7 +20,7 @@ NEAR_US = 15 * MINUTE
 def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
     """Return the incident that the options name as the subject of the report, if there is one."""
     options = index.case.options
-    if answers := list_answers(incidents, index.case.history.tickets):
+    if answers := list_answers(index, incidents):
         return answers[0]
     if options.at is not None:
         return find_incident_at(incidents, parse_moment(options.at))
@@ -29,12 +28,12 @@ def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> A
     return next((incident for end in ends for incident in incidents if end.id in incident.view.incident.findings), None)
 
 
-def list_answers(incidents: Iterable[AssessedIncident], tickets: Sequence[Ticket]) -> list[AssessedIncident]:
+def list_answers(index: CaseIndex, incidents: Iterable[AssessedIncident]) -> list[AssessedIncident]:
     """Return the incidents that answer the tickets, the best answer first. The order of the tickets breaks a tie."""
 
     def best_first(answer: AssessedIncident) -> tuple[int, int]:
         best = answer.tickets[0]
-        return best.verdict, tickets.index(best.ticket)
+        return best.verdict, index.case.history.tickets.index(best.ticket)
 
     return sorted((incident for incident in incidents if incident.tickets), key=best_first)
 

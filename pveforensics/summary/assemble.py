@@ -341,7 +341,7 @@ def _summarize(
 
 def _describe_selection(index: CaseIndex, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:
     if lead and lead.tickets:
-        return describe_answers(index, list_answers(incidents, index.case.history.tickets))
+        return describe_answers(index, list_answers(index, incidents))
     return describe_selection(index.case.options.at, lead)
 
 

@@ -79,21 +79,28 @@ def _date_problem(logs: LogContext, incident: AssessedIncident, start: Instant) 
     since = f"since at least {date}" if start.meaning.is_latest else f"since {date}"
     if incident.is_of_unknown_age:
         since = "since the logs began or earlier"
-    starts = (
-        [row.start for row in incident.main.rows if row.start] if incident.has_relapsed else _starts_of_events(group)
-    )
-    days = len({local_time(moment, logs.clock).date() for moment in starts})
-    if days > 1 and incident.main.last.ongoing and (lasting := write_clause(group, "perfect", logs)):
-        earlier = date if days == 2 else f"{days - 1} earlier days"
-        return f"{lasting} since {_last_beginning(logs, max(starts))}, as on {earlier}"
-    if days > 1:
-        return f"{describe(group, logs)} on {days} different days, starting on {date}"
+    if repeated := _date_repeats(logs, incident, date):
+        return repeated
     head = incident.view.head
     if incident.status is Status.UNKNOWN and head.course is Course.OUTAGE and not head.jobs:
         return f"{describe(group, logs)}, without a confirmed recovery {since}"
     if lasting := write_clause(group, "perfect", logs):
         return f"{lasting} {since}"
     return f"{describe(group, logs)}, without a recovery {since}"
+
+
+def _date_repeats(logs: LogContext, incident: AssessedIncident, first_date: str) -> str:
+    """Return a clause on a problem that recurred on several days, or an empty string."""
+    group = incident.view.group
+    of_rows = [row.start for row in incident.main.rows if row.start]
+    starts = of_rows if incident.has_relapsed else _starts_of_events(group)
+    days = len({local_time(moment, logs.clock).date() for moment in starts})
+    if days <= 1:
+        return ""
+    if incident.main.last.ongoing and (lasting := write_clause(group, "perfect", logs)):
+        earlier = first_date if days == 2 else f"{days - 1} earlier days"
+        return f"{lasting} since {_last_beginning(logs, max(starts))}, as on {earlier}"
+    return f"{describe(group, logs)} on {days} different days, starting on {first_date}"
 
 
 def _last_beginning(logs: LogContext, start: Instant) -> str:

@@ -10,7 +10,7 @@ from support.package_sources import syntax_trees
 
 LIMITS = {
     "predicates": 871,
-    "named_durations": 519,
+    "named_durations": 520,
     "rule_ids": 332,
 }
 """Lower a limit when its count falls. Never hide a condition to stay below one."""

@@ -118,11 +118,16 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
     if table.omitted:
         text = f"The appendix of the report has the events of {count_words(table.omitted, 'more row')}."
         yield state(StoryPart.IMPACT, StatementKind.GAP, StoryBasis.DERIVED, text)
-    exposed = [row for row in view.impact if row.observed == "on_storage" and row.effect == "unknown"]
-    if exposed and view.has_proof:
-        yield _tell_exposed_guests(exposed)
-    if not view.has_proof or has_alert or exposed or any(row.is_of_guests for row in table.rows):
+    if not view.has_proof:
         return
+    if exposed := _find_exposed_guests(view, table):
+        yield _tell_exposed_guests(exposed)
+    elif not has_alert and not any(row.is_of_guests for row in table.rows):
+        yield from _tell_rating(view, table)
+
+
+def _tell_rating(view: Viewpoint, table: ImpactTable) -> Iterator[schema.StoryStatement]:
+    """Yield the reason for the impact level, unless it only repeats the headline or a row."""
     reason, *remarks = split_sentences(view.incident.impact_reason) or [""]
     has_row = any(subject.startswith(_OPERATIONS) for row in table.rows for subject in row.subjects)
     is_in_headline = view.head is not None and view.head.class_ in _FAILED_OPERATIONS
@@ -131,6 +136,12 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
     if text := " ".join(dict.fromkeys(sentences)):
         lines = view.proof_of([view.incident.head])
         yield state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
+
+
+def _find_exposed_guests(view: Viewpoint, table: ImpactTable) -> list[schema.ImpactRow]:
+    listed = {subject for row in table.rows for subject in row.subjects}
+    on_storage = (row for row in view.impact if row.observed == "on_storage" and row.effect == "unknown")
+    return [row for row in on_storage if row.guest not in listed]
 
 
 def _tell_exposed_guests(rows: Sequence[schema.ImpactRow]) -> schema.StoryStatement:

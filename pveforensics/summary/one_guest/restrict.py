@@ -104,7 +104,7 @@ def restrict_to_guest(
 def _open(scope: CaseIndex, opener: GuestOpener, incidents: Sequence[AssessedIncident]) -> tuple[Opening, str]:
     """Return the opening and the sentence on its selection. The first ticket that concerns the guest decides."""
     opening, selection = opener.open(incidents)
-    answers = list_answers(incidents, scope.case.history.tickets)
+    answers = list_answers(scope, incidents)
     if not answers:
         return opening, selection
     answer = answers[0]

@@ -61,7 +61,7 @@ causes:
     prior: -6.0
     for:
       - {weight: 8.5, because: "systemd reported that SIGKILL ended a service at that time", event: service_failed, where: {status: 9/KILL}, on: same, between: [stop.start, stop.start + 1s]}
-    decided_by: "the shell history and the kernel log of {node} for the time when corosync was killed"
+    decided_by: "the shell history and the logins of {node} for the time when corosync was killed"
   - name: daemon-crash
     cause: daemon_crash
     prior: 0.5

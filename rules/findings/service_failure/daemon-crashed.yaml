@@ -85,7 +85,7 @@ causes:
     cause: daemon_crash
     where: {ended: {not: crash}}
     prior: 0.5
-    decided_by: "the shell history and the kernel log of {node} for the time when the service failed"
+    decided_by: "the shell history and the logins of {node} for the time when the service failed"
 diagnose:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"

@@ -3,6 +3,7 @@
 import msgspec
 import pytest
 from support.bundles.pve import EPOCH, case, job, snap, tree, vm
+from support.shared_cases import recording_case
 
 from pveforensics.case.document import case_document, make_document
 from pveforensics.case.schema import Document
@@ -301,8 +302,11 @@ def test_a_job_can_run_back_at_once_to_a_node_that_never_went_down(on_old_node, 
 
 
 @pytest.mark.parametrize(("name", "is_precaution"), [("due", True), ("due without logins", False), ("error", False)])
-def test_the_repair_is_folded_below_the_story_only_after_a_likely_run(name, is_precaution):
-    report = case((LIKELY_RUNS | UNLIKELY_RUNS)[name])
-    reading = TeamReading(tell_report(make_document(report)))
-    assert (report.repairs[0].precaution, reading.is_repair_urgent) == (is_precaution, not is_precaution)
-    assert report.repairs[0].id in reading.story.repairs
+def test_the_repair_is_a_precaution_only_after_a_likely_run(name, is_precaution):
+    assert case((LIKELY_RUNS | UNLIKELY_RUNS)[name]).repairs[0].precaution is is_precaution
+
+
+def test_a_precaution_is_folded_below_the_story_only_if_the_outage_is_over():
+    recovered, in_doubt = recording_case("fenced-after-corosync-stop-plain"), case(LIKELY_RUNS["due"])
+    readings = [TeamReading(tell_report(make_document(each))) for each in (recovered, in_doubt)]
+    assert [(reading.has_repair, reading.is_repair_urgent) for reading in readings] == [(True, False), (True, True)]
