@@ -109,11 +109,12 @@ def _find_interrupted_backups(index: CaseIndex, view: IncidentView) -> Iterator[
 
 
 def _find_repeated_backups(index: CaseIndex, view: IncidentView) -> Iterator[tuple[str, GoodBackup]]:
-    """Yield the backups that made up for those which had hung on an offline storage."""
+    """Yield the backups that made up for those which had hung on an offline storage, unless a crash cut them off."""
+    interrupted = {backup.guest for backup in _find_interrupted_backups(index, view)}
     for failure in view.problems:
         hung = (match.first.fields["backing_up"] for match in failure.facts if match.first.fields.get("hung_backup"))
         for guest in hung:
-            if failure.start and (repeat := _next_backup(index, guest, failure)):
+            if failure.start and guest not in interrupted and (repeat := _next_backup(index, guest, failure)):
                 yield guest, repeat
 
 
