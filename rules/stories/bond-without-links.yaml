@@ -5,7 +5,7 @@ when: bond
 sentences:
   - role: trigger
     text:
-      - "{bond.at}, bond {bond.fields.bond} on {nodes} lost its last link, because {first.fields.nic} had already been down {first.since}."
+      - "{bond.at}, bond {bond.fields.bond} on {nodes} lost its last link. Its member {first.fields.nic} had already been down {first.since}."
       - "{bond.at}, bond {bond.fields.bond} on {nodes} lost all of its links[[ ({bond.fields.ports})]]."
     at: bond
     link: [lost its last link, lost all of its links]
@@ -28,4 +28,4 @@ examples:
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect:
       says:
-        - "At 02:13:01, bond bond0 on alpha lost its last link, because eno1 had already been down since 01:13:01."
+        - "At 02:13:01, bond bond0 on alpha lost its last link. Its member eno1 had already been down since 01:13:01."
