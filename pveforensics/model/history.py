@@ -396,6 +396,8 @@ class History(Struct, frozen=True):
     """The time of the oldest entry that the journal of each node still has, if that is known."""
     node_periods: Mapping[str, tuple[NodePeriod, ...]] = field(default_factory=dict)
     scope: CheckedScope = field(default_factory=CheckedScope)
+    silent_network: Interval | None = None
+    """A time in which the guests on one VLAN or bridge received nothing. It rules out an all-clear."""
     is_standalone: bool = False
     """Whether the only node is shown to belong to no cluster."""
     dependencies: Dependencies = field(default_factory=Dependencies)

@@ -79,7 +79,7 @@ from pveforensics.summary.planned_stops import (
     list_planned_stops,
 )
 from pveforensics.summary.quotes import quote_within
-from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.times import Sentence, TimePhrases, timeline_time
 from pveforensics.summary.total_words import times_words
 from pveforensics.timebase import (
     DAY,
@@ -336,7 +336,26 @@ def _failed_check(index: CaseIndex) -> Opening | None:
 
 def _unconfirmed_availability(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Return a headline about guests or a node that may be out without logging any further error."""
-    return _network_restart(index, times) or _unanswered_command(index, times) or _unconfirmed_uplink(index)
+    doubt = _network_restart(index, times) or _unanswered_command(index, times)
+    return doubt or _unconfirmed_uplink(index) or _silent_network(index, times)
+
+
+def _silent_network(index: CaseIndex, times: TimePhrases) -> Opening | None:
+    """Return a headline about guests that received nothing. Without a ticket, that proves neither outage nor health."""
+    silence = index.case.history.silent_network
+    if silence is None or silence.start is None or index.case.guest_story is not None:
+        return None
+    guests, network = list_guests(silence.fields["guests"].split(), _MOST_NAMED_GUESTS), silence.fields["network"]
+    doubt = Phrase(f"It is unknown whether {guests} {'were' if silence.end else 'have been'} reachable", strong=True)
+    period = times.between(silence.start, silence.end) if silence.end else times.since(silence.start)
+    reason = Phrase(f". They received almost nothing from {network}, unlike other guests.")
+    edges = ((silence.start, f"Traffic from {network} stopped"), (silence.end, f"The silence on {network} ended"))
+    why = "The time is estimated from the metrics of the guests."
+    row = StoryRow(silence.start, "", "", "", (silence.node,), basis="inferred", why=why, evidence=silence.evidence)
+    rows = tuple(replace(row, at=at, text=f"{text}{timeline_time(at)}.") for at, text in edges if at)
+    goal = f"Check the logs of the router of {network}, and of the switch to which {silence.node} is connected"
+    step = _check_now(Remedy(goal, "look"))
+    return Opening((doubt, *period, reason), Status.UNKNOWN, timeline=rows, steps=(step,))
 
 
 def _check_now(check: Remedy) -> AdvisedStep:

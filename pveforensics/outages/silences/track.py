@@ -18,6 +18,7 @@ from pveforensics.outages.silences.defects import HeldDefect, find_effect
 from pveforensics.outages.silences.edits import NetworkEdits, date_disconnection, find_network_edits, find_silences
 from pveforensics.outages.silences.firewalls import find_closed_firewalls
 from pveforensics.outages.silences.mtus import find_small_mtus
+from pveforensics.outages.silences.segments import find_unreported_silences
 from pveforensics.outages.silences.traffic import GuestMetrics
 from pveforensics.outages.symptoms.guest_firewalls import OUTBOUND_ONLY, POSSIBLE_BLOCK
 from pveforensics.setup.dependencies.unique_addresses import find_taken_addresses
@@ -46,6 +47,8 @@ def add_silences(view: TimelineIndex, history: History) -> History:
     states += _in_window(view, (_with_next_boot(state, taken) for state in of_defects if not _is_collected(state)))
     if has_metrics:
         states += _unexplained(states, _in_window(view, _find_bare_silences(view, records, edits, history.actions)))
+        silence = next(_in_window(view, find_unreported_silences(view, records)), None)
+        history = replace(history, silent_network=silence)
     return replace(history, intervals=tuple(states))
 
 
