@@ -17,13 +17,12 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability, Effect
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import list_guests
+from pveforensics.setup.service_table import START_TIMEOUT_S
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _NOTICED_US = 30 * SECOND
 """Corosync has formed a new membership, and pvestatd has polled again, within this time."""
 _SAME_RING_US = 5 * SECOND
-_STARTUP_US = 90 * SECOND
-"""systemd gives each unit of a boot this long to start."""
 _REMOUNT_US = 2 * MINUTE
 """NFS retries once a minute, so a share can follow its network this much later."""
 
@@ -276,7 +275,7 @@ def _of_service(index: CaseIndex, disruption: Disruption, end: Instant) -> Itera
 
 def _boot_before(index: CaseIndex, node: str, disruption: Disruption, end: Instant) -> Interval | None:
     """Return the boot of a node that began during a disruption, and was still starting up at its end."""
-    since_us = max(disruption.start_us, end.us - _STARTUP_US)
+    since_us = max(disruption.start_us, end.us - START_TIMEOUT_S * SECOND)
     boots = index.series(f"node:{node}", "running").starts.touching(since_us, end.us)
     return boots[-1] if boots else None
 

@@ -17,6 +17,9 @@ PROXY_DEFAULTS = "/etc/default/pveproxy"
 SSH = "ssh"
 AUTOSTART = "pve-guests"
 
+START_TIMEOUT_S = 90
+"""By default, systemd gives up on a start after this time. A shorter wait is part of an ordinary boot."""
+
 RESULTS = {
     "timeout": "hang",
     "watchdog": "hang",

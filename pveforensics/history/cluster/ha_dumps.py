@@ -19,6 +19,7 @@ from pveforensics.index.sorted_times import SortedSpans
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot
 from pveforensics.setup.dated import setup_of
+from pveforensics.setup.service_table import START_TIMEOUT_S
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
 DEAD_AFTER_S = 60.0
@@ -275,7 +276,16 @@ def stale_lrms(view: TimelineIndex) -> Iterator[Interval]:
             # If the status is about as recent as those of the live LRMs, only the node's clock is behind.
             is_recent = now is not None and since is not None and now.seconds_since(since) <= DEAD_AFTER_S
             if not is_recent:
-                yield _ended_by_newer_status(view, _stale_lrm(view, dump, row, since))
+                yield from _unless_booting(view, _stale_lrm(view, dump, row, since), dump.at or now)
+
+
+def _unless_booting(view: TimelineIndex, stale: Interval, read_at: Instant | None) -> Iterator[Interval]:
+    """Yield an outdated status with its end, unless it was read before the LRM of a booting node had its turn."""
+    if read_at and not stale.fields["startup"]:
+        boots = view.starts_of_boots(stale.node)
+        if boots.any_between(read_at.plus(-START_TIMEOUT_S).us, read_at.us):
+            return
+    yield _ended_by_newer_status(view, stale)
 
 
 def _reliable_lrm_rows(view: TimelineIndex, dump: Snapshot) -> list[Mapping[str, str]]:
@@ -352,7 +362,8 @@ def _dead_in_files(view: TimelineIndex) -> Iterator[Interval]:
             startup, lines = _disabled_lrm_unit(view, status.node)
             fields = {"age_s": f"{age:.0f}", "source": "lrm_status", "startup": startup}
             evidence = (*status.evidence, *manager.evidence, *lines)
-            yield _ended_by_newer_status(view, Interval(f"ha:{status.node}", "dead", last, None, fields, evidence))
+            stale = Interval(f"ha:{status.node}", "dead", last, None, fields, evidence)
+            yield from _unless_booting(view, stale, written_at)
 
 
 def _disabled_lrm_unit(view: TimelineIndex, node: str) -> tuple[str, tuple[Evidence, ...]]:

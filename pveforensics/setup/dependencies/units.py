@@ -13,11 +13,8 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Snapshot, join_names
 from pveforensics.model.dependencies import DefectKind
 from pveforensics.setup.dependencies.node_defects import NodeDefect, is_in_this_boot, last_boot_start, newest_rows
-from pveforensics.setup.service_table import PROXMOX_UNITS
+from pveforensics.setup.service_table import PROXMOX_UNITS, START_TIMEOUT_S
 from pveforensics.timebase import Instant
-
-_START_TIMEOUT_S = 90
-"""By default, systemd gives up on a start after this time. A shorter wait is part of an ordinary boot."""
 
 
 class ListedUnit(Struct, frozen=True):
@@ -88,7 +85,7 @@ def _has_just_failed(view: TimelineIndex, dump: Snapshot, row: Mapping[str, str]
     since = row_time(view, dump.node, row.get("since", ""))
     failures = view.events_with(dump.node, "unit", row["unit"], "service.failed")
     in_this_boot = (at for at, _ in failures[-1:] if is_in_this_boot(view, dump.node, at))
-    return since is not None and any(since.seconds_since(at) <= _START_TIMEOUT_S for at in in_this_boot)
+    return since is not None and any(since.seconds_since(at) <= START_TIMEOUT_S for at in in_this_boot)
 
 
 def listed_service(view: TimelineIndex, node: str, unit: str) -> ListedUnit:
@@ -149,7 +146,7 @@ def _find_stuck_start(view: TimelineIndex, node: str, name: str) -> NodeDefect |
     queued = {other: unit for other, unit in listed_units(view, node).items() if unit.is_queued}
     booted = last_boot_start(view, node)
     now = queued[name].listed_at
-    if booted is None or now is None or now.seconds_since(booted) < _START_TIMEOUT_S:
+    if booted is None or now is None or now.seconds_since(booted) < START_TIMEOUT_S:
         return None
     for other in _paths_from(queued, name):
         # The services of Proxmox VE wait for quorum and for guests, which have findings of their own.
