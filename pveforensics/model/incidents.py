@@ -289,7 +289,8 @@ class ImpactRow(Struct, frozen=True):
     outage_count: int = 1
     """How many separate downtimes the row joins."""
     observed: str = ""
-    """What is known despite an unknown effect: `not_started`, `stopped`, `service_down`, `on_storage` or `spared` (by a failed job)."""
+    """What is known despite an unknown effect: `not_started`, `stopped`, `service_down`, `on_storage` or `spared` (by a failed job).
+    A guest that was down has `on_storage_before` if it had been running on the failed storage."""
     disk_access: str = ""
     """`blocked`, `unwritable` or `failing` if the guest counts as hung because its storage failed while it ran."""
     uptime_s: float = 0.0

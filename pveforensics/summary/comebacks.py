@@ -30,7 +30,7 @@ def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
     for group in _group(comebacks)[-_MOST_STEPS:]:
         last = group[-1]
         is_bound = last.at.meaning.is_latest
-        clause = _describe(group)
+        clause = _describe(group) + _name_nodes(group, comebacks)
         sentence = clause if _CLAUSES[last.kind].startswith("{") else clause[0].upper() + clause[1:]
         yield ResponseStep(
             at=last.at,
@@ -43,6 +43,15 @@ def write_comebacks(comebacks: Sequence[Comeback]) -> Iterator[ResponseStep]:
             automatic=True,
             routine=last.kind is ComebackKind.NODE,
         )
+
+
+def _name_nodes(group: Sequence[Comeback], comebacks: Sequence[Comeback]) -> str:
+    """Return the nodes on which storages returned, if they returned on other nodes at another time."""
+    names = {back.name for back in group if back.kind.is_of_storage}
+    nodes = {back.disruption.resource.node for back in group}
+    alike = (back for back in comebacks if back.kind is group[0].kind and back.name in names)
+    elsewhere = {back.disruption.resource.node for back in alike} - nodes
+    return f" on {join_names(sort_names(nodes), _MOST_NAMES)}" if elsewhere and all(nodes) else ""
 
 
 def _node_of(back: Comeback) -> str:

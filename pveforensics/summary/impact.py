@@ -36,6 +36,10 @@ UNPROVEN_EFFECTS = {
         "{} has a disk on the affected storage. Only the guest's own log would show the effect.",
         "{} have disks on the affected storage. Only the guests' own logs would show the effect.",
     ),
+    "on_storage_before": (
+        "Before it went down, {} was running with a disk on the failed storage. Only its own log would show the effect.",
+        "Before they went down, {} were running with disks on the failed storage. Only their own logs would show the effect.",
+    ),
     "unknown": (
         "It is unknown whether this incident caused downtime for {}.",
         "It is unknown whether this incident caused downtime for {}.",

@@ -52,10 +52,26 @@ def find_effects(index: CaseIndex, view: IncidentView) -> list[EffectOnGuest]:
             is_spared = guest not in exposed and are_operations(failures)
             row = replace(row, observed=_observe(index, guest, failures, is_spared=is_spared))
             row = replace(row, undecided=guest in exposed and _may_still_be_down(index, guest))
+        elif row.effect == "down" and not impairments:
+            row = _with_earlier_storage_failure(index, row, view.group)
         further = [] if _is_among(row, impairments) else select_other_effects(index, index.outages_of(guest), [row])
         periods = (*impairments, *further)
         effects.append(EffectOnGuest(complete_row(index, row), [complete_row(index, period) for period in periods]))
     return effects
+
+
+def _with_earlier_storage_failure(index: CaseIndex, row: ImpactRow, failures: Sequence[Finding]) -> ImpactRow:
+    """Mark a guest that had been running on a failed storage, because its outage may be longer than its downtime."""
+    record = index.record_of(row.guest)
+    for failure in failures:
+        if failure.class_ != "storage_failure" or failure.start is None or row.start is None:
+            continue
+        is_during = failure.start < row.start and (failure.end is None or row.start <= failure.end)
+        was_running = record.was_running_at(failure.start) and record.node_at(failure.start) in failure.nodes
+        used = index.case.history.storages_at(row.guest, failure.start) or ()
+        if is_during and was_running and set(used).intersection(failure.storages):
+            return replace(row, observed="on_storage_before")
+    return row
 
 
 def _failures_by_guest(index: CaseIndex, view: IncidentView) -> dict[str, list[Finding]]:

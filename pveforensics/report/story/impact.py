@@ -120,6 +120,8 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
         yield state(StoryPart.IMPACT, StatementKind.GAP, StoryBasis.DERIVED, text)
     if not view.has_proof:
         return
+    if stopped := [row for row in view.impact if row.observed == "on_storage_before"]:
+        yield _tell_exposed_guests(stopped)
     if exposed := _find_exposed_guests(view, table):
         yield _tell_exposed_guests(exposed)
     elif not has_alert and not any(row.is_of_guests for row in table.rows):
@@ -145,9 +147,9 @@ def _find_exposed_guests(view: Viewpoint, table: ImpactTable) -> list[schema.Imp
 
 
 def _tell_exposed_guests(rows: Sequence[schema.ImpactRow]) -> schema.StoryStatement:
-    """Return the guests that have a disk on a failed storage, but no row, because no line shows what they noticed."""
+    """Return the guests with a disk on a failed storage, for which no line shows what they noticed of that."""
     names = join_names(sort_names(guest_label(row.guest, row.name) for row in rows), _MOST_NAMED_GUESTS)
-    singular, plural = UNPROVEN_EFFECTS["on_storage"]
+    singular, plural = UNPROVEN_EFFECTS[rows[0].observed]
     text = (singular if len(rows) == 1 else plural).format(names)
     return state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, rows[0].evidence)
 

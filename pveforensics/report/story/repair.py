@@ -77,7 +77,9 @@ def _choose_steps(view: Viewpoint, actions: Sequence[AdvisedAction]) -> list[Adv
     steps = [action for action in actions if action.purpose == Purpose.NOW and not action.is_caution]
     if view.status == Status.RECOVERED:
         return steps if any(step.command and not step.is_check for step in steps) else []
-    return steps + [action for action in actions if action.purpose == Purpose.DIAGNOSE and not action.is_caution]
+    # If the headline is about a risk, its correction is all that there is to do.
+    purposes = (Purpose.DIAGNOSE, Purpose.PREVENT) if view.head and not view.has_happened else (Purpose.DIAGNOSE,)
+    return steps + [action for action in actions if action.purpose in purposes and not action.is_caution]
 
 
 def tell_repair(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StoryStatement]:

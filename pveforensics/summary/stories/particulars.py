@@ -8,6 +8,7 @@ from pveforensics.incidents.circumstances.particulars import NewKernel
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import join_names
+from pveforensics.model.actions import Delivery
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.summary.response import describe_delivery
 from pveforensics.summary.stories import kinds
@@ -101,10 +102,16 @@ def tell_interrupted_backups(incident: AssessedIncident) -> Iterator[Statement]:
         yield Statement(kinds.RELATED_EVENT, text, backup.evidence[:1], "successful backup", backup.at)
 
 
-def tell_lost_alert(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield that the notification about an outage was not delivered."""
-    if alert := incident.lost_alert:
+def tell_alert(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that an alert about an outage was lost, or what became of that of a backup job, which nobody watches."""
+    alert = incident.response.notification if incident.response else None
+    if alert is None:
+        return
+    is_of_backup_job = alert.job_start is not None and alert.delivery in (Delivery.SENT, Delivery.FAILED)
+    if incident.lost_alert:
         yield Statement(kinds.LOST_ALERT, describe_delivery(alert), alert.evidence, "", alert.at)
+    elif is_of_backup_job and not incident.is_outage:
+        yield Statement(kinds.RELATED_EVENT, describe_delivery(alert), alert.evidence, "", alert.at)
 
 
 def tell_silence(incident: AssessedIncident) -> Iterator[Statement]:

@@ -219,7 +219,7 @@ class _Narration:
             *background.tell_overwritten_data(incident),
             *background.tell_related(index, incident),
             *particulars.tell_silence(incident),
-            *particulars.tell_lost_alert(incident),
+            *particulars.tell_alert(incident),
         )
         return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward, *disk_errors]
 

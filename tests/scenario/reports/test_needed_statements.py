@@ -1,0 +1,68 @@
+"""The story keeps what a reader needs beside the failure itself, and only where it applies."""
+
+import pytest
+from support.bundles.repair_logs import RepairLog
+from support.bundles.storage_logs import CFG, NFS, NODE, THIN, analyzed, polls, task
+
+from pveforensics.case.document import make_document
+from pveforensics.incidents.comebacks import Comeback, ComebackKind
+from pveforensics.incidents.disruptions import Disruption
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.outages import Aspect
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.summary.comebacks import write_comebacks
+from pveforensics.timebase import SECOND, Instant
+
+MISSING = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
+OFFLINE = polls(MISSING, 4400, 5000)
+
+
+def statements(report, part):
+    return [statement for statement in ToldReport(make_document(report)).story.statements if statement.part == part]
+
+
+@pytest.mark.parametrize(("is_of_job", "count"), [(True, 1), (False, 0)])
+def test_a_failed_backup_has_the_notification_of_its_own_job(is_of_job, count):
+    log = RepairLog()
+    log.say(500, "pvescheduler[800]: ERROR: Backup of VM 100 failed - No space left on device")
+    pid = 4096 + len(log.lines) if is_of_job else 900
+    log.task(500, "vzdump", 100, "root@pam", "job errors", "pvescheduler")
+    log.say(500, f"pvescheduler[{pid}]: notified via target `pager`")
+    assert sum("notification" in event.text for event in statements(log.analyze(), "events")) == count
+
+
+@pytest.mark.parametrize(("lines", "leads"), [((), True), (OFFLINE, False)])
+def test_a_risk_has_its_steps_only_if_the_headline_is_about_it(lines, leads):
+    report = analyzed(*lines, files={CFG: THIN + NFS, "alpha/zones.json": '[{"status": "error", "zone": "dmz"}]'})
+    commands = [step.command.line for step in statements(report, "repair") if step.command]
+    assert any("interfaces.new" in command for command in commands) == leads
+
+
+@pytest.mark.parametrize(
+    ("storage", "stopped_at", "count"),
+    [("nas", 4700, 1), ("thin", 4700, 0), ("nas", 4300, 0)],
+    ids=["on that storage", "on another storage", "stopped before"],
+)
+def test_a_guest_that_ran_on_a_failed_storage_may_have_been_out_before_its_stop(storage, stopped_at, count):
+    files = {CFG: THIN + NFS, f"{NODE}/qemu-server/100.conf": f"onboot: 1\nscsi0: {storage}:vm-100-disk-0,size=8G\n"}
+    *attempt, (second, result) = task(4750, "qmstart", 100)
+    failed = (*attempt, (second, result.replace(" OK", f" {MISSING}")))
+    tasks = (*task(100, "qmstart", 100), *task(stopped_at, "qmstop", 100), *failed, *task(5100, "qmstart", 100))
+    report = analyzed(*OFFLINE, *tasks, files=files)
+    assert sum(row.observed == "on_storage_before" for row in report.impact) == count
+    assert sum("VM 100" in effect.text for effect in statements(report, "impact")) == count
+
+
+def storage_return(node, second):
+    at = Instant(second * SECOND)
+    outage = Disruption(Resource(ResourceKind.STORAGE, "nas", node), Aspect.STORAGE, 0, 0, at)
+    return Comeback(ComebackKind.SERVER, "nas", at, (), outage)
+
+
+@pytest.mark.parametrize(
+    ("second_return", "named"),
+    [(("beta", 200), [["alpha"], ["beta"]]), (("beta", 110), [[]]), (("alpha", 200), [[], []])],
+)
+def test_the_return_of_a_storage_names_its_node_only_if_another_had_its_own(second_return, named):
+    steps = write_comebacks([storage_return("alpha", 100), storage_return(*second_return)])
+    assert [[node for node in ("alpha", "beta") if node in step.text] for step in steps] == named
