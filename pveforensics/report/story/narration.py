@@ -68,7 +68,7 @@ def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change
     if sentence.role == NarrativeRole.UNKNOWN or sentence.topic in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST):
         return False
     if sentence.topic in (NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE):
-        return view.guest is not None  # The headline is then about that guest.
+        return view.is_led_by_guest
     if sentence.topic == NarrativeTopic.CHANGE:
         return not has_change
     if sentence.kind in kinds.CAUSES:
@@ -98,7 +98,8 @@ def _split_headline(view: Viewpoint) -> list[str]:
     own = (view.incident.opening or view.incident.headline) if view.has_own_opening else ""
     first, *rest = split_sentences(own or view.report.summary.headline) or ["The logs show no incident."]
     rest = list(filter(view.concerns_reader, rest))
-    counts_other_stops = view.guest is not None and view.has_proof and len(view.guest.down) > 1
+    downtimes = view.guest.down if view.guest and view.is_lead else ()
+    counts_other_stops = view.has_proof and len(downtimes) > 1
     return [first, *(rest[:-1] if counts_other_stops else rest)]
 
 

@@ -61,7 +61,9 @@ class Viewpoint:
         self.has_proof = self.is_failure and not self.is_only_reported
         """Whether lines prove a failure. That of a change which is only close in time would read as blame."""
         self.guest = report.doc.guest_story
-        self.has_own_opening = (self.is_failure or not self.is_lead) and not self.guest
+        self.is_led_by_guest = self.is_lead and self.guest is not None
+        """Whether its headline and its status are those of the guest of `--guest`. Other incidents keep their own."""
+        self.has_own_opening = not self.is_lead or (self.is_failure and not self.is_led_by_guest)
         self.status = self.incident.status if self.has_own_opening else report.summary.status
         self.head = report.findings.get(self.incident.head)
         self.is_requested_stop = self.head is not None and self.head.class_ == "guest_stopped"
@@ -73,7 +75,7 @@ class Viewpoint:
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""
-        if self.guest is None:
+        if not self.is_led_by_guest:
             return [] if self.is_old_news else worst_first(self.report.impacts[self.id])
         rows = self.report.doc.impact
         return [row for row in rows if row.incident == self.id or row.ongoing or has_lost_data(row)]

@@ -9,11 +9,13 @@ from msgspec.structs import replace
 from small_cases import DAY_S, at, several_outages
 from support.checks.brief_text import brief_text
 from support.checks.report_text import report_text
+from support.recordings.index import recording_bundles
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
-from pveforensics.model import NotRead
+from pveforensics.model import NotRead, Options
+from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.page.log_focus import find_focus
@@ -22,6 +24,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.resources import demo_bundle
+from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, rfc3339
 
 OTHER_FINDING = schema.Finding(id="f-other", class_="storage_failure", title="Pool attic failed")
@@ -246,3 +249,17 @@ def test_a_disabled_replication_job_of_an_affected_guest_is_a_follow_up():
     told = ToldReport(make_document(recording_case("manual-recovery")))
     (leftover,) = (repair for repair in told.doc.repairs if repair.procedure == "leftover-replication")
     assert leftover.id in {statement.repair for statement in told.story.statements}
+
+
+def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and_status():
+    bundles = list(map(str, recording_bundles("network-edit-during")))
+    report = ToldReport(make_document(analyze(bundles, load_pack(examples=False), Options(guest="120"))))
+    lead = TeamReading(report)
+    assert lead.story.outcome.status == "ongoing"
+    assert [alert.kind for alert in lead.alerts] == ["still_affected"]
+    earlier = [TeamReading(report, each.incident) for each in report.happened if each.status == "recovered"]
+    assert earlier
+    for reading in earlier:
+        assert reading.title.text != lead.title.text
+        assert reading.story.outcome.is_over
+        assert not reading.alerts
