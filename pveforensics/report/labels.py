@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 
 from pveforensics.case import schema
-from pveforensics.model import IncidentCategory, Status, YearSource, read_year_sources
+from pveforensics.model import YearSource, read_year_sources
 from pveforensics.report.phrases import capitalize
 from pveforensics.timebase import duration_words
 
@@ -124,13 +124,6 @@ _YEAR_SOURCES = {
 def label_of(labels: Mapping[str, str], value: str) -> str:
     """Return the display name of a value. One that a later release added is spelled out in words."""
     return labels.get(value) or capitalize(value.replace("_", " "))
-
-
-def status_of_incident(incident: schema.IncidentSummary) -> str:
-    """Return the display name of an incident's status. A risk has no recovery that could be known or unknown."""
-    if incident.category == IncidentCategory.RISK and incident.status in (Status.NO_FAILURE, Status.UNKNOWN):
-        return "Risk"
-    return label_of(STATUSES, incident.status)
 
 
 def describe_time_zone(node: schema.Node) -> str:

@@ -10,10 +10,10 @@ from pveforensics.model.wording import sort_names
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.incidents import Card, at_option, share_space, sort_into_kinds
-from pveforensics.report.labels import status_of_incident
 from pveforensics.report.page.background import describe_background, quote_stored_summary
 from pveforensics.report.response import with_notes
 from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.outcome import name_outcome
 
 MOST_LISTED = 300
 _MOST_CARDS = 20
@@ -137,7 +137,8 @@ def _group_of_equal_incidents(
         position = places[each.incident]
         part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
         if position < MOST_LISTED:
-            listed.append(OtherIncident(each, status_of_incident(each), part, at_option(each, report)))
+            status = name_outcome(report.outcome_of(each))
+            listed.append(OtherIncident(each, status, part, at_option(each, report)))
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(
         title=members[0].title if is_one_title else members[0].kind_title,

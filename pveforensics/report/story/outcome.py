@@ -44,12 +44,17 @@ _WITHOUT_TIME = (OutcomeStatus.FAILED_REQUEST, OutcomeStatus.PLANNED, OutcomeSta
 _LATEST, _REPORTED = "latest", "reported"
 
 
+def name_outcome(outcome: schema.IncidentOutcome) -> str:
+    """Return the display name of an outcome."""
+    return _NAMES.get(outcome.status, _NAMES[OutcomeStatus.UNCONFIRMED])
+
+
 def word_outcome(view: Viewpoint, *, must_save_data: bool) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name. Without a failure, the lead has the report's status."""
     outcome = view.report.outcome_of(view.incident)
     if view.is_lead and not view.is_failure:
         return _of_whole_report(view, outcome)
-    name = _NAMES.get(outcome.status, _NAMES[OutcomeStatus.UNCONFIRMED])
+    name = name_outcome(outcome)
     if outcome.status in _WITHOUT_TIME:
         return schema.StoryOutcome(status=view.status, name=name)
     # The owner of a guest also sees what another incident still costs them.

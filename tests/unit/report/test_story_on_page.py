@@ -18,6 +18,7 @@ from pveforensics.model import NotRead, Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
+from pveforensics.report.page.incident_parts import other_incidents
 from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -263,3 +264,11 @@ def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and
         assert reading.title.text != lead.title.text
         assert reading.story.outcome.is_over
         assert not reading.alerts
+
+
+def test_the_line_of_another_incident_has_the_status_of_its_story():
+    report = ToldReport(make_document(recording_case("backup-without-acls")))
+    others = [other for kind in other_incidents(report) for other in kind.incidents]
+    assert "Planned work" in {other.status for other in others}
+    for other in others:
+        assert other.status == report.story_of(other.summary.incident).outcome.name
