@@ -16,7 +16,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
 from pveforensics.report.safe_text import show_command
 from pveforensics.report.story.reading import TeamReading
-from pveforensics.report.story.statements import StatementKind
+from pveforensics.report.story.statements import StatementKind, split_sentences
 
 LIST_LENGTHS = (12, 6, 3, 0)
 """How many rows and steps a text with a limit tries to show. A story has no more than the first of these."""
@@ -50,7 +50,8 @@ class TextReading(TeamReading):
 
     def _after_headline(self, statements: Iterable[schema.StoryStatement]) -> list[schema.StoryStatement]:
         """Return the statements that the headline does not have already. It consists of the story's first ones."""
-        return [statement for statement in statements if statement.text not in self.headline.sentences[0]]
+        in_headline = set(split_sentences(self.headline.sentences[0]))
+        return [statement for statement in statements if not in_headline.issuperset(split_sentences(statement.text))]
 
     def _passage(self, sentences: Iterable[str], label: str = "") -> StoryPassage:
         return StoryPassage(list(sentences), self.clock, self.near, label)

@@ -24,6 +24,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
+from pveforensics.report.text_reading import TextReading
 from pveforensics.resources import demo_bundle
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, rfc3339
@@ -272,3 +273,12 @@ def test_the_line_of_another_incident_has_the_status_of_its_story():
     assert "Planned work" in {other.status for other in others}
     for other in others:
         assert other.status == report.story_of(other.summary.incident).outcome.name
+
+
+@pytest.mark.parametrize(("ending", "is_repeated"), [("This affects {}", True), ("{}", False)])
+def test_a_text_omits_an_alert_only_if_it_is_a_whole_sentence_of_the_headline(fenced, ending, is_repeated):
+    document = replace(fenced, impact=[replace(row, ongoing=True, end=None) for row in fenced.impact])
+    alert = TextReading(ToldReport(document)).alerts[0]
+    summary = replace(document.summary, headline=f"The storage failed. {ending.format(alert.text)}")
+    reading = TextReading(ToldReport(replace(document, summary=summary)))
+    assert (alert.label in [line.label for line in reading.alert_lines]) is is_repeated
