@@ -56,17 +56,14 @@ from pveforensics.report.what_to_do import (
     group_actions,
 )
 from pveforensics.summary.migration import complete_document, complete_outages
-from pveforensics.timebase import SECOND, Instant, Meaning
+from pveforensics.timebase import Instant, Meaning
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
 _OF_REQUESTED_STOPS = (OutcomeStatus.STILL_STOPPED, OutcomeStatus.RUNNING_AGAIN)
 _PROOF_LINES = 3
-_SEPARATE_INCIDENTS_US = 300 * SECOND
-
 _MOST_KNOWN_PROBLEMS = 3
 _MOST_NODE_NAMES = 5
-
 _MOST_DIFFS = 3
 
 
@@ -104,9 +101,6 @@ class ReportContent:
         self.incidents = {incident.id: incident for incident in doc.incidents}
         self.summaries = {summary.incident: summary for summary in doc.summary.incidents}
         self.ongoing = frozenset(doc.at_end.ongoing)
-        self._incidents_by_finding = group_by_key(
-            (key, incident) for incident in doc.incidents for key in incident.findings
-        )
         self.lead_id = doc.summary.incident or ""
         self.lead = self.summaries.get(self.lead_id)
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
@@ -154,21 +148,7 @@ class ReportContent:
         near = time_us(finding.start) if finding else None
         action = action_of(step.remedy, near, finding, is_immediate=step.immediate)
         action = action._replace(finding_ids=step.findings, protects_data=step.haste == SAVES_DATA)
-        if step.immediate and not action.is_caution and (start := self._start_of_other_incident(step)):
-            origin = f"This step is for the earlier incident at {Instant(start).utc_words()}."
-            action = action._replace(text=f"{action.text} {origin}")
         return action._replace(purpose=step.purpose) if step.purpose else action
-
-    def _start_of_other_incident(self, step: schema.AdvisedStep) -> int | None:
-        """Return when the incident of a step began, if all of its findings are from well before the leading one."""
-        lead = self.incidents.get(self.lead_id)
-        lead_start = time_us(lead.start) if lead else None
-        own = (incident for key in step.findings for incident in self._incidents_by_finding[key])
-        starts = [time_us(incident.start) for incident in own if incident.id in self.summaries]
-        if lead_start is None or not starts or None in starts:
-            return None
-        latest = max(start for start in starts if start is not None)
-        return latest if latest < lead_start - _SEPARATE_INCIDENTS_US else None
 
     @property
     def changed_values(self) -> list[schema.Change]:
