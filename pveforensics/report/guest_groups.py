@@ -10,7 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import SentenceBasis, join_names
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label
-from pveforensics.report.impact_table import duration_text, model_row, worst_first
+from pveforensics.report.impact_table import duration_text, has_lost_data, model_row, worst_first
 from pveforensics.timebase import upper_bound_words
 
 MOST_UNGROUPED = 8
@@ -113,7 +113,7 @@ def _outcome_of(row: schema.ImpactRow) -> ImpactOutcome:
     if row.ongoing and row.effect != "data_lost":
         is_surely_down = row.effect == "down" and not row.presumed
         return ImpactOutcome.STILL_DOWN if is_surely_down else ImpactOutcome.STILL_AFFECTED
-    if row.data_age_s or row.effect == "data_lost":
+    if has_lost_data(row):
         return ImpactOutcome.LOST_WRITES
     if row.effect != "down":
         return ImpactOutcome.INTERRUPTED

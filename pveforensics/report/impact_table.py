@@ -148,6 +148,11 @@ def data_loss_cell(row: schema.ImpactRow) -> str:
     return "Yes" if row.effect == "data_lost" else UNKNOWN
 
 
+def has_lost_data(row: schema.ImpactRow) -> bool:
+    """Return whether a guest lost writes or was rolled back."""
+    return bool(row.newer_data_on or row.data_age_s) or row.effect == "data_lost"
+
+
 def lower_first(cell: str) -> str:
     """Return a cell as a part of a sentence."""
     return cell[:1].lower() + cell[1:]
@@ -157,7 +162,6 @@ def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
     """Return the rows for a list that may be cut: guests that are still affected or lost data, then the longest down."""
 
     def seriousness(row: schema.ImpactRow) -> tuple[bool, bool, float]:
-        has_lost_data = bool(row.data_age_s) or row.effect == "data_lost"
-        return row.ongoing, has_lost_data, model_row(row).affected_s
+        return row.ongoing, has_lost_data(row), model_row(row).affected_s
 
     return sorted(rows, key=seriousness, reverse=True)

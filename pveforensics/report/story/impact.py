@@ -9,9 +9,9 @@ from pveforensics.case import schema
 from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.clock import timestamp
-from pveforensics.report.data_loss import describe_data_loss, has_lost_data
-from pveforensics.report.impact_table import UNKNOWN, duration_text, impact_cells
+from pveforensics.report.impact_table import UNKNOWN, duration_text, has_lost_data, impact_cells
 from pveforensics.report.phrases import known_times
+from pveforensics.report.story.data_loss import describe_data_loss
 from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint

@@ -7,8 +7,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
 from pveforensics.model import IncidentCategory, Status
 from pveforensics.report.content import ReportContent
-from pveforensics.report.data_loss import has_lost_data
-from pveforensics.report.impact_table import worst_first
+from pveforensics.report.impact_table import has_lost_data, worst_first
 from pveforensics.report.story.statements import split_sentences
 from pveforensics.report.subject_choices import guests_in
 

@@ -1,22 +1,16 @@
-"""The text of the box on lost data, which the page and the brief share."""
+"""The text of the alert on lost data."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from pveforensics.case import schema
 from pveforensics.model.wording import count_words, guest_label
-from pveforensics.report.impact_table import UNKNOWN, data_loss_cell
+from pveforensics.report.impact_table import data_loss_cell, lower_first
 
 _MOST_NAMED_GUESTS = 6
 
 
-def has_lost_data(row: schema.ImpactRow) -> bool:
-    """Return whether a guest lost writes or was rolled back."""
-    return data_loss_cell(row) != UNKNOWN
-
-
-def describe_data_loss(impact: Iterable[schema.ImpactRow]) -> str:
+def describe_data_loss(losses: Sequence[schema.ImpactRow]) -> str:
     """Return a sentence for each guest that lost data, or the number of many guests and the worst loss."""
-    losses = list(filter(has_lost_data, impact))
     if len(losses) <= _MOST_NAMED_GUESTS:
         return " ".join(map(_describe_loss, losses))
     worst = max(losses, key=lambda row: row.data_age_s or 0)
@@ -24,17 +18,15 @@ def describe_data_loss(impact: Iterable[schema.ImpactRow]) -> str:
 
 
 def _describe_loss(row: schema.ImpactRow) -> str:
-    extent = data_loss_cell(row)
+    extent = lower_first(data_loss_cell(row))
     guest = guest_label(row.guest, row.name)
     if row.newer_data_on:
-        return f"{guest} was {extent[0].lower()}{extent[1:]}."
-    missing = f"{extent.lower()} of changes" if row.data_age_s else "its last changes"
+        return f"{guest} was {extent}."
+    missing = f"{extent} of changes" if row.data_age_s else "its last changes"
     if row.newer_data_left_on:
         return f"{guest} lacks {missing}, which exist only on {row.newer_data_left_on}."
     if row.newer_data_possibly_on:
         return (
             f"{guest} lacks {missing}. They are lost unless they can still be saved from {row.newer_data_possibly_on}."
         )
-    if row.data_age_s:
-        return f"{guest} lost {extent.lower()} of changes."
-    return f"{guest} lost an unknown amount of data."
+    return f"{guest} lost {missing}." if row.data_age_s else f"{guest} lost an unknown amount of data."
