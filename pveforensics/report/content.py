@@ -56,7 +56,7 @@ from pveforensics.report.what_to_do import (
     group_actions,
 )
 from pveforensics.summary.migration import complete_document, complete_outages
-from pveforensics.timebase import Instant, Meaning
+from pveforensics.timebase import Instant
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
@@ -332,13 +332,6 @@ class ReportContent:
             self.tickets_of(incident.incident),
             is_of_one_guest=self.doc.guest_story is not None,
         )
-
-    def recovery_of(self, incident: schema.IncidentSummary | None) -> Instant | None:
-        """Return the end that the outcome of an incident has, with its bound."""
-        outcome = self.outcome_of(incident) if incident else schema.IncidentOutcome()
-        end_us = time_us(outcome.end)
-        meaning = Meaning.DETECTED if outcome.end_bound == "latest" else Meaning.ITSELF
-        return None if end_us is None else Instant(end_us, meaning=meaning)
 
     @property
     def status_text(self) -> str:

@@ -10,6 +10,7 @@ from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.proofs import best_lines
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading
 
 LIMIT = 4_000
@@ -155,7 +156,7 @@ class _TicketText(MarkupWriter):
 
     def _evidence(self) -> str:
         """Return the best line for each claim of the story."""
-        keys = dict.fromkeys(key for proof in self.reading.story.proofs for key in proof.evidence[:1])
+        keys = best_lines(self.reading.story)
         lines = sorted((self.reading.report.doc.evidence[key] for key in keys), key=lambda line: line.at or "")
         quoted = [f"{_shortened(location_of(line), 160)}: {_shortened(line.text, 220)}" for line in lines]
         return self._section("Evidence", self.markup.block(quoted)) if quoted else ""

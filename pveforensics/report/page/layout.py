@@ -21,6 +21,7 @@ from pveforensics.report.page.requirement_chains import MOST_CHAINS, Requirement
 from pveforensics.report.phrases import capitalize
 from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.proofs import best_lines
 from pveforensics.report.story.reading import TeamReading
 
 _MOST_OTHER_CARDS = 100
@@ -37,7 +38,7 @@ class Page:
         self.lead_pane = self.panes.start(report.story)
         self.has_pane_on_top = self.lead_pane is not None and self.lead_pane.has_focus
         """Logs without a line that the story cites would only suggest that something in them matters."""
-        self.proofs = [] if self.has_pane_on_top else _first_lines(report.story.proofs)
+        self.proofs = [] if self.has_pane_on_top else best_lines(report.story)
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
         is_all_clear = report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows
@@ -184,7 +185,3 @@ class Page:
         ):
             for part in parts:
                 yield from part.evidence[:_MOST_CITED_PER_PART]
-
-
-def _first_lines(proofs: Sequence[schema.StoryProof]) -> list[str]:
-    return list(dict.fromkeys(key for proof in proofs for key in proof.evidence[:1]))

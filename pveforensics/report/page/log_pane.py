@@ -14,6 +14,7 @@ from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.rerun_commands import timeline_command
 from pveforensics.report.safe_text import shorten
+from pveforensics.report.story.proofs import best_lines
 
 MOST_PRINTED = 10
 _ROWS_IN_VIEW = 15
@@ -64,7 +65,8 @@ class LogPane:
         self.has_focus = focus is not None
         self._focus, self._label = focus or (min(lines, key=lambda line: line.routine), "")
         self._linkable = (set(map(_location_key, lines)) & cited) | {_location_key(self._focus)}
-        self._printed = _choose_printed(lines, self._focus, _key_lines(report, story))
+        proving = {_location_key(report.doc.evidence[key]) for key in best_lines(story)}
+        self._printed = _choose_printed(lines, self._focus, proving)
         self.files = {path: index for index, path in enumerate(dict.fromkeys(line.path for line in lines))}
         self.anchors: dict[_Location, str] = {}
         self.periods = [
@@ -141,12 +143,6 @@ def _incomplete_nodes(excerpts: Sequence[schema.LogExcerpt]) -> str:
     """Return the names of the nodes whose lines were omitted, or nothing if a name is unknown."""
     nodes = {node for excerpt in excerpts for node in excerpt.incomplete_nodes}
     return "" if nodes & {"", UNKNOWN_NODE} else join_names(sort_names(nodes))
-
-
-def _key_lines(report: ReportContent, story: schema.Story) -> set[_Location]:
-    """Return the lines that prove the cause, the failure and the recovery."""
-    keys = [key for proof in story.proofs for key in proof.evidence[:1]]
-    return {_location_key(report.doc.evidence[key]) for key in keys if key in report.doc.evidence}
 
 
 def _choose_printed(

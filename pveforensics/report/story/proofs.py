@@ -11,7 +11,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.rulepack.reasons import is_specific, is_trouble
 from pveforensics.summary.stories import kinds
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import SECOND
 
 _WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
 _OF_TASKS = ("task_failure", "ha_failure")
@@ -49,14 +49,19 @@ def find_proofs(view: Viewpoint) -> list[schema.StoryProof]:
     if not view.has_proof:
         return []
     report, incident = view.report, view.incident
-    recovery = report.recovery_of(incident) if view.status == Status.RECOVERED else None
-    of_recovery = _prove_recovery(report, incident, recovery) if recovery else []
+    end_us = time_us(report.outcome_of(incident).end) if view.status == Status.RECOVERED else None
+    of_recovery = [] if end_us is None else _prove_recovery(report, incident, end_us)
     keys = report.keys_of_lines
     return [
         schema.StoryProof(claim=claim.value, evidence=list(dict.fromkeys(keys[line] for line in lines)))
         for claim, lines in _sort_by_claim(report, incident, of_recovery)
         if lines
     ]
+
+
+def best_lines(story: schema.Story) -> list[str]:
+    """Return the best line for each claim of a story."""
+    return list(dict.fromkeys(key for proof in story.proofs for key in proof.evidence[:1]))
 
 
 def _sort_by_claim(
@@ -161,15 +166,15 @@ def _proof_of(report: ReportContent, finding_id: str) -> _Lines:
     return [report.doc.evidence[key] for finding in report.look_up([finding_id]) for key in report.proof_of(finding)]
 
 
-def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, recovery: Instant) -> _Lines:
+def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, end_us: int) -> _Lines:
     """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
-    ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == recovery.us)
+    ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == end_us)
     steps: list[_Step] = [*report.timelines[incident.incident], *incident.response]
-    at_recovery = (step for step in steps if time_us(step.at) == recovery.us)
+    at_recovery = (step for step in steps if time_us(step.at) == end_us)
     # A link comes up just before quorum returns, so the line that dates the recovery goes first.
-    of_steps = sorted(_lines_of(report, at_recovery), key=lambda line: common_time_us(report, line) != recovery.us)
+    of_steps = sorted(_lines_of(report, at_recovery), key=lambda line: common_time_us(report, line) != end_us)
     lines = (*reversed(_lines_of(report, ended)), *of_steps)
-    return [line for line in lines if _is_at(line, recovery.us, report)]
+    return [line for line in lines if _is_at(line, end_us, report)]
 
 
 def _select_logged(report: ReportContent, lines: _Lines) -> _Lines:

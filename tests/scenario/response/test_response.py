@@ -16,6 +16,7 @@ from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.summary.response import UNKNOWN_FIX
+from pveforensics.timebase import parse_moment
 
 
 def results(incident):
@@ -202,9 +203,8 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
     # The status speaks of the whole incident, which is not over until its node is back in the cluster.
     report = ToldReport(make_document(case))
     until_rejoined_s = 0 if has_guest_without_ha else 20
-    assert report.recovery_of(report.lead).seconds_since(max(ends.values())) == pytest.approx(
-        until_rejoined_s, abs=0.001
-    )
+    recovery = parse_moment(report.story.outcome.end)
+    assert recovery.seconds_since(max(ends.values())) == pytest.approx(until_rejoined_s, abs=0.001)
 
 
 def test_a_repair_without_a_trace_is_not_invented():
