@@ -50,10 +50,8 @@ from pveforensics.report.statements import close_questions, close_repairs, find_
 from pveforensics.report.subject_names import is_relevant_to_guest
 from pveforensics.report.what_to_do import (
     SAVES_DATA,
-    ActionGroup,
     AdvisedAction,
     action_of,
-    group_actions,
 )
 from pveforensics.summary.migration import complete_document, complete_outages
 from pveforensics.timebase import Instant
@@ -67,14 +65,10 @@ _MOST_NODE_NAMES = 5
 _MOST_DIFFS = 3
 
 
-def list_known_problems(problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]) -> list[str]:
-    """Return a line for each of the worst known problems and each diverged replica, and count the rest."""
-    return [problem.text for problem in _select_known_problems(problems, findings)]
-
-
-def _select_known_problems(
+def select_known_problems(
     problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]
 ) -> list[schema.OtherProblem]:
+    """Return the worst known problems and each diverged replica. A last item counts the rest."""
     known = [problem for problem in problems if problem.long_standing]
     if len(known) <= _MOST_KNOWN_PROBLEMS + 1:
         return known
@@ -185,7 +179,7 @@ class ReportContent:
     @property
     def known_problems(self) -> list[schema.OtherProblem]:
         """Return the known problems that the headline does not name. A last item may count further ones."""
-        return _select_known_problems(self.doc.summary.other_problems, self.doc.findings)
+        return select_known_problems(self.doc.summary.other_problems, self.doc.findings)
 
     @functools.cached_property
     def happened(self) -> list[schema.IncidentSummary]:
@@ -284,10 +278,7 @@ class ReportContent:
 
     @property
     def status_name(self) -> str:
-        """Return the display name of the status. It does not deny a failure that was accepted.
-
-        `is_own_output` recognizes a saved summary by these names, so it needs each new one.
-        """
+        """Return the display name of the status. It does not deny a failure that was accepted."""
         if self._is_about_requested_stop:
             return "Still stopped" if self.is_still_stopped else "Running again"
         if self.summary.status == Status.NO_FAILURE and (stops := self._downtimes_of_guest):
@@ -411,11 +402,6 @@ class ReportContent:
         return "Backup server " if f"node:{host}" in servers else "Node "
 
     @property
-    def all_actions(self) -> list[ActionGroup]:
-        """Return all steps by purpose."""
-        return group_actions(self.actions)
-
-    @property
     def lead_impact(self) -> Sequence[schema.ImpactRow]:
         """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
         return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
@@ -475,15 +461,13 @@ class ReportContent:
         """Return the ids of the lines that prove a finding."""
         return [key for key in finding.proof or finding.evidence[:_PROOF_LINES] if key in self.doc.evidence]
 
-    def key_evidence(self, incident: schema.IncidentSummary | None = None) -> list[schema.Evidence]:
-        """Return the few log lines that the ticket and the terminal summary quote, without duplicates.
+    def key_evidence(self) -> list[schema.Evidence]:
+        """Return the few log lines that the long terminal summary quotes, without duplicates.
 
         The finding in the headline comes first with up to three lines, then the root cause with up to two. Each other
-        group of findings adds one line, unless it is only a risk. The default incident is the leading one.
+        group of findings adds one line, unless it is only a risk.
         """
         head, root, roles = self.lead.head if self.lead else "", self.summary.root_cause or "", self.lead_roles
-        if incident is not None:
-            head, root, roles = incident.head, incident.cause.finding, incident.roles
         others = [key for role in roles for key in role.findings[:1]]
         risks = {key for role in roles if role.role == "risk" for key in role.findings}
         findings = self.look_up([key for key in (head, root, *others) if key not in risks])

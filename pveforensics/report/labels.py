@@ -12,6 +12,7 @@ UNJUDGED = "Outage not ruled out"
 """This replaces the name of the status `no_failure` if the bundle has no system log."""
 
 LEADS = "Leads"
+QUESTIONS = "Still unknown"
 STATEMENTS = {"cause": "Cause, as stated by the administrator", "fix": "Fix, as stated by the administrator"}
 KNOWN_PROBLEMS = "Known problems"
 OTHER_PROBLEMS = "Also wrong now"
@@ -38,9 +39,6 @@ TOPICS = {
     "findings": "Most severe findings",
     "internal_error": "Internal error",
 }
-
-NARRATIVE_PARTS = {"contributing": "Why this became an outage", "unknown": "Still unknown"}
-"""The roles of sentences that have a paragraph of their own. All others form the first paragraph."""
 
 ROLES = {
     "root_cause": "Root cause",

@@ -25,21 +25,16 @@ class ListedOutage(NamedTuple):
         return self.row.status == "ongoing"
 
 
-def listed_outages(report: ReportContent, most: int) -> tuple[list[ListedOutage], list[ListedOutage]]:
-    """Return about `most` rows to show, and the rest. The worst outage that is over and the newest are always shown."""
+def listed_outages(report: ReportContent) -> list[ListedOutage]:
+    """Return the rows of the overview, unless the leading incident is all that they have."""
     overview = report.summary.overview
     outages = [
         ListedOutage(row, incidents, overview.newest in row.incidents)
         for row in overview.rows
         if (incidents := _look_up(report, row.incidents))
     ]
-    worst_past = next((outage for outage in outages if not outage.is_ongoing), None)
-    shown: list[ListedOutage] = []
-    rest: list[ListedOutage] = []
-    for position, outage in enumerate(outages):
-        is_shown = position < most or outage.is_newest or outage is worst_past
-        (shown if is_shown else rest).append(outage)
-    return shown, rest
+    has_others = any(list(outage.row.incidents) != [report.lead_id] for outage in outages)
+    return outages if has_others else []
 
 
 def _look_up(report: ReportContent, ids: Sequence[str]) -> list[schema.IncidentSummary]:

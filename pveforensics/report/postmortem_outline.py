@@ -14,7 +14,6 @@ from pveforensics.report.incidents import Card
 from pveforensics.report.phrases import time_us
 
 _LINES_PER_FINDING = 3
-_FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 
 
 class Outline:
@@ -28,8 +27,8 @@ class Outline:
         guest_story = report.doc.guest_story
         self.guest = guest_label(guest_story.guest, guest_story.name) if guest_story else ""
         self.findings = report.look_up(guest_story.findings) if guest_story else report.foreground_findings
-        self.failures = [incident for incident in report.summary.incidents if incident.category in _FAILURES]
-        self.failure = report.lead if report.lead and _needs_explanation(report.lead) else None
+        self.failures = [incident for incident in report.summary.incidents if report.is_failure(incident.incident)]
+        self.failure = report.lead if report.lead and _needs_explanation(report, report.lead) else None
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
         rows = filterfalse(attrgetter("repeat"), self._select_rows())
         self.timeline = sorted(rows, key=lambda row: _time_order(row.at))
@@ -90,11 +89,10 @@ class Outline:
         return next((row for row in events if _is_sign_of_failure(self._report, row)), None)
 
 
-def _needs_explanation(incident: schema.IncidentSummary) -> bool:
+def _needs_explanation(report: ReportContent, incident: schema.IncidentSummary) -> bool:
     """Return whether an incident is a failure, or a request with a known origin, such as the stop of a guest."""
-    return incident.category in _FAILURES or (
-        incident.category == IncidentCategory.PLANNED and bool(incident.cause.text)
-    )
+    has_known_origin = incident.category == IncidentCategory.PLANNED and bool(incident.cause.text)
+    return report.is_failure(incident.incident) or has_known_origin
 
 
 def _is_sign_of_failure(report: ReportContent, row: schema.StoryRow) -> bool:

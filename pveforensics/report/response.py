@@ -20,14 +20,9 @@ NOTE = "note"
 """The basis of a row that no log supports."""
 
 
-def is_credited(step: schema.ResponseStep) -> bool:
+def is_credited(step: schema.ResponseStep | schema.StoryStatement) -> bool:
     """Return whether a step is part of the repair."""
     return step.result in (ActionResult.ENDED, ActionResult.PREPARED)
-
-
-def step_text(step: schema.ResponseStep | schema.StoryRow) -> str:
-    """Return the sentences of a step or of a row of the timeline, with a mark if it is inferred."""
-    return f"{step.text} (inferred)" if step.basis == "inferred" else step.text
 
 
 def quote_note(note: schema.Annotation) -> str:

@@ -4,6 +4,7 @@ import math
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from pveforensics.case import schema
 from pveforensics.model import Status, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import timestamp
@@ -15,7 +16,6 @@ from pveforensics.report.page.background import describe_background
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
-from pveforensics.report.response import step_text
 from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_behind, wrap_lines
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading, describe_rows
@@ -241,8 +241,11 @@ class _Screen(TextScreen):
         rows = self.report.key_rows
         clock = self.clock.for_list(time_us(row.at) for row in rows)
         times = (plain_prose(timestamp(row.at), clock) for row in rows)
-        texts = (plain_prose(step_text(row), self.clock, time_us(row.at)) for row in rows)
-        return self._dated_lines(list(zip(times, texts, strict=True)))
+        return self._dated_lines(list(zip(times, map(self._describe_event, rows), strict=True)))
+
+    def _describe_event(self, row: schema.StoryRow) -> str:
+        text = f"{row.text} (inferred)" if row.basis == "inferred" else row.text
+        return plain_prose(text, self.clock, time_us(row.at))
 
     def _quote(self, text: str) -> list[str]:
         """Return a log line, indented. Its continuation is indented further."""

@@ -6,21 +6,21 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.model import join_names
-from pveforensics.model.response import ActionResult
+from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock, timestamp
 from pveforensics.report.impact_table import UNKNOWN
-from pveforensics.report.labels import NARRATIVE_PARTS, STATEMENTS
+from pveforensics.report.labels import QUESTIONS, STATEMENTS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
+from pveforensics.report.response import is_credited
 from pveforensics.report.safe_text import show_command
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.report.story.statements import StatementKind, split_sentences
 
 LIST_LENGTHS = (12, 6, 3, 0)
 """How many rows and steps a text with a limit tries to show. A story has no more than the first of these."""
-_CREDITED = (ActionResult.ENDED, ActionResult.PREPARED)
 
 
 class StoryPassage(NamedTuple):
@@ -112,7 +112,7 @@ class TextReading(TeamReading):
     def explanation(self) -> list[StoryPassage]:
         """What happened, the stated cause and the open questions."""
         events = (passage._replace(clock=self.events_clock) for passage in self._joined(self.events))
-        questions = self._joined(self.questions, NARRATIVE_PARTS["unknown"])
+        questions = self._joined(self.questions, QUESTIONS)
         return [*events, *self.quoted_cause, *questions]
 
     @property
@@ -123,16 +123,16 @@ class TextReading(TeamReading):
     @property
     def quoted_cause(self) -> list[StoryPassage]:
         """The cause as the administrator stated it, if at all."""
-        return self._joined([self.stated_cause], STATEMENTS["cause"]) if self.stated_cause else []
+        return self._joined([self.stated_cause], STATEMENTS[CAUSE]) if self.stated_cause else []
 
     @property
     def quoted_fix(self) -> list[StoryPassage]:
         """The fix as the administrator stated it, if at all."""
-        return self._joined([self.stated_fix], STATEMENTS["fix"]) if self.stated_fix else []
+        return self._joined([self.stated_fix], STATEMENTS[FIX]) if self.stated_fix else []
 
     def dated_steps(self, most: int) -> list[tuple[str, StoryPassage]]:
         """Return up to `most` steps after their times. Those of the repair are left out last."""
-        shown = sorted(self.steps, key=lambda step: step.result not in _CREDITED)[:most]
+        shown = sorted(self.steps, key=lambda step: not is_credited(step))[:most]
         return [
             (plain_prose(timestamp(step.at), self.list_clock), StoryPassage([step.text], self.clock, time_us(step.at)))
             for step in self.steps

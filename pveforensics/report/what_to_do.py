@@ -57,15 +57,6 @@ def action_of(
     )
 
 
-class ActionGroup(NamedTuple):
-    """The steps with one purpose."""
-
-    purpose: str
-    title: str
-    steps: Sequence[AdvisedAction]
-    cautions: Sequence[AdvisedAction]
-
-
 def without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedAction]:
     """Return the steps, in which a change refers to the check directly before it instead of repeating its result."""
     shortened = list(steps[:1])
@@ -79,12 +70,12 @@ def without_repeated_conditions(steps: Sequence[AdvisedAction]) -> list[AdvisedA
     return shortened
 
 
-def group_actions(actions: Iterable[AdvisedAction]) -> list[ActionGroup]:
-    """Return the groups that have content, in order."""
+def group_actions(actions: Iterable[AdvisedAction]) -> dict[str, list[AdvisedAction]]:
+    """Return the steps and then the cautions of each purpose that has any, by its title."""
     by_purpose = group_by_key((action.purpose, action) for action in actions)
-    groups = []
+    groups = {}
     for purpose, title in _TITLES.items():
         if members := by_purpose.get(purpose):
             steps = without_repeated_conditions([action for action in members if not action.is_caution])
-            groups.append(ActionGroup(purpose, title, steps, [action for action in members if action.is_caution]))
+            groups[title] = [*steps, *(action for action in members if action.is_caution)]
     return groups

@@ -85,7 +85,7 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     _write_texts(content, order)
     guests = list_known_guests(case.history, case.events)
     _store(order, SUBJECTS, [msgspec.json.encode(list_choices(document, guests))])
-    return _summarize(document, case.summary)
+    return _summarize(document, case.summary, content.impact_reason)
 
 
 def write_missing_texts(order: ChildOrder) -> AnalysisResult:
@@ -201,7 +201,7 @@ def _describe_error(error: PveForensicsError, order: ChildOrder) -> AnalysisResu
     return AnalysisResult(exit=status, reason=_one_line(fault.reason), advice=fault.advice)
 
 
-def _summarize(document: Document, summary: Summary) -> AnalysisResult:
+def _summarize(document: Document, summary: Summary, impact_reason: str) -> AnalysisResult:
     """Return what the server shows about a finished case. Exit code 4 means that part of the upload was not read."""
     return AnalysisResult(
         exit=0 if document.complete else 4,
@@ -209,7 +209,7 @@ def _summarize(document: Document, summary: Summary) -> AnalysisResult:
         status=summary.status.value,
         severity=summary.severity.value,
         impact_level=summary.impact_level.value,
-        impact_reason=_one_line(ToldReport(document).impact_reason),
+        impact_reason=_one_line(impact_reason),
         has_system_logs=not has_no_system_logs(document),
         cluster=_one_line(document.cluster.name or "", 100) or None,
         day=local_time(summary.at, summary.clock).date().isoformat() if summary.at else None,

@@ -12,7 +12,7 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import count_words, list_nodes, with_actor
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.content import list_known_problems
+from pveforensics.report.content import select_known_problems
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
@@ -188,7 +188,7 @@ class _NewsScreen(TextScreen):
             yield from self._wrap(problem.text, BULLET)
         if omitted := problems[_MOST_ITEMS:]:
             yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", BULLET)
-        if known := list_known_problems(unreported, self.document.findings):
+        if known := [problem.text for problem in select_known_problems(unreported, self.document.findings)]:
             yield from self._wrap(f"{KNOWN_PROBLEMS}: {' '.join(known)}", BULLET)
 
     def actions(self) -> Iterator[str]:

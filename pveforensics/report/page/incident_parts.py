@@ -38,7 +38,6 @@ class IncidentPart:
         self.background = list(describe_background(report, incident))
         self.changes = report.changed_values if incident == report.lead_id else []
         self.stored_summary = quote_stored_summary(report, incident)
-        self.key_rows = [row for row in timeline if row.key]
         if incident == report.lead_id:
             impact, self.guest_groups = report.lead_impact, report.guest_groups
             self.impact = _list_guests(self.guest_groups)

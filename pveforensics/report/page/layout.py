@@ -8,12 +8,12 @@ from pveforensics.model import Criticality, Status, join_names
 from pveforensics.model.basics import severity_rank
 from pveforensics.model.wording import count_words
 from pveforensics.report import details
-from pveforensics.report.drawing.incident import draw_incident
+from pveforensics.report.drawing.incident import Chart, draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.status_lanes import draw_status
 from pveforensics.report.incidents import Card, incidents_in_full
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
-from pveforensics.report.overview import ListedOutage, listed_outages, warnings_by_kind
+from pveforensics.report.overview import listed_outages, warnings_by_kind
 from pveforensics.report.page.incident_parts import IncidentPart, other_incidents
 from pveforensics.report.page.log_pane import LogPanes
 from pveforensics.report.page.quotes import Quotes
@@ -23,6 +23,7 @@ from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.proofs import best_lines
 from pveforensics.report.story.reading import TeamReading
+from pveforensics.report.what_to_do import group_actions
 
 _MOST_OTHER_CARDS = 100
 _MOST_CITED_PER_PART = 40
@@ -41,13 +42,13 @@ class Page:
         self.proofs = [] if self.has_pane_on_top else best_lines(report.story)
         self.quotes = Quotes(report.doc.evidence, self.panes)
         self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
-        is_all_clear = report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows
-        self.charts = None if is_all_clear else draw_incident(report, self.lead.key_rows, self.reading.steps)
+        self.charts = self._draw_timeline()
         self._in_full = incidents_in_full(report)
         self.lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *self._in_full], report.clock)
         self.other_repairs = [repair for repair in report.repairs if repair not in self.reading.repairs.whole]
+        self.actions = group_actions(report.actions)
         self.kinds = other_incidents(report)
-        self.outages = self._list_outages()
+        self.outages = listed_outages(report)
         self.warnings = warnings_by_kind(report)
         self.status_chart = draw_status(report)
         other_cards = self._other_cards()
@@ -110,11 +111,13 @@ class Page:
         )
         return f"{capitalize(join_names([str(content) for content in contents if content], None))}."
 
-    def _list_outages(self) -> list[ListedOutage]:
-        """Return the rows of the overview, unless the leading incident is all that they have."""
-        outages, _ = listed_outages(self._report, len(self._report.summary.overview.rows))
-        has_others = any(list(outage.row.incidents) != [self._report.lead_id] for outage in outages)
-        return outages if has_others else []
+    def _draw_timeline(self) -> Chart | None:
+        """Return the chart of the leading incident. An all-clear without any outage has none."""
+        report = self._report
+        if report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows:
+            return None
+        key_rows = [row for row in report.timelines[report.lead_id] if row.key]
+        return draw_incident(report, key_rows, self.reading.steps)
 
     def _other_cards(self) -> list[Card]:
         """Return the findings that belong to no incident of the summary, the most severe first."""

@@ -195,7 +195,7 @@ def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     assert sum(kind.total for kind in kinds) == 399
     assert len(listed) == incident_parts.MOST_LISTED
     assert sum(each.part is not None for each in listed) == incident_parts.MOST_IN_FULL
-    assert all(kind.incidents[0].part.key_rows and kind.incidents[0].part.cards for kind in kinds)
+    assert all(kind.incidents[0].part.rows and kind.incidents[0].part.cards for kind in kinds)
     page = report_html(document)
     assert len(page) < 1_500_000
     assert re.search(r"The JSON report .{0,30} has \d+ more incidents", page)

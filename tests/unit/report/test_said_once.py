@@ -15,7 +15,7 @@ from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import may_hide_something
-from pveforensics.report.content import list_known_problems
+from pveforensics.report.content import select_known_problems
 from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -207,8 +207,8 @@ def test_a_command_that_timed_out_matters_only_if_it_could_change_the_result(com
 
 def test_a_diverged_replica_is_never_cut_from_the_known_problems():
     problems = [schema.OtherProblem(text=name, findings=[name], long_standing=True) for name in "abcdef"]
-    lines = list_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
-    assert lines == [*"abcf", "The report lists 2 more."]
+    shown = select_known_problems(problems, [schema.Finding(id="f", class_="replication_divergence")])
+    assert [problem.text for problem in shown] == [*"abcf", "The report lists 2 more."]
 
 
 def test_a_period_whose_edges_read_alike_is_one_time():

@@ -18,5 +18,5 @@ def action(caution="", expected=""):
     ],
 )
 def test_a_condition_is_shortened_only_after_its_own_check(expected, caution):
-    (group,) = group_actions([action(expected=expected), action("Proceed only if it is stopped.")])
-    assert group.steps[1].caution == caution
+    (steps,) = group_actions([action(expected=expected), action("Proceed only if it is stopped.")]).values()
+    assert steps[1].caution == caution
