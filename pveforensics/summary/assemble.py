@@ -99,10 +99,10 @@ MOST_PAST_WARNINGS = 2 * MOST_IN_FULL
 """This is more than a page has room for, so that the page can break ties in its own way."""
 
 
-def add_summary(case: Case, planner: RepairPlanner | None = None, teller: Storyteller | None = None) -> Case:
+def add_summary(case: Case) -> Case:
     """Return a case that was made outside of the pipeline, such as a stored one, assessed and with its summary."""
     case = settle_case(case)
-    return write_summary(case, assess_case(without_accepted(case)), choose_opening, planner, teller)
+    return write_summary(case, assess_case(without_accepted(case)), choose_opening)
 
 
 def settle_case(case: Case) -> Case:

@@ -1,4 +1,4 @@
-"""Words the fix of an incident in one sentence, for the top of the brief."""
+"""Words the fix of an incident in one sentence, for the top of its story."""
 
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -92,7 +92,7 @@ def _group_into_steps(actions: Sequence[JudgedAction]) -> list[_Group]:
 
 
 def _with_open_fix(steps: Sequence[ResponseStep]) -> list[ResponseStep]:
-    """Return the steps with a remark on the first lasting success, which the brief would otherwise pass off as the fix."""
+    """Return the steps with a remark on the first lasting success, which the story would otherwise pass off as the fix."""
     after_failures = takewhile(lambda step: step.result is not ActionResult.NO_EFFECT, reversed(steps))
     successes = [step for step in after_failures if step.result.is_credited]
     notable = [step for step in successes if not step.routine] or successes[:1]
@@ -234,7 +234,7 @@ def _what_followed(group: _Group) -> str:
 
 
 def _explain_replication_run(group: _Group, groups: Sequence[_Group]) -> str:
-    """Return why jobs were started if their failure was a side effect, which the rest of the brief may leave out."""
+    """Return why jobs were started if their failure was a side effect, which the rest of the story may leave out."""
     if not all(_is_rerun_of_job(judged) and judged.disruption.is_side_effect for judged in group):
         return ""
     jobs = {judged.action.resource for judged in group}

@@ -227,7 +227,7 @@ def tell_open_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[St
     if (earlier := find_earlier_fault(incident)) and not earlier.headline.because:
         clause = in_mid_sentence(describe(with_equals(incident.view, earlier), logs), logs.nodes)
         yield Statement(kinds.QUESTION, f"Why {clause}.")
-        # After a guest ran twice, a test would displace the check of its data from the brief.
+        # After a guest ran twice, a test would displace the check of its data from the follow-ups.
         tests = [] if runs_twice(root) else describe_deciding_evidence(earlier, earlier)
         yield from (Statement(kinds.NEXT_TEST, text) for text in tests)
         return

@@ -5,6 +5,7 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from pveforensics.common.span_index import span_of_times
+from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.impact.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
@@ -29,7 +30,8 @@ from pveforensics.model import (
 )
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.rulepack.traits import shipped_traits
-from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.accepted_findings import without_accepted
+from pveforensics.summary.assemble import add_summary, choose_opening, settle_case, write_summary
 from pveforensics.summary.migration import add_periods
 from pveforensics.timebase import Meaning, parse_moment
 
@@ -149,6 +151,12 @@ def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
         incidents=order_incidents(findings, history, (path, *paths), logs=logs),
     )
     return add_summary(add_state_at_end(add_guest_outages(mark_stored_starts(replace(case, **keys)))))
+
+
+def summarize_with(case, planner=None, teller=None):
+    """The case with a summary that has the repairs of `planner` and the stories of `teller`."""
+    case = settle_case(case)
+    return write_summary(case, assess_case(without_accepted(case)), choose_opening, planner, teller)
 
 
 def chain(*findings, links=None):

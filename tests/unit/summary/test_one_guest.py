@@ -4,7 +4,7 @@ import json
 
 import pytest
 from msgspec.structs import replace
-from small_cases import NIC_HANG, account, at, downtime, finding, interval, line, node, rebooted, reset
+from small_cases import NIC_HANG, account, at, downtime, finding, interval, line, node, rebooted, reset, summarize_with
 
 from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.repairs import RepairPlanner
@@ -31,7 +31,6 @@ from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.identity import name_nodes
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.headline_parts import MOST_WORDS
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
@@ -365,7 +364,7 @@ def test_the_crash_of_a_node_is_the_reason_and_not_the_report_of_a_stall():
 def test_a_guest_that_stayed_down_after_a_planned_reboot_is_named_but_needs_no_repair():
     reboot = finding(start=590, end=720, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
     keys = {"intervals": downtime("vm:105", 600, None, state="stopped", planned="yes"), "nodes": [rebooted("alpha")]}
-    for case in (add_summary(account(reboot, **keys), planner()), story("105", reboot, **keys)):
+    for case in (summarize_with(account(reboot, **keys), planner()), story("105", reboot, **keys)):
         assert "VM 105" in f"{case.summary.headline} {case.summary.impact_reason}"
         assert not case.repairs
     assert story("ct:201", reboot, **keys).steps == ()
@@ -383,7 +382,7 @@ def test_the_check_after_a_failure_leaves_out_the_guests_of_a_planned_reboot():
     stopped = downtime("vm:1050", 100, None, state="stopped", planned="yes", node_before="beta")
     lost = downtime("vm:105", 600, None, state="node")
     case = account(reboot, FENCE, intervals=[*stopped, *lost], nodes=[rebooted("alpha"), rebooted("beta", 110, 200)])
-    assert add_summary(case, planner()).repairs[0].goal.startswith("Check that VM 105 is running")
+    assert summarize_with(case, planner()).repairs[0].goal.startswith("Check that VM 105 is running")
 
 
 @pytest.mark.parametrize(("regained", "is_delay"), [(610, False), (1500, True)])

@@ -4,7 +4,7 @@ import json
 
 import pytest
 from msgspec.structs import replace
-from small_cases import NIC_HANG, account, at, finding, line
+from small_cases import NIC_HANG, account, at, finding, line, summarize_with
 
 from pveforensics.authoring.run_examples import compare_narrative
 from pveforensics.authoring.template_lint import story_problems
@@ -17,7 +17,6 @@ from pveforensics.model import Cause, Cluster, Course, Timeline
 from pveforensics.rulepack.stories import StoryExample
 from pveforensics.rulepack.story_files import load_stories
 from pveforensics.sources.identity import name_nodes
-from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.fill import fill_story
 from pveforensics.summary.stories.statements import Statement, merge_by_time
@@ -47,7 +46,7 @@ def story(tmp_path):
 
 def narrate(template, *findings):
     view = index_timeline(Timeline(()), name_nodes((), ()), Cluster())
-    return add_summary(account(*findings), teller=Storyteller([template], CircumstanceFinder(view)))
+    return summarize_with(account(*findings), teller=Storyteller([template], CircumstanceFinder(view)))
 
 
 def texts_of(case):
