@@ -264,11 +264,16 @@ def tell_open_failure_under_repair(logs: LogContext, incident: AssessedIncident)
         yield Statement(kinds.QUESTION, f"Why {in_mid_sentence(describe(group, logs), logs.nodes)}.")
 
 
+def ask_about_link(loss: UnloggedLinkLoss) -> str:
+    """Return the sentences on a NIC whose counter shows a loss of its link that no line dates."""
+    question = f"The logs do not show whether NIC {loss.nic} on {loss.node} lost its link then."
+    return f"{question} Its counter shows a loss, but not when."
+
+
 def tell_suspect_link(loss: UnloggedLinkLoss | None) -> Iterator[Statement]:
     """Yield that a NIC has lost its link at an unknown time, which can be the cause."""
     if loss is not None:
-        question = f"The logs do not show whether NIC {loss.nic} on {loss.node} lost its link then."
-        text = f"{question} Its counter shows a loss, but not when. Such a loss can cut off the guests that use it."
+        text = f"{ask_about_link(loss)} Such a loss can cut off the guests that use it."
         yield Statement(kinds.QUESTION, text, loss.evidence)
 
 

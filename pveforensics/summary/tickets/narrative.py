@@ -32,6 +32,7 @@ from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import guest_label, name_guests
 from pveforensics.summary.clauses import describe
 from pveforensics.summary.stories import kinds
+from pveforensics.summary.stories.background import ask_about_link
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.tickets.headline import label_ticket
 from pveforensics.timebase import MINUTE
@@ -116,8 +117,7 @@ def _tell_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[Narra
 def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
     loss = index.case.history.scope.link_loss
     if loss and match.ticket.kind in _ON_NETWORK and nodes_of_subject(index, match) == [loss.node]:
-        question = f"The logs do not show whether NIC {loss.nic} on {loss.node} lost its link then."
-        yield _unknown(f"{question} Its counter shows a loss, but not when.")
+        yield _unknown(ask_about_link(loss))
 
 
 def _tell_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
