@@ -36,15 +36,17 @@ def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
         *(state(StoryPart.LEAD, StatementKind.REMARK, StoryBasis.DERIVED, text, of_guests) for text in remarks),
         *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, of_change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
-        *_tell_events(view, narrative, has_change=bool(change)),
+        *_tell_events(view, narrative, remarks, has_change=bool(change)),
         *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
     ]
 
 
 def _tell_events(
-    view: Viewpoint, narrative: Sequence[schema.NarrativeSentence], *, has_change: bool
+    view: Viewpoint, narrative: Sequence[schema.NarrativeSentence], remarks: Sequence[str], *, has_change: bool
 ) -> Iterator[schema.StoryStatement]:
-    yield from (_state_event(each) for each in narrative if _is_event(view, each, has_change=has_change))
+    # The story of a rule does not know whether the headline had room for the same quotation or consequence.
+    news = (sentence for sentence in narrative if sentence.text not in remarks)
+    yield from (_state_event(each) for each in news if _is_event(view, each, has_change=has_change))
     for text in filter(None, (*_planned_stops(view), view.incident.earlier)):
         yield state(StoryPart.EVENTS, StatementKind.EVENT, StoryBasis.DERIVED, text)
     yield from _tell_stored_origin(view)

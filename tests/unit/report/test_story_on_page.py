@@ -282,3 +282,10 @@ def test_a_text_omits_an_alert_only_if_it_is_a_whole_sentence_of_the_headline(fe
     summary = replace(document.summary, headline=f"The storage failed. {ending.format(alert.text)}")
     reading = TextReading(ToldReport(replace(document, summary=summary)))
     assert (alert.label in [line.label for line in reading.alert_lines]) is is_repeated
+
+
+def test_a_quotation_in_the_lead_is_not_repeated_among_the_events():
+    report = ToldReport(make_document(recording_case("bridge-port-corrected-by-reload")))
+    (backup,) = (each for each in report.happened if each.kind == "backup-task-failed")
+    texts = [statement.text for statement in report.story_of(backup.incident).statements]
+    assert sum("sendmail" in text for text in texts) == 1
