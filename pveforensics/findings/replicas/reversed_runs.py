@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.commands import find_commands
-from pveforensics.history.actions.logins import logins_at, nodes_by_address
+from pveforensics.history.actions.logins import nodes_by_address
 from pveforensics.history.guests.data_ages import RecoveredGuest
 from pveforensics.history.jobs.replication import FAILED, REFUSED
 from pveforensics.history.jobs.retries import PASS_S, RUN_S, can_scheduler_run, next_retry
@@ -46,7 +46,7 @@ def due_from(view: TimelineIndex, found: RecoveredGuest) -> Instant | None:
     possible = possible_from(view, found)
     if possible is None:
         return None
-    commands = _commands_of(view, found)
+    commands = _commands_by_job(view).get(found.job.id, ())
     conditions = [possible, *(command.at for command in commands if command.verb is Verb.ENABLE)]
     if failures := _failures(view, found):
         last_failure = max(failures)
@@ -60,21 +60,12 @@ def find_likely_run(view: TimelineIndex, configuration: Configuration, found: Re
     job = configuration.jobs_by_id.get(found.job.id)
     if job is None or job.id not in _jobs_to_old_node(configuration, found):
         return None
-    due = _possible_request(view, found) or due_from(view, found)
+    due = due_from(view, found)
     logins = find_login_series(view, configuration, found, due) if due else None
     if due is None or logins is None:
         return None
     is_watched = view.covered(found.after, due, logins.last.plus(_ERROR_DELAY_S))
     return logins if is_watched and can_scheduler_run(view, found.after, logins.first) else None
-
-
-def _possible_request(view: TimelineIndex, found: RecoveredGuest) -> Instant | None:
-    """Return since when a person on the source can have advanced the retry. In a root shell, that leaves no line."""
-    possible, due = possible_from(view, found), due_from(view, found)
-    if possible is None or due is None or any(command.at > possible for command in _commands_of(view, found)):
-        return None
-    logins = logins_at(view, found.after, possible.us, due.us)
-    return max(possible, min(login.start for login in logins)) if logins else None
 
 
 def find_login_series(
@@ -115,10 +106,6 @@ def _failures(view: TimelineIndex, found: RecoveredGuest) -> list[Instant]:
     since = found.lost or found.left_by or found.returned
     errors = view.events_with(found.after, "jobid", found.job.id, FAILED, *REFUSED)
     return [error.last or at for at, error in errors if since is None or at > since]
-
-
-def _commands_of(view: TimelineIndex, found: RecoveredGuest) -> Sequence[Action]:
-    return _commands_by_job(view).get(found.job.id, ())
 
 
 @remembered

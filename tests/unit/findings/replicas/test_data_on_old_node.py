@@ -224,7 +224,6 @@ LIKELY_RUNS = {
     "collected soon afterward": after_return(logins(), until="01:21:30"),
     "retry due": after_return(logins("01:25"), FAILED_BEFORE_RETURN, "01:27:00"),
     "retry requested": after_return(logins(), FAILED_BEFORE_RETURN + REQUEST),
-    "retry advanced in a root shell": after_return(logins(), FAILED_BEFORE_RETURN + SHELL),
     "two jobs": with_second_job(after_return(logins(seconds=range(2, 8)))),
     "large log": after_return("".join(logins(f"01:{minute}", range(40)) for minute in range(21, 51)), until="01:55:00"),
 }
@@ -236,7 +235,7 @@ UNLIKELY_RUNS = {
     "logins of another user": after_return(logins(origin="ann from 192.0.2.2")),
     "logins of another job": with_second_job(after_return(logins())),
     "retry not due": after_return(logins(), FAILED_BEFORE_RETURN),
-    "a root shell without logins": after_return("", FAILED_BEFORE_RETURN + SHELL),
+    "retry not due, with a root shell": after_return(logins(), FAILED_BEFORE_RETURN + SHELL),
     "error": after_return(logins(), failed_run("01:21:09", "100-0")),
     "log of the source ends": after_return(logins(), until="01:21:08"),
     "disabled": after_return(logins(), job_options="\tdisable 1\n"),
@@ -253,6 +252,10 @@ def test_a_run_back_is_likely_only_if_it_was_due_logged_in_and_did_not_fail(name
     assert recovery["overwritten"] != "yes"
     assert report.repairs[0].stage == "data"
     assert name == "disabled" or report.repairs[0].steps[0].command == "pvesr disable 100-0"
+
+
+def test_logins_before_a_retry_is_due_leave_open_whether_the_data_exists():
+    assert restored(after_return(logins(), FAILED_BEFORE_RETURN + SHELL))["overwritten"] == "possibly"
 
 
 def test_the_data_is_still_at_risk_while_a_failed_job_waits_for_its_retry():
@@ -301,7 +304,10 @@ def test_a_job_can_run_back_at_once_to_a_node_that_never_went_down(on_old_node, 
     assert report.repairs[0].steps[0].command == "pvesr disable 100-0"
 
 
-@pytest.mark.parametrize(("name", "is_precaution"), [("due", True), ("due without logins", False), ("error", False)])
+@pytest.mark.parametrize(
+    ("name", "is_precaution"),
+    [("due", True), ("due without logins", False), ("error", False), ("retry not due, with a root shell", False)],
+)
 def test_the_repair_is_a_precaution_only_after_a_likely_run(name, is_precaution):
     assert case((LIKELY_RUNS | UNLIKELY_RUNS)[name]).repairs[0].precaution is is_precaution
 
