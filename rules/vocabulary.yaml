@@ -226,7 +226,7 @@ states:
     wait_for_quorum: {fields: armed regained to closed_by}
 
   cron:
-    before_stop: {fields: guest command later_edit}
+    before_stop: {fields: guest command is_proven}
 
   failover:
     unmanaged: {}

@@ -36,11 +36,11 @@ def _correct_cron_job(lead: AssessedIncident) -> Iterator[str]:
     run = lead.particulars.cron_run
     if run is None:
         return
-    if run.later_edit:
-        yield f"Check the schedule of `{run.command}` in {run.later_edit} on {run.node}, which was changed after the stop"
-        return
     guests = list_guests(run.guests, _MOST_NAMED)
-    yield f"If {guests} should keep running at that time, correct the cron job on {run.node} that runs `{run.command}`"
+    if run.is_proven:
+        yield f"If {guests} should keep running at that time, correct the cron job on {run.node} that runs `{run.command}`"
+    else:
+        yield f"Check whether the cron job `{run.command}` on {run.node} stops {guests}, and whether its schedule is intended"
 
 
 def _spare_snapshots(lead: AssessedIncident) -> Iterator[str]:

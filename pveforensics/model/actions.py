@@ -10,17 +10,19 @@ from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.evidence import Evidence
 from pveforensics.timebase import MINUTE, Instant
 
-_SHUTDOWN_TIMEOUT_US = 3 * MINUTE
-"""By default, a node that shuts down waits this long for each guest."""
+SHUTDOWN_TIMEOUT_US = 3 * MINUTE
+"""By default, Proxmox VE waits this long for a guest to shut down."""
 
 HA = "HA"
 SCHEDULER = "a scheduled job"
 CRON_JOB = "a cron job"
 TIMER = "a systemd timer"
 HOOK_SCRIPT = "a hook script"
+LOCAL_COMMAND = "a local command"
+"""A tool that ran while nobody was logged in, and whose caller is not shown."""
 START_AT_BOOT = "Start at boot"
 SYSTEMD = "systemd"
-JOBS = frozenset({SCHEDULER, CRON_JOB, TIMER, HOOK_SCRIPT})
+JOBS = frozenset({SCHEDULER, CRON_JOB, TIMER, HOOK_SCRIPT, LOCAL_COMMAND})
 AUTOMATIC_ACTORS = JOBS | {HA, START_AT_BOOT, SYSTEMD}
 
 
@@ -205,7 +207,7 @@ class Action(Struct, frozen=True):
     def is_overdue_shutdown(self) -> bool:
         """Whether a guest went down only long after it was asked to, so that the time is just that of the request."""
         is_shutdown = self.verb is Verb.SHUT_DOWN and bool(self.guest) and self.has_succeeded is True
-        return is_shutdown and self.last_us - self.at.us > _SHUTDOWN_TIMEOUT_US
+        return is_shutdown and self.last_us - self.at.us > SHUTDOWN_TIMEOUT_US
 
     @property
     def is_unconfirmed_migration(self) -> bool:

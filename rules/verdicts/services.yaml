@@ -40,7 +40,7 @@
 - kinds: [sudo.command]
   where: {user: ceph}
   verdict: harmless
-- kinds: [sudo.command, cron.command, cron.table_changed, transient.command, storage.unmounted, filesystem.unmounted]
+- kinds: [sudo.command, cron.command, transient.command, storage.unmounted, filesystem.unmounted]
   verdict: depends
   when: It is harmless if the command was intended.
 - kinds: [ssh_password_login]

@@ -10,7 +10,7 @@ from pveforensics.history.operations.cron_scripts import find_script_before
 from pveforensics.history.operations.record import LAUNCH_US, ROOT
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model.actions import CRON_JOB, TIMER
+from pveforensics.model.actions import LOCAL_COMMAND, TIMER
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _STANDARD_UNIT = LazyPattern(
@@ -56,8 +56,8 @@ def requester_by_units(view: TimelineIndex, node: str, started: Instant, ended: 
     if logins_at(view, node, started.us, started.us):
         return "" if waiting else ROOT
     if not running:
-        # With nobody logged in and no unit of the site running, a script that cron has just started is the only caller.
-        return CRON_JOB if find_script_before(view, node, started) else ROOT
+        # The log does not show what a script of cron ran, so neither it nor an administrator is blamed.
+        return LOCAL_COMMAND if find_script_before(view, node, started) else ROOT
     # A frequent unit may also run the tool every time, so a possible coincidence clears nobody and blames nobody.
     evident = (run for run in waiting if not run.may_coincide_with(started, ended))
     return TIMER if any(has_timer(view, node, run.name) for run in evident) else ""

@@ -20,14 +20,14 @@ _CRASHES = ("unclean_boot", "kernel_crash")
 
 
 class CronRun(NamedTuple):
-    """The command or script with which cron stopped some guests."""
+    """The command or script that cron ran just before some guests were stopped."""
 
     at: Instant
     node: str
     command: str
     guests: tuple[str, ...]
-    later_edit: str
-    """The table of that job, if it has been changed since."""
+    is_proven: bool
+    """Whether the line of cron has the very command of the stop. The log does not show what a script ran."""
     evidence: Sequence[Evidence]
 
 
@@ -138,7 +138,7 @@ def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:
         return None
     guests = tuple(run.fields["guest"] for run in runs if run.evidence == first.evidence)
     node = first.subject.removeprefix("cron:")
-    return CronRun(first.start, node, first.fields["command"], guests, first.fields["later_edit"], first.evidence)
+    return CronRun(first.start, node, first.fields["command"], guests, bool(first.fields["is_proven"]), first.evidence)
 
 
 def _is_near(one: Instant | None, other: Instant | None) -> bool:

@@ -8,7 +8,7 @@ from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import KERNEL, Simulation
 
 from pveforensics.model import NarrativeTopic
-from pveforensics.model.actions import CRON_JOB
+from pveforensics.model.actions import CRON_JOB, LOCAL_COMMAND
 
 OLD_KERNEL, NEW_KERNEL = "6.8.12-4-pve", "6.14.8-2-pve"
 PVE = "alpha/etc/pve"
@@ -36,11 +36,8 @@ def say_task(cluster, node, at, kind, vmid, status="OK"):
     cluster.say(node, at + 2, "pvedaemon", f"<root@pam> end task {upid} {status}")
 
 
-def stop_after_cron(*jobs, is_logged_in=False, edit=None):
+def stop_after_cron(*jobs, is_logged_in=False):
     log = RepairLog()
-    if edit:
-        second, table = edit
-        log.say(second, f"cron[203]: (*system*{table}) RELOAD (/etc/cron.d/{table})")
     log.task(20, "qmstart", 100)
     for second, command in jobs:
         log.say(second, f"CRON[700]: (root) CMD ({command})")
@@ -82,23 +79,23 @@ def test_a_script_that_may_be_a_bystander_is_not_named(jobs, is_logged_in):
     assert not prevention(report)
 
 
-@pytest.mark.parametrize("command", ["qm shutdown 100", "/opt/site/power-save"])
-def test_the_job_that_stopped_a_guest_is_to_be_corrected(command):
+@pytest.mark.parametrize(("command", "is_check"), [("qm shutdown 100", False), ("/opt/site/power-save", True)])
+def test_a_job_is_to_be_corrected_only_if_its_line_has_the_stop(command, is_check):
     [measure] = prevention(stop_after_cron((601, command)))
     assert command in measure
+    assert measure.startswith("Check") is is_check
 
 
 @pytest.mark.parametrize(
-    ("edit", "is_named"), [((1300, "power-save"), True), ((1300, "vzdump"), False), ((300, "power-save"), False)]
+    ("command", "is_logged_in", "requester"),
+    [
+        ("qm shutdown 100", False, CRON_JOB),
+        ("/opt/site/power-save", False, LOCAL_COMMAND),
+        ("/opt/site/power-save", True, "root@pam"),
+    ],
 )
-def test_a_later_edit_of_the_table_of_that_job_is_to_be_checked(edit, is_named):
-    [measure] = prevention(stop_after_cron((601, "/opt/site/power-save.sh"), edit=edit))
-    assert ("/etc/cron.d/" in measure) is is_named
-
-
-@pytest.mark.parametrize(("is_logged_in", "requester"), [(False, CRON_JOB), (True, "root@pam")])
-def test_a_script_of_cron_stopped_a_guest_only_if_no_person_can_have(is_logged_in, requester):
-    report = stop_after_cron((601, "/opt/site/power-save"), is_logged_in=is_logged_in)
+def test_a_script_of_cron_before_a_stop_blames_neither_cron_nor_root(command, is_logged_in, requester):
+    report = stop_after_cron((601, command), is_logged_in=is_logged_in)
     assert [outage.actor for outage in report.guest_outages] == [requester]
 
 
