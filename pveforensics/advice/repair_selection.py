@@ -117,8 +117,8 @@ def merge_with_repairs(
     def comes_first(step: AdvisedStep) -> bool:
         if not step.immediate or step.purpose != Purpose.NOW or step.is_caution:
             return False
-        if step.haste == "unprotected" and step.remedy.step == "look":
-            return False  # A job cannot be seen to work again before the repair, and its check would stop the reader.
+        if step.replaces_repair:
+            return False  # What it checks may need the other repairs first, and its result would stop the reader.
         return step.haste == "overwritten" or not unrepaired.isdisjoint(step.findings)
 
     merged = (*steps[:cut], *filter(comes_first, actions), *steps[cut:], *filterfalse(comes_first, actions))

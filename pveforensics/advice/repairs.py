@@ -128,7 +128,7 @@ class RepairPlanner:
 def _with_repairs(case: Case, repairs: Sequence[Repair]) -> Case:
     """Return the case with its repairs. A check that stands alone is none, and replaces the fixes of its findings."""
     lone = [repair for repair in repairs if is_lone_check(repair.procedure, repair.stage)]
-    checks = [replace(step, repair="") for check in lone for step in as_advised_steps(check)]
+    checks = [replace(step, repair="", replaces_repair=True) for check in lone for step in as_advised_steps(check)]
     checked = {key for check in checks for key in check.findings}
     others = (step for step in case.steps if step.remedy.aim is not FixAim.RESTORE or step.main_finding not in checked)
     return replace(case, steps=(*checks, *others), repairs=tuple(each for each in repairs if each not in lone))

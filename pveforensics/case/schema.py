@@ -283,6 +283,7 @@ class AdvisedStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     immediate: bool = False
     purpose: str = ""
     repair: str = ""
+    replaces_repair: bool = False
 
 
 class RepairStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):

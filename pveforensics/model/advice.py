@@ -107,6 +107,8 @@ class AdvisedStep(Struct, frozen=True, gc=False):
     """A `Purpose`. It is empty until the steps are ordered, and in older reports."""
     repair: str = ""
     """The id of the repair from which this step was copied, if any."""
+    replaces_repair: bool = False
+    """Whether it is the check to which the gate has reduced a repair, because the failure may be over."""
 
     @property
     def is_caution(self) -> bool:
