@@ -8,10 +8,9 @@ from collections.abc import Iterable
 
 from pveforensics.findings.time_order import start_us
 from pveforensics.model import NODE_ENDING_CLASSES, Course, Finding
-from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Outage, Outages
+from pveforensics.model.outages import LEAD_UP_US, RELAPSE_US, Aspect, Capability, Outage, Outages
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
-_LEAD_UP_US = MINUTE  # The first messages about an outage precede the loss of its resource by up to this time.
 _FAILOVER_US = 3 * MINUTE  # HA may still be recovering the guests of a node this long after its return.
 _SAME_END_US = 5 * SECOND  # The nodes log one recovery up to this far apart.
 _LOSSES_OF_NODES = NODE_ENDING_CLASSES | {"quorum_loss"}
@@ -64,7 +63,7 @@ def _loss_at(outages: Outages, aspect: Aspect, name: str, at_us: int) -> Outage 
     losses = outages.losses.get(capability, ())
     begun = bisect_right(losses, at_us, key=lambda loss: loss.start_us)
     near = losses[max(0, begun - 1) : begun + 1]
-    return next((loss for loss in near if loss.start_us - _LEAD_UP_US <= at_us <= loss.end_us), None)
+    return next((loss for loss in near if loss.start_us - LEAD_UP_US <= at_us <= loss.end_us), None)
 
 
 def _origin(outages: Outages, down: Outage, finding: Finding) -> Outage | None:
@@ -72,4 +71,4 @@ def _origin(outages: Outages, down: Outage, finding: Finding) -> Outage | None:
     of_node = _loss_at(outages, Aspect.ONLINE, down.node, down.start_us)
     if of_node is not None:
         return of_node if down.start_us <= start_us(finding) <= of_node.end_us + _FAILOVER_US else None
-    return down if start_us(finding) <= down.start_us + _LEAD_UP_US else None
+    return down if start_us(finding) <= down.start_us + LEAD_UP_US else None

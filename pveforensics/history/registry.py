@@ -46,7 +46,6 @@ from pveforensics.history.jobs.failed_tasks import find_unreplicated_disks
 from pveforensics.history.network import (
     bonds,
     dead_links,
-    links,
     network_cards,
     network_episodes,
     packet_sizes,
@@ -87,6 +86,7 @@ from pveforensics.history.storage import (
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
 from pveforensics.history.storage.thin_provisioning import find_overcommitted_pools
 from pveforensics.history.storage.zfs_pools import find_use_of_imported_pools
+from pveforensics.index import links
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 

@@ -13,7 +13,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, open_span, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
-from pveforensics.history.nodes.last_period import CURRENT_US
+from pveforensics.history.nodes.last_period import CURRENT_US, SAME_TIME_US
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
@@ -28,8 +28,6 @@ from pveforensics.model.dependencies import Resource
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.outages.fold import outages_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
-
-_SAME_TIME_US = 3 * SECOND // 2
 
 _TASK_RECORDS = ("task_log", "task_list", "grepped_tasks", "clusterlog")
 
@@ -346,7 +344,7 @@ class CaseIndex:
 
     def join_lines_at(self, node: str, moment: Instant) -> tuple[Evidence, ...]:
         """Return the lines in which other nodes saw a node join at a moment."""
-        return self.lines_at(moment, (line for _, line in self.joins_of(node).around(moment, _SAME_TIME_US)))
+        return self.lines_at(moment, (line for _, line in self.joins_of(node).around(moment, SAME_TIME_US)))
 
     def _find_joins(self, node: str) -> list[tuple[Instant, Evidence]]:
         number = ""
@@ -413,11 +411,11 @@ class CaseIndex:
     def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
         """Return those lines that were written at a moment, in their given order."""
         dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
-        return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= _SAME_TIME_US)
+        return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= SAME_TIME_US)
 
     def cited_lines_at(self, moment: Instant, subject: str, state: str) -> tuple[Evidence, ...]:
         """Return the lines that were written at a moment, among those that the intervals of a subject and state cite."""
-        return tuple(dict.fromkeys(self.series(subject, state).lines.around(moment, _SAME_TIME_US)))
+        return tuple(dict.fromkeys(self.series(subject, state).lines.around(moment, SAME_TIME_US)))
 
     def time_of_node_end(self, finding: Finding) -> Instant | None:
         """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""

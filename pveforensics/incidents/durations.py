@@ -27,17 +27,9 @@ def bounded_duration(seconds: float, bound: str) -> str:
     return f"about {duration_words(seconds)}" if bound == "about" else duration_words(seconds)
 
 
-BRIEF_S = 5
-"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
-
-
 def bound_of_span(start: Instant, end: Instant) -> str:
     """Return how the time between two edges is to be read: `exact`, `at_least`, `at_most` or `about`."""
     return bound_of_edges(bound_of(start.meaning), bound_of(end.meaning))
-
-
-BRIEF_S = 5
-"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
 def bound_of_edges(start_bound: str, end_bound: str) -> str:
@@ -54,10 +46,6 @@ def bound_of_edges(start_bound: str, end_bound: str) -> str:
 def bound_so_far(start_bound: str) -> str:
     """Return the same for an outage that is ongoing. From its earliest possible start, it has lasted at most that long."""
     return "at_most" if start_bound == "earliest" else "at_least"
-
-
-BRIEF_S = 5
-"""A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 
 
 def bound_of_duration(row: ImpactRow) -> str:

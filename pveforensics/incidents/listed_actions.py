@@ -3,6 +3,7 @@
 from collections.abc import Container, Iterator, Sequence
 from itertools import chain
 
+from pveforensics.history.actions.nodes import LONGEST_BOOT_US
 from pveforensics.history.storage.storages import QUIET_US
 from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.action_results import REACTION_US, STOPS, JudgedAction, is_change, list_action, tries_again
@@ -12,7 +13,7 @@ from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import Finding
-from pveforensics.model.actions import JOBS, START_AT_BOOT, Action, Verb
+from pveforensics.model.actions import JOBS, SHUTDOWN_TIMEOUT_US, START_AT_BOOT, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import LONGEST_RETRY_US, Aspect
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
@@ -20,9 +21,6 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 _START_REPORT_US = 5 * SECOND
 """A daemon can be at work before systemd reports its start."""
 _STATUS_INTERVAL_US = 10 * SECOND
-_LONGEST_BOOT_US = 10 * MINUTE
-_SHUTDOWN_US = 3 * MINUTE
-"""This is how long a guest may take to stop by default."""
 _MOST_CHORES = 20
 _OPERATIONS = (*INTERRUPTIONS, Verb.START, Verb.RESUME, Verb.MIGRATE, Verb.MOVE, Verb.RESTORE, Verb.ROLL_BACK)
 
@@ -99,7 +97,7 @@ class ActionSelection:
     def _operations_on(self, outage: Disruption, first_us: int, last_us: int) -> Iterator[Action]:
         """Yield what people did to an affected guest since the request that took it down, which can be a job's."""
         down_us = min(first_us, outage.down_from_us or first_us)
-        for action in self._index.actions.on_resource(outage.resource, down_us - _SHUTDOWN_US, last_us):
+        for action in self._index.actions.on_resource(outage.resource, down_us - SHUTDOWN_TIMEOUT_US, last_us):
             is_operation = action.verb in _OPERATIONS or action.is_ha_request
             is_at_onset = action.verb in INTERRUPTIONS and action.last_us + ROUNDING_US >= down_us
             has_taken_down = is_at_onset and not self._view.head.is_node_end
@@ -138,7 +136,7 @@ class ActionSelection:
         is_entailed = action.is_of_system and action.verb in STOPS and action.has_succeeded is not False
         # The starts at boot are one step, which would be incomplete without the first of them.
         is_start_at_boot = action.actor == START_AT_BOOT and not is_failed_start(self._view.head)
-        is_first_sign = is_first_failure(action, self._first_sign) and not is_start_at_boot
+        is_first_sign = _is_first_failure(action, self._first_sign) and not is_start_at_boot
         is_failure = is_first_sign or self._is_main_failure(action)
         return not (is_entailed or is_failure or self._is_onset(action) or self._is_boot_after_reset(action))
 
@@ -171,7 +169,7 @@ class ActionSelection:
         if action.verb is not Verb.BOOT:
             return False
         resets = (boot for boot in self._index.actions.resets.around(action.at, MINUTE) if boot.node == action.node)
-        return any(boot.end and action.at.us - boot.end.us <= _LONGEST_BOOT_US for boot in resets)
+        return any(boot.end and action.at.us - boot.end.us <= LONGEST_BOOT_US for boot in resets)
 
     def _is_beside_guest(self, action: Action, disruption: Disruption) -> bool:
         """Return whether the boot or shutdown of a node was no attempt to bring back a guest."""
@@ -188,22 +186,22 @@ class ActionSelection:
     def _is_pause_of_node(self, shutdown: Action, outage: Disruption) -> bool:
         """Return whether a node stayed off for longer than a power cycle, and its guest did not come back with it."""
         boot = self._index.returns_of(shutdown.node).after(shutdown.at.us)
-        if boot is None or boot.us - shutdown.last_us <= _LONGEST_BOOT_US:
+        if boot is None or boot.us - shutdown.last_us <= LONGEST_BOOT_US:
             return False
         later = self._index.actions.on_resource(outage.resource, boot.us, outage.end_us)
-        return outage.end_us > boot.us + _LONGEST_BOOT_US or any(task.has_succeeded is False for task in later)
+        return outage.end_us > boot.us + LONGEST_BOOT_US or any(task.has_succeeded is False for task in later)
 
     def _start_of_response_us(self, disruption: Disruption) -> int:
         """Return the first sign. A task is dated to the second, in which an edit can have come before it."""
         sign_us = self._first_sign.us
         tasks = self._index.actions.on_resource(disruption.resource, sign_us, sign_us + ROUNDING_US)
-        return next((task.at.us for task in tasks if is_first_failure(task, self._first_sign)), sign_us)
+        return next((task.at.us for task in tasks if _is_first_failure(task, self._first_sign)), sign_us)
 
     def _onset_us(self, disruption: Disruption) -> int:
         """Return the start of a disruption, or that of the start at boot whose error dates it."""
         start = Instant(disruption.start_us)
         earlier = self._index.actions.on_resource(disruption.resource, self._first_sign.us, start.us)
-        failed = (task for task in earlier if task.actor == START_AT_BOOT and is_first_failure(task, start))
+        failed = (task for task in earlier if task.actor == START_AT_BOOT and _is_first_failure(task, start))
         return next((task.at.us for task in failed), start.us)
 
     def _out_until_us(self, disruption: Disruption) -> int:
@@ -248,7 +246,7 @@ def _is_failed_reboot_by_job(action: Action) -> bool:
 
 def _is_since(outage: Disruption, action: Action) -> bool:
     """Return whether an action was not yet over when its guest went out. A stop without a logged end can take minutes."""
-    lag_us = ROUNDING_US if action.end else _SHUTDOWN_US
+    lag_us = ROUNDING_US if action.end else SHUTDOWN_TIMEOUT_US
     return action.last_us + lag_us >= outage.start_us
 
 
@@ -273,6 +271,6 @@ def _is_same_reboot(action: Action, reboot: Finding) -> bool:
     return action.node in reboot.nodes and reboot.start is not None and abs(action.at.us - reboot.start.us) <= MINUTE
 
 
-def is_first_failure(action: Action, first_sign: Instant) -> bool:
+def _is_first_failure(action: Action, first_sign: Instant) -> bool:
     """Return whether an action failed, and was in progress at the first sign of an incident."""
     return action.has_succeeded is False and action.at.us - ROUNDING_US <= first_sign.us <= action.last_us + SECOND

@@ -168,18 +168,14 @@ def find_guest_stops_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) ->
     # These may be mistakes, and have entries of their own.
     undone = {(guest, stop.end) for stop in filter(is_undone_stop, index.case.findings) for guest in stop.guests}
     bystanders = _find_bystanders(index, ids)
-    has_chores = not all(map(_is_stop_of_corosync, shutdowns))
+    # The guests keep running if only corosync is stopped, so none has to be moved or restarted for that.
+    has_chores = not all(shutdown.is_about("service") for shutdown in shutdowns)
     for down in index.case.guest_outages:
         is_unclaimed = not down.incident and (down.guest, down.interval.end) not in undone
         is_near = all(edge and first_us <= edge.us <= last_us for edge in (down.down_from, down.down_to))
         is_chore = has_chores and is_unclaimed and is_near and down.guest not in bystanders
         if down.planned and (is_chore or not ids.isdisjoint(down.ended_by)):
             yield down
-
-
-def _is_stop_of_corosync(shutdown: Finding) -> bool:
-    """Return whether only corosync was stopped. The guests keep running, so none has to be moved or restarted for that."""
-    return any(match.first.fields.get("unit") == "corosync" for match in shutdown.facts[:1])
 
 
 def _find_bystanders(index: CaseIndex, shutdowns: set[str]) -> set[str]:

@@ -42,15 +42,13 @@ from pveforensics.model.actions import (
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.outages import Outage
 from pveforensics.model.response import ActionResult, ResponseMilestones
+from pveforensics.outages.known_problems import DATED_BY_SUCCESS
 from pveforensics.sources.task_types import look_up_task
 from pveforensics.timebase import MINUTE, Instant
-
-"""The services of a node notice a recovery within this time."""
 
 _LONGEST_UPGRADE_US = 10 * MINUTE
 
 _RESULTS = (ActionResult.UNKNOWN, ActionResult.NO_EFFECT, ActionResult.PREPARED, ActionResult.ENDED)
-_DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
 
 
 class IncidentResponse(Struct, frozen=True):
@@ -147,7 +145,7 @@ def _find_first_sign(view: IncidentView, failures: Sequence[Finding]) -> Instant
     """
     if view.head.is_node_end and view.head.start:
         failures = [failure for failure in failures if not failure.jobs]
-    dated = [(failure.rule in _DATED_BY_SUCCESS, failure.start) for failure in failures if failure.start]
+    dated = [(failure.rule in DATED_BY_SUCCESS, failure.start) for failure in failures if failure.start]
     return min(dated)[1] if dated else None
 
 

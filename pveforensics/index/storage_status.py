@@ -12,7 +12,7 @@ from pveforensics.timebase import Instant
 _CACHE_EXPIRES_S = 300
 """pmxcfs serves the last good status of a storage for this long (RRDEXPIRE in pve-cluster:src/pmxcfs/status.c)."""
 
-_POLL_S = 30
+POLL_S = 30
 """A running pvestatd has checked every storage, and has logged each one that is offline, within this time."""
 
 
@@ -23,7 +23,7 @@ def age_of_status(view: TimelineIndex, status: Snapshot) -> int:
     sent = _times_of_metrics(view, status.node)
     # On a busy node, the last report of pvestatd is copied long before the status is asked for.
     gap_s = min((math.ceil(abs(status.at.seconds_since(at))) for at in sent), default=_CACHE_EXPIRES_S)
-    return _POLL_S if gap_s <= _POLL_S else min(gap_s + _POLL_S, _CACHE_EXPIRES_S)
+    return POLL_S if gap_s <= POLL_S else min(gap_s + POLL_S, _CACHE_EXPIRES_S)
 
 
 @remembered
@@ -46,12 +46,12 @@ def trusted_status(view: TimelineIndex, status: Snapshot, row: Mapping[str, str]
     reports = _last_reports(view, node)
     reported = reports.get(storage)
     # pvestatd reports all active storages with the same time.
-    is_left_out = reported is not None and max(reports.values()).seconds_since(reported) >= _POLL_S
+    is_left_out = reported is not None and max(reports.values()).seconds_since(reported) >= POLL_S
     if is_left_out or storage in storages_that_timed_out(view, node):
         return "unknown"
     oldest = status.at.plus(-age_of_status(view, status))
     since = max(oldest, reported or oldest)
-    errors = view.events_between(node, since.us, status.at.plus(_POLL_S).us, "storage.offline", "storage.unreachable")
+    errors = view.events_between(node, since.us, status.at.plus(POLL_S).us, "storage.offline", "storage.unreachable")
     return "" if any(error.fields.get("storage") == storage for _, error in errors) else shown
 
 

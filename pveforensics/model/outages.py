@@ -36,7 +36,7 @@ SPORADIC = "sporadic"
 EMERGENCY_MODE = "emergency_mode"
 """The `condition` of a node that is down although it has booted."""
 
-_LEAD_UP_US = MINUTE
+LEAD_UP_US = MINUTE
 """The first message about an outage can precede what its observer sees by this long."""
 _LAST_MESSAGE_US = 5 * SECOND
 
@@ -446,7 +446,7 @@ class Outages(Struct, frozen=True):
         outages = self.observed.get(capability, ())
         begun = bisect_right(outages, at_us, key=lambda outage: outage.start_us)
         near = outages[max(0, begun - 1) : begun + 1]
-        fitting = (each for each in near if each.start_us - _LEAD_UP_US <= at_us <= each.until_us + _LAST_MESSAGE_US)
+        fitting = (each for each in near if each.start_us - LEAD_UP_US <= at_us <= each.until_us + _LAST_MESSAGE_US)
         return next(fitting, None)
 
     def jobs_of(self, guest: str) -> list[str]:

@@ -6,8 +6,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex
-from pveforensics.history.storage.silenced_polls import POLL_S
 from pveforensics.history.storage.storages import QUIET_US
+from pveforensics.index.storage_status import POLL_S
 from pveforensics.model import Boot, Finding, History
 from pveforensics.model.outages import (
     ANY_SIGN,

@@ -31,7 +31,7 @@ _SETTLING_US = 3 * MINUTE
 _GRAVE_HARMS = (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN, FailureHarm.OVERWRITES_DATA, FailureHarm.DAMAGES_DATA)
 _WORSE_EACH_TIME = ("hardware_error", "kernel_crash", "resource_exhaustion")
 _OPERATIONS = ("task_failure", "replication_failure", "replication_divergence")
-_DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
+DATED_BY_SUCCESS = ("job-failing-by-state", "replica-is-stale")
 _NUMBER = LazyPattern(r"[0-9a-fA-F]*\d[0-9a-fA-F]*")
 
 
@@ -372,4 +372,4 @@ def _last_sign_us(failure: Finding) -> int:
 
 def _first_error_us(failure: Finding) -> int:
     """Return by when an error had occurred. A job whose status has only its last success may run just once a day."""
-    return start_us(failure) + (DAY if failure.rule in _DATED_BY_SUCCESS else 0)
+    return start_us(failure) + (DAY if failure.rule in DATED_BY_SUCCESS else 0)

@@ -14,6 +14,7 @@ from pveforensics.history.actions.resources import CONFIGURATION, resource_on
 from pveforensics.history.actions.signals import interpret_signal
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.index.by_node import remembered
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.model.actions import CRON_JOB, Action, ActionTrace, Login, Verb
@@ -60,6 +61,13 @@ _LONGEST_COMMAND = 200
 def logged_commands(view: TimelineIndex) -> Sequence[Action]:
     """Return the commands of sudo and cron by time. Those of one line are in the order in which they run."""
     return sorted((*find_commands(view), *find_cron_commands(view)), key=lambda command: command.at.us)
+
+
+@remembered
+def commands_on(view: TimelineIndex, node: str) -> TimeSequence[Action]:
+    """Return the same commands of one node, for queries by time."""
+    own = (command for command in logged_commands(view) if command.node == node)
+    return TimeSequence(own, lambda command: command.at)
 
 
 def find_commands(view: TimelineIndex) -> Iterator[Action]:

@@ -24,7 +24,7 @@ _Dated = tuple[Instant, Event]
 _UNIT_KINDS = ("service.stopped", "service.started", "service.start_failed", "service.restarted")
 _REBOOT_KINDS = ("clean_reboot_requested", "clean_kexec_requested", "clean_reboot_target")
 _SHUTDOWN_KINDS = (*_REBOOT_KINDS, "clean_poweroff_requested", "clean_target_stopped", "clean_shutdown_target")
-_LONGEST_BOOT_US = 10 * MINUTE
+LONGEST_BOOT_US = 10 * MINUTE
 _LONGEST_RESTART_US = 90 * SECOND
 """systemd gives a unit this long to start."""
 _BEFORE_SHUTDOWN_US = 5 * SECOND
@@ -170,4 +170,4 @@ def _end_of_startup_us(view: TimelineIndex, boot: Boot) -> int:
     """Return the time until which a boot starts units. It can wait for quorum indefinitely."""
     first_us, last_us = _span_us(boot)
     reached = view.events_between(boot.node, first_us, last_us, "boot_target_multiuser")
-    return reached[0][0].us if reached else first_us + _LONGEST_BOOT_US
+    return reached[0][0].us if reached else first_us + LONGEST_BOOT_US

@@ -8,7 +8,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
 from pveforensics.timebase import MINUTE, SECOND, Instant

@@ -6,7 +6,8 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import only_name
 from pveforensics.index.by_node import first_lines, group_neighbours
-from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships, rings_by_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval, join_names
 from pveforensics.model.wording import sort_names

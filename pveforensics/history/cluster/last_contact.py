@@ -2,8 +2,9 @@
 
 from msgspec import Struct
 
-from pveforensics.history.network.links import last_link_outages
-from pveforensics.index.rings import RingMembership, leaves_by_node, rings_by_time
+from pveforensics.index.links import last_link_outages
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import leaves_by_node, rings_by_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
 from pveforensics.metrics.samples import MetricSubject

@@ -10,7 +10,8 @@ from pveforensics.history.nodes.node_life import lives_with_ends
 from pveforensics.history.nodes.states import state_at, went_down
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Cluster, Event, Interval

@@ -21,7 +21,8 @@ from pveforensics.history.nodes.boot_records import runs_by_uptime
 from pveforensics.index.by_node import last_end, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import ANNOUNCED, corosync_runs
 from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
-from pveforensics.index.rings import RingMembership, leaves_by_node, losses_by_ring, names_in, ring_memberships
+from pveforensics.index.logged_rings import RingMembership, names_in
+from pveforensics.index.rings import leaves_by_node, losses_by_ring, ring_memberships
 from pveforensics.index.row_times import newest_time, row_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex

@@ -15,7 +15,8 @@ from pveforensics.history.cluster.quorum import (
 )
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.index.by_node import group_neighbours, remembered
-from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships, rings_by_time
 from pveforensics.index.sorted_times import SortedSpans, SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Belief, Cluster, Evidence, Group, Interval, Partition

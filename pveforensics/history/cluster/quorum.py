@@ -12,7 +12,8 @@ from pveforensics.history.cluster.quorate_work import find_quorate_work
 from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
 from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
 from pveforensics.index.evidence import whole_number
-from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships
 from pveforensics.index.row_times import newest_time, row_time
 from pveforensics.index.sorted_times import SortedSpans, SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex

@@ -29,13 +29,14 @@ from collections.abc import Iterator, Mapping, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.network import links
 from pveforensics.history.network.network_outages import EpisodeEnd, sign_ends_us
 from pveforensics.history.network.network_signs import NetworkSign, Pair, node_pair
 from pveforensics.history.network.packet_sizes import find_stuck_message, probe_path_mtu
 from pveforensics.history.nodes.states import state_at
+from pveforensics.index import links
 from pveforensics.index.by_node import remembered
-from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, join_names
@@ -81,7 +82,7 @@ class _ErrorPeriod(Struct, frozen=True):
     @property
     def cuts(self) -> list[NetworkSign]:
         """The signs of the onset that show a node losing its last link to a peer."""
-        return [sign for sign in self.onset if _is_cut(sign)]
+        return [sign for sign in self.onset if sign.is_cut]
 
     @property
     def lost_pairs(self) -> set[Pair]:
@@ -150,7 +151,7 @@ def _name_fault(view: TimelineIndex, period: list[NetworkSign]) -> NetworkFault 
     None if neither happened, if no pattern matches, or if the first 45 s (the onset) show a more specific cause, such
     as a failed NIC.
     """
-    first = next((sign for sign in period if _is_cut(sign) or sign.kind == "storm"), None)
+    first = next((sign for sign in period if sign.is_cut or sign.kind == "storm"), None)
     if first is None:
         return None
     signs = [sign for sign in period if sign.at.us >= first.at.us - _SUSTAINED_US]
@@ -174,11 +175,6 @@ def _unlogged_resets(picture: _ErrorPeriod) -> tuple[NetworkSign, ...]:
     late = picture.signs[len(picture.onset) :]
     near = [sign for sign in late if expiries.any_between(sign.at.us - _RESET_US, sign.at.us + _AT_ONCE_US)]
     return tuple(sign for sign in near if all(not set(pair) <= set(view.nodes) for pair in sign.pairs))
-
-
-def _is_cut(sign: NetworkSign) -> bool:
-    """Return whether a sign shows that a node lost its last link to a peer."""
-    return sign.kind == "link" and sign.last_link
 
 
 def _signs_of_fault(picture: _ErrorPeriod, pairs: set[Pair]) -> tuple[NetworkSign, ...]:
@@ -242,7 +238,7 @@ def _packet_loss(picture: _ErrorPeriod) -> NetworkFault | None:
         return None
     (node,) = common
     own_pairs = {pair for sign in picture.signs for pair in sign.pairs if node in pair}
-    drops = [sign for sign in picture.signs if _is_cut(sign) and sign.pairs <= own_pairs]
+    drops = [sign for sign in picture.signs if sign.is_cut and sign.pairs <= own_pairs]
     brief = [sign for sign in drops if not sign.is_interrupted and _length_us(sign) <= _AT_ONCE_US]
     # Each drop is compared with every other one, so only the first 100 are examined.
     if len(brief) < max(_LEAST_DROPS, len(drops) / 2) or not _is_out_of_step(brief[:100]):

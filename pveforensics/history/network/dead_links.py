@@ -20,7 +20,8 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
     """
     signs = (sign for sign in find_network_signs(view) if sign.is_apart)
     dead_links = SpanIndex(signs, lambda sign: open_span(sign.at, sign.until))
-    last_links = SpanIndex(filter(_is_last_link, find_network_signs(view)), lambda sign: (sign.at.us, sign.at.us))
+    all_cuts = (sign for sign in find_network_signs(view) if sign.is_cut)
+    last_links = SpanIndex(all_cuts, lambda sign: (sign.at.us, sign.at.us))
     for trouble in intervals:
         if trouble.state != "network_trouble" or trouble.fields["redundancy"] != "lost" or trouble.start is None:
             continue
@@ -29,10 +30,6 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
         if cut is not None and not trouble.fields["explained_by"]:
             own = [sign for sign in dead_links.around(cut.at, _SAME_LOSS_US) if _is_of(sign, trouble.node)]
             yield from _of_isolation(view, trouble, cut, own)
-
-
-def _is_last_link(sign: NetworkSign) -> bool:
-    return sign.kind == "link" and sign.last_link
 
 
 def _is_of(sign: NetworkSign, node: str) -> bool:

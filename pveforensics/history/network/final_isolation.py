@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.network.carriers import CarrierLoss, carriers_of
-from pveforensics.history.network.links import RECONNECTED, last_link_outages, link_outages
+from pveforensics.index.links import RECONNECTED, last_link_outages, link_outages
 from pveforensics.index.rings import rings_by_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence

@@ -61,7 +61,7 @@ _RENEGOTIATION_S = 30
 _HANG_QUIET_US = 10 * MINUTE  # A NIC that hangs reports it again within minutes, until it is reset.
 _EXCERPT_GAP_US = DAY  # An excerpt may show only the first and the last message of a hang this long.
 
-_LEAST_FLAPS = 3  # Moving a cable or reconfiguring the network drops a link once or twice.
+LEAST_FLAPS = 3  # Moving a cable or reconfiguring the network drops a link once or twice.
 
 _PORT_SETUP_US = MINUTE  # With STP, a new bridge port needs half of this time before it forwards.
 
@@ -441,14 +441,14 @@ def _link_failures_without_dated_loss(view: TimelineIndex, node: str) -> list[In
         details = {"shape": "nic", "nic": dead_bonds[0].fields.get("bond", ""), "drops": "1", "times": ""}
         return [network_trouble(node, None, None, first_lines(dead_bonds, 4), **details)]
     # A single loss means nothing in a log of months, but it matters in a few lines that somebody selected.
-    least = _LEAST_FLAPS if _is_long_kernel_log(view, node) else 1
+    least = LEAST_FLAPS if _is_long_kernel_log(view, node) else 1
     # The driver's messages take precedence, because the bridge only reacts to them.
     return _flaps(view, node, LOST, least) or _failures_of_bridge_ports(view, node)
 
 
 def _failures_of_bridge_ports(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the flapping of bridge ports, or else each long interruption. Some drivers, such as virtio, log none."""
-    if flaps := _flaps(view, node, "bridge_port_down", _LEAST_FLAPS):
+    if flaps := _flaps(view, node, "bridge_port_down", LEAST_FLAPS):
         return flaps
     details = {"shape": "nic", "drops": "1", "times": "", "closed_by": ClosedBy.UP}
     returned = (loss for loss in carriers_of(view, node).losses if not loss.is_stated and loss.closed_by == ClosedBy.UP)

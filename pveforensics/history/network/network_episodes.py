@@ -17,8 +17,7 @@ from pveforensics.history.cluster.quorum import track as quorum_windows
 from pveforensics.history.network.bonds import surviving_bond
 from pveforensics.history.network.carriers import LOST, OF_BOND
 from pveforensics.history.network.connectivity import NetworkFault, count_lost_at_once, find_faults, members_before
-from pveforensics.history.network.links import ALL as ALL_LINKS
-from pveforensics.history.network.network_cards import HANGS
+from pveforensics.history.network.network_cards import HANGS, LEAST_FLAPS
 from pveforensics.history.network.network_outages import (
     find_end,
     find_lasting_loss,
@@ -28,6 +27,7 @@ from pveforensics.history.network.network_outages import (
 from pveforensics.history.network.network_signs import LOST_CARD, NetworkSign, Pair, find_network_signs
 from pveforensics.history.nodes.states import NodeCondition, corosync_at, powered_off, state_at
 from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
+from pveforensics.index.links import ALL as ALL_LINKS
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.sorted_times import SortedTimes
@@ -39,7 +39,6 @@ from pveforensics.setup.quorum_votes import logged_membership_us
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant
 
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
-_LEAST_FLAPS = 3  # Moving a cable drops a link once or twice.
 _STALL_US = 15 * SECOND  # A node that is silent for longer drops out of the membership.
 _NEAR_A_PAUSE_US = 5 * MINUTE  # Whatever starves one node of CPU time tends to recur within minutes.
 _NOTICED_S = 10  # By then a running corosync has logged that it lost its links or the token.
@@ -110,7 +109,7 @@ def _mark_recurring(troubles: list[Interval]) -> Iterator[Interval]:
         own = starts[trouble.node]
         start_us = trouble.start.us if trouble.start else 0
         occasions = bisect_left(own, start_us + DAY) - bisect_left(own, start_us - DAY)
-        yield replace(trouble, fields={**trouble.fields, "recurs": "yes"}) if occasions >= _LEAST_FLAPS else trouble
+        yield replace(trouble, fields={**trouble.fields, "recurs": "yes"}) if occasions >= LEAST_FLAPS else trouble
 
 
 def _signs_outside(faults: Iterable[NetworkFault], signs: Iterable[NetworkSign]) -> tuple[NetworkSign, ...]:
@@ -549,7 +548,7 @@ def _shape_of_episode(episode: _NetworkEpisode, flaps: int) -> str:
     """
     if episode.explained == "pause":
         return "pause"
-    if flaps >= _LEAST_FLAPS:
+    if flaps >= LEAST_FLAPS:
         return "flapping"
     if _is_churn(episode.signs):
         return "churn"

@@ -10,11 +10,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.history.cluster.membership import nodes_never_back, return_after_log_end
-from pveforensics.history.network import links
 from pveforensics.history.network.bonds import is_fault_of_bond
 from pveforensics.history.network.carriers import interface_of, is_return
 from pveforensics.history.network.final_isolation import final_isolation
 from pveforensics.history.network.network_cards import HANGS, UNBOUND, explain_lost_link
+from pveforensics.index import links
 from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.rings import losses_by_ring, orderly_leaves, ring_memberships
@@ -64,6 +64,11 @@ class NetworkSign(Struct, frozen=True):
     """`until` is when the reporter's corosync stopped, and not a recovery."""
     is_apart: bool = False
     """The link was down during an isolation, but also while another link carried the traffic."""
+
+    @property
+    def is_cut(self) -> bool:
+        """Whether it shows that a node lost its last link to a peer."""
+        return self.kind == "link" and self.last_link
 
 
 def node_pair(one: str, other: str) -> Pair:

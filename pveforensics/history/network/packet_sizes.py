@@ -8,8 +8,8 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import only_name
-from pveforensics.history.network import links
 from pveforensics.history.network.network_signs import NetworkSign
+from pveforensics.index import links
 from pveforensics.index.by_node import boot_end_after, first_lines, for_every_node, group_neighbours, last_end
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval

@@ -4,9 +4,9 @@ from collections.abc import Collection, Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.network.carriers import CarrierLoss, carriers_of
-from pveforensics.history.network.links import link_outages
 from pveforensics.history.network.network_cards import explain_lost_link
 from pveforensics.index.by_node import first_lines, group_neighbours
+from pveforensics.index.links import link_outages
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval, join_names
 from pveforensics.timebase import SECOND, Instant

@@ -34,7 +34,7 @@ _REBOOT_US = 5 * MINUTE
 """A node that was reset may need this long to rejoin. Before that, its absence does not show that it stayed down."""
 _FIRST_QUORUM_US = MINUTE
 """A corosync that has just started may need this long to find its peers."""
-_SAME_TIME_US = 3 * SECOND // 2
+SAME_TIME_US = 3 * SECOND // 2
 
 _CRASHES = (
     *FINAL_EVENTS,
@@ -192,7 +192,7 @@ class _LastEvidence:
             for peer in loss.fields.get("seen_by", "").split():
                 rings = self._cluster.events(peer, *_MEMBERSHIPS)
                 dated += [(ring.at, line) for ring in rings for line in ring.evidence[:1]]
-        lines = (line for at, line in dated if at is not None and abs(at.us - joined.us) <= _SAME_TIME_US)
+        lines = (line for at, line in dated if at is not None and abs(at.us - joined.us) <= SAME_TIME_US)
         return tuple(dict.fromkeys(lines))[:3]
 
     def _as_ended(self, last: NodePeriod) -> NodePeriod | None:

@@ -18,10 +18,11 @@ from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.history.cluster.forced_splits import ForcedSplit, forced_splits
 from pveforensics.history.cluster.membership import losses_by_span, losses_by_start, losses_of_node, unreachable_nodes
 from pveforensics.history.episodes import is_stopping
-from pveforensics.history.network.links import link_outages
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import UNREACHABLE, CorosyncRun, corosync_runs
-from pveforensics.index.rings import RingMembership, ring_memberships, rings_by_time
+from pveforensics.index.links import link_outages
+from pveforensics.index.logged_rings import RingMembership
+from pveforensics.index.rings import ring_memberships, rings_by_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner, ClosedBy, Event, Evidence, Interval
@@ -33,7 +34,7 @@ LOCK_HOLDS_US = 2 * MINUTE
 """The lock of a lost node expires after this time, and its watchdog before that."""
 _BEFORE_RING_US = MINUTE
 """The links to a dead node go down at most this long before its peers form a ring without it."""
-_SAME_RING_US = 10 * SECOND
+SAME_RING_US = 10 * SECOND
 """Both sides of a partition form their new rings within this time of each other."""
 _TREATED_AS_DOWN_US = 10 * MINUTE
 """HA may treat the guests of a failed node as down for this long, even if the node is up again by then."""
@@ -615,9 +616,9 @@ def _kept_running_while_absent(view: TimelineIndex, gone: Interval, start: Insta
     if end is None or view.starts_of_boots(gone.node).any_between(start.us - _BEFORE_RING_US, end.us):
         return False
     rings = rings_by_time(view, gone.node)
-    has_both_edges = all(rings.between(edge.us - _SAME_RING_US, edge.us + _SAME_RING_US) for edge in (start, end))
+    has_both_edges = all(rings.between(edge.us - SAME_RING_US, edge.us + SAME_RING_US) for edge in (start, end))
     # In a shorter absence, a single ring could match both edges and would prove nothing.
-    return has_both_edges and end.us - start.us > 2 * _SAME_RING_US
+    return has_both_edges and end.us - start.us > 2 * SAME_RING_US
 
 
 def _death_seen_by_peers(

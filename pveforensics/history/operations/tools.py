@@ -3,14 +3,12 @@
 from collections.abc import Iterator
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.actions.commands import logged_commands
+from pveforensics.history.actions.commands import commands_on
 from pveforensics.history.actions.logins import logins_at
 from pveforensics.history.operations.earlier_tasks import EarlierTasks
 from pveforensics.history.operations.parents import is_same_boot
 from pveforensics.history.operations.record import LAUNCH_US, GuestRequest
 from pveforensics.history.operations.site_units import has_timer
-from pveforensics.index.by_node import remembered
-from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import CRON_JOB, SCHEDULER, TIMER, Action
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
@@ -21,7 +19,7 @@ _UNITS_OF_SLEEP = {"": SECOND, "s": SECOND, "m": MINUTE, "h": HOUR, "d": DAY}
 
 def find_command(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> Action | None:
     """Return the very command that started a task. One that merely ran at that time proves nothing."""
-    recent = _commands_on(view, task.node).between(task.at.us - LAUNCH_US, task.at.us + SECOND)
+    recent = commands_on(view, task.node).between(task.at.us - LAUNCH_US, task.at.us + SECOND)
     latest_first = sorted(recent, key=lambda command: -command.at.us)
     for command in (*latest_first, *_rest_of_scripts(view, earlier, task)):
         if not starts_task(command, task) or earlier.has_carried_out(command, task.type):
@@ -64,15 +62,9 @@ def _sleep_us(command: Action) -> int:
 
 
 def _commands_after(view: TimelineIndex, command: Action) -> list[Action]:
-    simultaneous = _commands_on(view, command.node).between(command.at.us, command.at.us)
+    simultaneous = commands_on(view, command.node).between(command.at.us, command.at.us)
     script = [other for other in simultaneous if other.evidence == command.evidence]
     return script[script.index(command) + 1 :] if command in script else []
-
-
-@remembered
-def _commands_on(view: TimelineIndex, node: str) -> TimeSequence[Action]:
-    own = (command for command in logged_commands(view) if command.node == node)
-    return TimeSequence(own, lambda command: command.at)
 
 
 def origin_of_tool(view: TimelineIndex, node: str, guest: str, started: Instant) -> str:

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics.history.episodes import is_stopping
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.row_times import newest_time
-from pveforensics.index.storage_status import storages_that_timed_out
+from pveforensics.index.storage_status import POLL_S, storages_that_timed_out
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Interval
@@ -20,8 +20,6 @@ from pveforensics.setup.service_table import unit_named_by
 from pveforensics.timebase import FOREVER_US, Instant
 
 POLLER = "pvestatd"
-POLL_S = 30
-"""A running pvestatd has checked every storage within this time."""
 SLOW_ROUND_S = 120
 """On a busy node, one round of pvestatd can take this long."""
 

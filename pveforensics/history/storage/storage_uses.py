@@ -18,6 +18,7 @@ from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, Interval, join_names
+from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests, split_words
@@ -29,7 +30,6 @@ _BLOCKING_KINDS = frozenset({"nfs", "cifs", "iscsi", "multipath", "fc", "raid"})
 _MANY_FAILED_WRITES = 5
 _SAMPLED_BEFORE_S = 120
 _LAST_WRITE_S = 20  # The first samples of an outage can still count writes from before it.
-_SHUTDOWN_US = 3 * MINUTE  # This is the default timeout for the shutdown of a guest.
 _MAINTENANCE_US = 12 * HOUR  # An outage this soon after the last guest was shut down counts as maintenance.
 
 
@@ -121,7 +121,7 @@ def _server_that_was_stopped(
     addresses = {address for storage in storages for address in storage.servers}
     server = only_name({sid for address in addresses for sid in setup.guests_at(outage.node, address, start)})
     stopped_us = _off_since(shutdowns.get(server, ()), outage) if server else 0
-    if start is None or start.us - stopped_us > _SHUTDOWN_US or _server_that_was_off(view, storages, outage):
+    if start is None or start.us - stopped_us > SHUTDOWN_TIMEOUT_US or _server_that_was_off(view, storages, outage):
         return {}
     is_client = server in _users(view, [storage.id for storage in storages], outage)
     return {} if is_client else {"stopped_server": server}

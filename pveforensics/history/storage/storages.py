@@ -19,7 +19,7 @@ from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
 from pveforensics.history.storage.signs_of_use import first_use_of_pool
-from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, without_false_silence
+from pveforensics.history.storage.silenced_polls import POLLER, without_false_silence
 from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
 from pveforensics.history.storage.storage_signs import (
     BACKUP_SERVER,
@@ -36,6 +36,7 @@ from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.command_outputs import is_unmounted, mount_table
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import newest_time
+from pveforensics.index.storage_status import POLL_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import LAPSED_AT, ClosedBy, Event, Evidence, Interval, join_names

@@ -6,6 +6,7 @@ from msgspec import Struct
 
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.records import GuestRecord, overlaps
+from pveforensics.history.nodes.states import SAME_RING_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
@@ -18,7 +19,6 @@ _CONFINED_TO_NODES = _SHOW_OUTAGES.union(("resource_exhaustion", "service_failur
 _RULES_WITH_STORAGE_IDS = ("iscsi-lost", "nas-not-responding", "storage-offline")
 _SAME_FAILURE_US = 3 * MINUTE
 """The loss of a node, its reset and its fence all follow each other within this time."""
-_SAME_RING_US = 10 * SECOND
 
 
 class NodeOutage(Struct, frozen=True):
@@ -104,7 +104,7 @@ def _is_in_majority(index: CaseIndex, outage: NodeOutage) -> bool:
     """Return whether most nodes vanished at once, which is how an isolated node sees a healthy cluster."""
     if outage.is_confirmed:
         return False
-    together = find_node_outages(index, outage.start.us - _SAME_RING_US, outage.start.us + _SAME_RING_US)
+    together = find_node_outages(index, outage.start.us - SAME_RING_US, outage.start.us + SAME_RING_US)
     return 2 * len({other.node for other in together}) > index.size_at(outage.start).nodes
 
 

@@ -38,7 +38,7 @@ from pveforensics.model import (
     Incident,
     Interval,
 )
-from pveforensics.model.actions import Action
+from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US, Action
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.sources.task_types import TASK_TYPES
 from pveforensics.timebase import MINUTE, SECOND
@@ -55,8 +55,6 @@ _SAME_END_US = round(_SAME_END_S * SECOND)
 
 _RECOVERY_S = 600.0
 """The time that fence delay, lock expiry and recovery can take together."""
-_SHUTDOWN_US = 3 * MINUTE
-"""A guest that HA asks to stop may take this long to do so."""
 _SAME_START_US = 15 * MINUTE
 """An LRM starts a guest within this time after the CRM's order."""
 
@@ -358,7 +356,7 @@ def _failure_in_effect(outage: GuestOutage, naming: SpanIndex[Finding]) -> Findi
     moment = outage.first_known
     if moment is None:
         return None
-    recent = naming.touching(moment.us - _SHUTDOWN_US, moment.us)
+    recent = naming.touching(moment.us - SHUTDOWN_TIMEOUT_US, moment.us)
     by_ha = [failure for failure in recent if failure.class_ == "ha_failure"]
     affecting = []
     for failure in (*by_ha, *naming.around(moment, round(EARLY_S * SECOND))):

@@ -5,7 +5,8 @@ pvestatd logs each poll that fails. Its silence counts only if it is shown to ha
 
 from collections.abc import Iterator
 
-from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, is_disabled, is_missing_from_samples
+from pveforensics.history.storage.silenced_polls import POLLER, is_disabled, is_missing_from_samples
+from pveforensics.index.storage_status import POLL_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Evidence, cite_sample

@@ -12,8 +12,9 @@ from pveforensics.history.jobs.good_backups import find_good_backups
 from pveforensics.history.nodes.daemon_stops import daemon_stops
 from pveforensics.history.storage.named_storages import storages_mounted_by, storages_of_mount
 from pveforensics.history.storage.signs_of_use import starts_from_storage
-from pveforensics.history.storage.silenced_polls import POLL_S, POLLER, is_polled, last_possible_error
+from pveforensics.history.storage.silenced_polls import POLLER, is_polled, last_possible_error
 from pveforensics.index.sorted_times import SortedTimes
+from pveforensics.index.storage_status import POLL_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import LAPSED_AT, ClosedBy, Interval, cite_sample

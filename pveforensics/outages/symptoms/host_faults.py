@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from itertools import takewhile
 from operator import attrgetter
 
-from pveforensics.history.actions.commands import find_commands, logged_commands
+from pveforensics.history.actions.commands import commands_on, find_commands
 from pveforensics.history.actions.network_edits import (
     affects_only_host,
     detached_port,
@@ -48,7 +48,7 @@ def is_fault_of_host(view: TimelineIndex, node: str, uplink: str, start: Instant
 
 def find_cutting_command(view: TimelineIndex, node: str, lost: Instant) -> Action | None:
     """Return the command just before a loss that took the uplink from a bridge, or hid the node's own subnet."""
-    commands = _commands(view, node)
+    commands = commands_on(view, node)
     for command in reversed(commands.between(lost.us - _NOTICED_US, lost.us)):
         if _removes_uplink(view, command) or _hides_own_subnet(view, command):
             return command
@@ -84,13 +84,8 @@ def _edits_applied_by(view: TimelineIndex, reload: Action) -> Iterator[Action]:
     """Return the commands since the previous reload or boot, the latest first."""
     boot = view.boot_at(reload.node, reload.at)
     booted_us = boot.start.us if boot and boot.start else 0
-    earlier = reversed(_commands(view, reload.node).between(booted_us, reload.at.us - 1))
+    earlier = reversed(commands_on(view, reload.node).between(booted_us, reload.at.us - 1))
     return takewhile(lambda command: not reads_interfaces(command), earlier)
-
-
-@remembered
-def _commands(view: TimelineIndex, node: str) -> TimeSequence[Action]:
-    return TimeSequence((command for command in logged_commands(view) if command.node == node), _TIME)
 
 
 @remembered

@@ -8,10 +8,10 @@ from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.blocked_pmxcfs import blocked_pmxcfs
 from pveforensics.history.episodes import is_stopping
 from pveforensics.history.nodes.daemon_stops import DAEMONS, KILLS, DaemonStop, daemon_stops, killed_daemon
-from pveforensics.history.storage.silenced_polls import POLL_S
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
+from pveforensics.index.storage_status import POLL_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import times_of_completed_changes
 from pveforensics.metrics.samples import MetricSubject

@@ -1,6 +1,6 @@
 from factory import boot, isolation, quiet_start, spans, view
 
-from pveforensics.history.network import links
+from pveforensics.index import links
 
 
 def test_link_is_down_from_down_to_up():

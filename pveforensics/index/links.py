@@ -1,13 +1,14 @@
 """Tracks the outages of knet links, as logged by the node at each end."""
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
 from msgspec import Struct, field
 from msgspec.structs import replace
 
+from pveforensics.common.span_index import Span, SpanIndex, open_span
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.corosync_runs import CorosyncRun, corosync_runs
-from pveforensics.index.rings import RingMembership, ring_memberships
+from pveforensics.index.logged_rings import RingMembership, logged_rings
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
@@ -41,6 +42,8 @@ class _LinkReader(Struct):
     view: TimelineIndex
     node: str
     joins: TimeSequence[RingMembership]
+    named_links: Collection[str]
+    """The numbers of the links that went down or came up anywhere in the log."""
     down: dict[tuple[str, str], Interval] = field(default_factory=dict)
     connected: dict[str, Instant] = field(default_factory=dict)
     """When a link to each peer last came up since corosync started."""
@@ -81,7 +84,8 @@ class _LinkReader(Struct):
         """Record that a link was the last one if its peer left right after it failed. An excerpt may lack knet's line."""
         for key, outage in list(self.down.items()):
             has_just_failed = outage.start is not None and ring.at.us - outage.start.us <= _LEAVE_US
-            has_no_other_link = self.best.get(key[0], key[1]) == key[1]
+            is_in_use = self.best.get(key[0], key[1]) == key[1]
+            has_no_other_link = is_in_use and all((key[0], link) in self.down for link in self.named_links)
             if has_just_failed and has_no_other_link and self.view.resolve(key[0]) in ring.departed:
                 self._isolate(key[0])
 
@@ -169,11 +173,13 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
     The field `ended` is `up`, `stopped` (the node's own corosync stopped) or empty.
     """
-    joins = [ring for ring in ring_memberships(view, node) if ring.joined]
-    reader = _LinkReader(view, node, TimeSequence(joins, lambda ring: ring.at))
+    joins = [ring for ring in logged_rings(view, node) if ring.joined]
+    changes = view.dated_events(node, "knet_link_down", "knet_link_up")
+    named_links = {event.fields.get("link") or "0" for _, event in changes}
+    reader = _LinkReader(view, node, TimeSequence(joins, lambda ring: ring.at), named_links)
     runs = list(corosync_runs(view, node))
     messages: list[tuple[Instant, Event | RingMembership]] = [*view.dated_events(node, *KINDS)]
-    messages += ((ring.at, ring) for ring in ring_memberships(view, node))
+    messages += ((ring.at, ring) for ring in logged_rings(view, node))
     for at, message in sorted(messages, key=lambda dated: dated[0].us):
         while runs and _has_stopped_before(runs[0], at):
             reader.end_outages(reader.down, runs.pop(0).end, "stopped")
@@ -195,6 +201,18 @@ def last_link_outages(view: TimelineIndex, node: str) -> TimeSequence[Interval]:
     """Return the outages that left a node without any link to a peer."""
     outages = (outage for outage in link_outages(view, node) if outage.fields["last_link"])
     return TimeSequence(outages, lambda outage: outage.start)
+
+
+@remembered
+def isolations_of(view: TimelineIndex, node: str) -> SpanIndex[Interval]:
+    """Return the same outages by the time for which no link to their peer worked."""
+    outages = (outage for outage in link_outages(view, node) if outage.fields["last_link"])
+    return SpanIndex(outages, _span_of_isolation)
+
+
+def _span_of_isolation(outage: Interval) -> Span:
+    reconnected = outage.fields.get(RECONNECTED)
+    return open_span(outage.start, Instant(int(reconnected)) if reconnected else outage.end)
 
 
 def _has_stopped_before(run: CorosyncRun, at: Instant) -> bool:
