@@ -25,6 +25,7 @@ from . import (
     quorum,
     replica,
     running,
+    second_round,
     service,
     web,
 )
@@ -56,6 +57,7 @@ __all__ = [
     "quorum",
     "replica",
     "running",
+    "second_round",
     "service",
     "web",
 ]
