@@ -2,13 +2,14 @@
 
 import json
 import sys
+from collections import Counter
 from pathlib import Path
 
 import pytest
-from drill.batch import Assignment, BatchEntry, find_obstacles, read_batch
+from drill.batch import Assignment, BatchEntry, find_obstacles, read_batch, require_playable
 from drill.command_line import main
 from drill.conclusion import add_to_history, conclude
-from drill.errors import UnmarkedNodeError
+from drill.errors import DrillError, UnmarkedNodeError
 from drill.lab import MARKER, Lab
 from drill.logbook import EpisodeLabel, Interlude, Logbook, Plan
 from drill.probe.readings import ProbeChange
@@ -16,6 +17,7 @@ from drill.recording import record
 from drill.settings import LabSettings, fill_command, read_toml
 from drill.site import Site
 from drill.truth import TrueAction, TrueFault, Truth, read_json, write_truth
+from msgspec.structs import replace
 from support.recordings.index import recording_file
 
 HERE = Path(__file__).parent
@@ -124,7 +126,30 @@ def test_a_batch_names_scenarios_and_collects_during_half_of_them_or_none(path):
     ],
 )
 def test_a_scenario_runs_only_on_a_base_that_meets_its_needs(scenario, older_outage, count):
-    assert len(find_obstacles(BatchEntry(scenario, "any", 1, older_outage), SITE)) == count
+    assignment = Assignment("01", BatchEntry(scenario, "any", 1, older_outage), recorder=False, collects_during=False)
+    assert len(find_obstacles(assignment, SITE)) == count
+
+
+@pytest.mark.parametrize("name", ["customers-1", "customers-2"])
+def test_a_round_has_a_day_of_history_and_one_fault_in_each_episode(name):
+    assignments = read_batch(HERE / f"batches/{name}.toml")
+    assert all(each.history_h >= 24 and not each.conditions and not each.is_busy for each in assignments)
+    groups = Counter(each.entry.group for each in assignments)
+    assert groups.pop("healthy") == 5
+    assert len(groups) == 9
+    assert min(groups.values()) >= 3
+    assert sum(each.entry.plain for each in assignments) == 30
+    assert sum(each.entry.unrepaired for each in assignments) == 10
+
+
+def test_a_history_needs_a_lab_that_can_age():
+    settings = read_toml(HERE / "settings.example.toml", LabSettings)
+    settings = replace(settings, site=str(HERE / "site.example.json"))
+    entry = BatchEntry("nas-dies", "any", 1)
+    assignments = [Assignment("01", entry, recorder=False, collects_during=False, history_h=26)]
+    require_playable(assignments, settings)
+    with pytest.raises(DrillError, match="`age`"):
+        require_playable(assignments, replace(settings, commands=replace(settings.commands, age="")))
 
 
 def test_an_unknown_scenario_is_an_error(tmp_path, capsys):

@@ -36,6 +36,10 @@ class Admin:
         self.api_users = ["root@pam"] if only_root else list(lab.site.api_users)
         self.hand_over()
 
+    def log_out(self) -> None:
+        """Forget the API tickets, which expire after two hours."""
+        self._api = ApiClient(self._lab)
+
     def hand_over(self) -> None:
         """Let another administrator take over."""
         self.api_user = self._random.choice(self.api_users)

@@ -33,6 +33,8 @@ class BatchEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     """What fails after the repair, for an unrelated reason."""
     unrepaired: bool = False
     """The last bundle is collected after the false starts, and no repair follows."""
+    plain: bool = False
+    """The last bundle has only what an administrator gathers without `collect`."""
     group: str | None = None
     """Why the episode is in the batch, for figures by group."""
 
@@ -55,6 +57,12 @@ class BatchFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     aftermath_s: Seconds = 0
     """The least time from the recovery until the last collection."""
     collect_during: bool = True
+    history_h: Annotated[int, msgspec.Meta(ge=0)] = 0
+    """How long the base has been running before the episode."""
+    conditions: bool = True
+    """Whether the seeds add conditions to the scenarios."""
+    busy: bool = True
+    """Whether monitoring, chores and harmless edits surround the fault."""
 
 
 class Assignment(msgspec.Struct, frozen=True):
@@ -68,23 +76,24 @@ class Assignment(msgspec.Struct, frozen=True):
     baseline_s: int = 0
     outage_s: int = 0
     aftermath_s: int = 0
+    history_h: int = 0
+    has_conditions: bool = True
+    is_busy: bool = True
 
     @property
     def conditions(self) -> list[Condition]:
         """What the seed adds to the scenario."""
-        return _conditions_of(self.entry)
+        if not self.has_conditions:
+            return []
+        impossible = SCENARIOS[self.entry.scenario].without
+        if self.entry.unrepaired:
+            impossible += OF_A_REPAIR
+        return draw_conditions(self.entry.seed, impossible)
 
     @property
     def has_earlier_day(self) -> bool:
         """Whether something must be set up days before the fault."""
         return self.entry.firewall or "chronic" in self.conditions
-
-
-def _conditions_of(entry: BatchEntry) -> list[Condition]:
-    impossible = SCENARIOS[entry.scenario].without
-    if entry.unrepaired:
-        impossible += OF_A_REPAIR
-    return draw_conditions(entry.seed, impossible)
 
 
 def read_batch(path: Path) -> list[Assignment]:
@@ -102,6 +111,9 @@ def read_batch(path: Path) -> list[Assignment]:
             baseline_s=batch.baseline_s,
             outage_s=batch.outage_s,
             aftermath_s=batch.aftermath_s,
+            history_h=batch.history_h,
+            has_conditions=batch.conditions,
+            is_busy=batch.busy,
         )
         for number, entry in enumerate(batch.episodes, 1)
     ]
@@ -112,14 +124,17 @@ def require_playable(assignments: list[Assignment], settings: LabSettings) -> No
     obstacles = [
         f"{assignment.name}: {obstacle}"
         for assignment in assignments
-        for obstacle in find_obstacles(assignment.entry, read_site(settings, assignment.entry.base))
+        for obstacle in find_obstacles(assignment, read_site(settings, assignment.entry.base))
     ]
+    if any(assignment.history_h for assignment in assignments) and not settings.commands.age:
+        obstacles.append("A batch with `history_h` needs the command `age` in the settings of the lab.")
     if obstacles:
         raise DrillError("\n".join(obstacles))
 
 
-def find_obstacles(entry: BatchEntry, site: Site) -> list[str]:
+def find_obstacles(assignment: Assignment, site: Site) -> list[str]:
     """Return why an episode cannot run on a base."""
+    entry = assignment.entry
     scenario = SCENARIOS[entry.scenario]
     if scenario.kind == HEALTHY and site.past_failures:
         return [f"The base {entry.base} has had a failure, which would rightly lead the report."]
@@ -127,6 +142,6 @@ def find_obstacles(entry: BatchEntry, site: Site) -> list[str]:
     if scenario.kind == HEALTHY and (others or entry.unrepaired):
         return ["An episode with an unrelated or unrepaired outage is not healthy."]
     needs = (*scenario.needs, *(need for other in others for need in other.needs))
-    if "forgotten" in _conditions_of(entry):
+    if "forgotten" in assignment.conditions:
         needs += (MANUAL_GUESTS,)
     return [f"It needs {need.text}, unlike the base {entry.base}." for need in needs if not need.is_met(site)]

@@ -81,6 +81,7 @@ def conclude(
         firewall=assignment.entry.firewall,
         qdevice=site.qdevice,
         recorder=assignment.recorder,
+        plain=assignment.entry.plain,
         requested=label.requested,
         valid=not doubts,
         doubts=doubts,
@@ -96,7 +97,7 @@ def add_to_history(site: Site, logbook: Logbook, changes: Sequence[ProbeChange],
     measured = fold(changes)
     older = _past_outages(site, list(map(backdate, measured)))
     newer = map(backdate, _episode_outages(measured, logbook))
-    actions = [replace(action, at=action.at - behind_s, until=action.until - behind_s) for action in logbook.actions]
+    actions = [action.backdated(behind_s) for action in logbook.actions]
     return replace(site, past_actions=[*site.past_actions, *actions], past_outages=[*older, *newer])
 
 

@@ -20,7 +20,7 @@ class LeftUnrepaired(Exception):  # noqa: N818 - It is no error.
 def give_up(episode: Episode) -> bool:
     """Leave everything as it is, to ask for help."""
     broken = {*episode.symptoms(), *episode.probe.troubles(), *episode.logbook.still_failing()}
-    episode.logbook.require(bool(episode.symptoms()), "nothing was left to repair")
+    episode.logbook.require(bool(broken), "nothing was left to repair")
     episode.logbook.leave_broken("Nobody had repaired it by the last collection.", *broken)
     raise LeftUnrepaired
 

@@ -15,6 +15,7 @@ MARKER = "/etc/pveforensics-drill-node"
 _NO_CONNECTION = 255
 _TIMED_OUT = 124
 _LAB_COMMAND_LIMIT_S = 180
+_AGING_LIMIT_S = 900
 _BOOT_LIMIT_S = 240
 _SSH_OPTIONS = ("-o", "BatchMode=yes", "-o", "ConnectTimeout=15", "-o", "ServerAliveInterval=10")
 
@@ -42,6 +43,10 @@ class Lab:
     def set_clocks_back(self, hours: int) -> None:
         """Let all machines, which must be off, run this far behind the real time from their next boot."""
         self._operate(self.settings.commands.clock, hours=hours)
+
+    def age(self) -> None:
+        """Let the clocks of the running machines catch up with the real time, and run the jobs on the way."""
+        self._operate(self.settings.commands.age, _AGING_LIMIT_S)
 
     def reset(self, base: str) -> None:
         """Start from a fresh copy of a base, with every machine off."""
@@ -113,9 +118,9 @@ class Lab:
         client = fill_command(self.settings.ssh, instance=self._instance)
         return [*client, *_SSH_OPTIONS, f"{user}@{self.site.nodes[node]}", command]
 
-    def _operate(self, template: str, **values: object) -> None:
+    def _operate(self, template: str, limit_s: float = _LAB_COMMAND_LIMIT_S, /, **values: object) -> None:
         arguments = fill_command(template, instance=self._instance, **values)
-        outcome = run_command(arguments, _LAB_COMMAND_LIMIT_S)
+        outcome = run_command(arguments, limit_s)
         if not outcome.ok:
             raise DrillError(f"`{shlex.join(arguments)}` failed: {outcome.text}")
 

@@ -1,6 +1,7 @@
 """Plays one episode on one instance, from the reset of the lab to truth.json."""
 
 import time
+from contextlib import nullcontext
 from pathlib import Path
 
 from msgspec.structs import replace
@@ -16,6 +17,7 @@ from .episode import Episode
 from .lab import Lab
 from .logbook import log
 from .other_outages import OTHER_OUTAGES, QUIET_S
+from .plain_collecting import collect_plain
 from .probe.readings import CHANGES_FILE, write_changes
 from .probe.requests import REQUESTS_FILE, write_requests
 from .red_herrings import plan_red_herrings
@@ -46,7 +48,9 @@ def play(lab: Lab, assignment: Assignment, folder: Path) -> None:
 def _play_last_day(episode: Episode, assignment: Assignment, problems: list[ChronicProblem]) -> None:
     scenario = SCENARIOS[assignment.entry.scenario]
     episode.least_outage_s = assignment.outage_s
-    plan_red_herrings(episode, assignment.entry.seed)
+    if assignment.is_busy:
+        plan_red_herrings(episode, assignment.entry.seed)
+    episode.lab.set_clocks_back(assignment.history_h)
     episode.probe.start()
     try:
         booting.boot(episode)
@@ -54,7 +58,9 @@ def _play_last_day(episode: Episode, assignment: Assignment, problems: list[Chro
             booting.enable_recorder(episode)
         booting.start_guests(episode)
         booting.wait_until_up(episode)
-        with background_activity(episode):
+        if assignment.history_h:
+            booting.live_through_history(episode, assignment.history_h)
+        with background_activity(episode) if assignment.is_busy else nullcontext():
             _lead_up(episode, assignment, problems)
             play_scenario(
                 episode,
@@ -82,7 +88,7 @@ def _lead_up(episode: Episode, assignment: Assignment, problems: list[ChronicPro
     if kind := assignment.entry.older_kind:
         OTHER_OUTAGES[kind].play(episode)
         episode.pause(QUIET_S)
-    do_chores(episode, episode.random.randint(2, 3))
+    do_chores(episode, episode.random.randint(2, 3) if assignment.is_busy else episode.random.randint(0, 1))
     episode.logbook.doubts += missing_symptoms(episode, problems)
     if assignment.entry.firewall:
         booting.require_firewall(episode)
@@ -98,7 +104,10 @@ def _wind_down(episode: Episode, assignment: Assignment) -> None:
         OTHER_OUTAGES[kind].play(episode)
     episode.pause(15, 25)
     episode.reach("after")
-    do_chores(episode, episode.random.randint(1, 2))
+    do_chores(episode, episode.random.randint(1, 2) if assignment.is_busy else 0)
     episode.pause_until(recovered_at + assignment.aftermath_s)
     logbook.healthy_at_end = episode.wait_until(episode.is_healthy, 30) and not logbook.still_failing()
-    episode.collect("cluster")
+    if assignment.entry.plain:
+        collect_plain(episode)
+    else:
+        episode.collect("cluster")

@@ -22,6 +22,7 @@ class LabCommands(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     console: str
     stop: str
     enter: str = ""
+    age: str = ""
 
 
 class LabSettings(msgspec.Struct, frozen=True, forbid_unknown_fields=True):

@@ -77,6 +77,10 @@ class TrueAction(msgspec.Struct, frozen=True, omit_defaults=True):
     output: str | None = None
     """The error that the administrator saw."""
 
+    def backdated(self, behind_s: float) -> "TrueAction":
+        """Return the action with the times of clocks that were behind."""
+        return msgspec.structs.replace(self, at=self.at - behind_s, until=self.until - behind_s)
+
 
 class TrueFault(msgspec.Struct, frozen=True):
     """The moment and the description of the fault."""
