@@ -75,11 +75,13 @@ def list_runs(bundles, accept_file):
             yield f"{name}/{run}", [*command, bundle, "--jobs", "1"]
 
 
-def list_runs_during_faults(bundles, outcomes):
-    """Yield a further run for each report of a fault that is over. It ends the logs before the repair."""
+def list_cut_runs(bundles, outcomes):
+    """Yield further runs for each report of a fault. They begin the logs shortly before it, or end them during it."""
     for name, bundle in bundles.items():
-        if until := outcomes.get(f"{name}/report", {}).get("during"):
-            yield f"{name}/report-during", [*_ANALYZE, "--until", until, "--no-logs", bundle, "--jobs", "1"]
+        whole = outcomes.get(f"{name}/report", {})
+        for moment, option in (("before", "--since"), ("during", "--until")):
+            if time := whole.get(moment):
+                yield f"{name}/report-{moment}", [*_ANALYZE, option, time, "--no-logs", bundle, "--jobs", "1"]
 
 
 def _fingerprint(arguments):
@@ -169,11 +171,11 @@ def main():
         parser.error(f"no run matches {options.only}")
     print(f"Comparing {len(runs)} runs.", flush=True)
     old, new = run_versions((older, newer), runs)
-    runs_during_faults = dict(list_runs_during_faults(bundles, old))
-    print(f"Comparing {len(runs_during_faults)} runs during their faults.", flush=True)
-    old_during, new_during = run_versions((older, newer), runs_during_faults)
-    old |= old_during
-    new |= new_during
+    cut_runs = dict(list_cut_runs(bundles, old))
+    print(f"Comparing {len(cut_runs)} runs with --since or --until.", flush=True)
+    old_cut, new_cut = run_versions((older, newer), cut_runs)
+    old |= old_cut
+    new |= new_cut
     losses = [f"{name}: {loss}" for name in sorted(old) for loss in find_losses(old[name], new[name])]
     by_commit = tomllib.loads((HERE / "corrected.toml").read_text())
     return 1 if print_losses(losses, by_commit.get(older.name[:8], ())) else 0

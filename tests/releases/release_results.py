@@ -12,6 +12,7 @@ from datetime import datetime, timedelta
 from pathlib import Path
 
 _COUNTED_TABLES = ("impact", "downtimes", "changes", "requirements")
+_LEAD_TIME = timedelta(minutes=10)
 _KEYED_BY_ID = "evidence"
 _SEVERITIES = ("info", "low", "medium", "high", "catastrophic")
 _CUSTOM_RULES = {path.stem for path in Path(__file__).parent.glob("pack/findings/*/*.yaml")}
@@ -85,26 +86,25 @@ def list_statuses(report):
     return statuses
 
 
-def time_during_fault(report):
-    """Return the middle of the leading incident, or None if the recording does not go beyond its end."""
-    for incident in report["incidents"]:
-        if incident["id"] == report["summary"]["incident"] and incident["start"] and incident["end"]:
-            start, end = datetime.fromisoformat(incident["start"]), datetime.fromisoformat(incident["end"])
-            return (start + (end - start) / 2 + timedelta(seconds=1)).isoformat(timespec="seconds")
-    return None
+def times_to_cut(report):
+    """Return a time before the leading incident, and its middle if the recording goes beyond its end."""
+    leading = next((each for each in report["incidents"] if each["id"] == report["summary"]["incident"]), None)
+    if leading is None or not leading["start"]:
+        return {}
+    start = datetime.fromisoformat(leading["start"])
+    times = {"before": start - _LEAD_TIME}
+    if leading["end"]:
+        times["during"] = start + (datetime.fromisoformat(leading["end"]) - start) / 2 + timedelta(seconds=1)
+    return {moment: time.isoformat(timespec="seconds") for moment, time in times.items()}
 
 
 def _read_report(report, arguments):
     if "--accept" in arguments:
         return {"results": {"accepted findings": sum(bool(finding["accepted"]) for finding in report["findings"])}}
     verdicts = {"severity": highest_severity(report), "statuses": list_statuses(report)}
-    if "--until" in arguments:
+    if "--since" in arguments or "--until" in arguments:
         return verdicts | {"results": {}}
-    return verdicts | {
-        "results": count_results(report),
-        "downtimes": sum_downtimes(report),
-        "during": time_during_fault(report),
-    }
+    return verdicts | times_to_cut(report) | {"results": count_results(report), "downtimes": sum_downtimes(report)}
 
 
 def observe(arguments):

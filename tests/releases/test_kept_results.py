@@ -5,7 +5,7 @@ import json
 import shutil
 
 import pytest
-from compare_release import HERE, PACK, find_losses, list_runs_during_faults, print_losses
+from compare_release import HERE, PACK, find_losses, list_cut_runs, print_losses
 from release_results import count_results, observe, sum_downtimes
 from support.command_line import run
 from support.recordings.index import recording_path
@@ -172,10 +172,12 @@ def test_a_new_recovery_is_listed():
     assert list(find_losses(old, new)) == ["status of the report (ongoing -> recovered)"]
 
 
-def test_a_repaired_fault_is_also_rated_before_its_repair():
+def test_a_repaired_fault_is_also_rated_without_the_earlier_logs_and_before_its_repair():
     bundle = recording_path("nas-dies")
     whole = observe(["analyze", bundle, "--json", "report.json", "--no-logs", "--jobs", "1"])
-    ((_, arguments),) = list_runs_during_faults({"nas": bundle, "unselected": bundle}, {"nas/report": whole})
-    assert "2026-12-30T09:33:48" < arguments[arguments.index("--until") + 1] < "2026-12-30T09:36:02"
-    assert observe(arguments)["severity"] == "high"
+    (_, since), (_, until) = list_cut_runs({"nas": bundle, "unselected": bundle}, {"nas/report": whole})
+    assert "2026-12-30T09:20:00" < since[since.index("--since") + 1] < "2026-12-30T09:30:00"
+    assert observe(since)["statuses"]["the report"] == "recovered"
+    assert "2026-12-30T09:33:48" < until[until.index("--until") + 1] < "2026-12-30T09:36:02"
+    assert observe(until)["severity"] == "high"
     assert (whole["statuses"]["the report"], whole["statuses"]["vm:810"]) == ("recovered", "running")
