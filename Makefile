@@ -53,9 +53,9 @@ if [ -e $(EDITABLE) ]; then $(INSTALL) --no-deps --editable . && rm -f $(WHEEL);
 exit $$status
 endef
 
-# Run the short suite, which installs nothing outside of $(VENV). SUITE=rest runs the other tests, as CI does.
+# Run the short suite, which installs nothing outside of $(VENV). SUITE=all adds the other tests, as CI does.
 SUITE := short
-test: $(if $(filter rest,$(SUITE)),system $(DEV)) wheel
+test: $(if $(filter all,$(SUITE)),system $(DEV)) wheel
 	@$(call test_wheel,$(PYTEST) --suite=$(SUITE))
 
 # Run every test with all its variations. VARIATIONS=10 takes ten times as many random ones.
@@ -160,7 +160,7 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
-OLD ?= 80e6fccc
+OLD ?= 4dbee494
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 

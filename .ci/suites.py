@@ -1,7 +1,7 @@
-"""A pytest plugin that splits the tests into the short suite of `make test` and the rest.
+"""A pytest plugin that selects the short suite of `make test`.
 
 The short suite has what `short-suite.toml` requires, and every other test that `slow-tests.txt` does not list. A new
-test is therefore in it until the next measurement. Each test is in exactly one suite.
+test is therefore in it until the next measurement.
 """
 
 import tomllib
@@ -24,7 +24,7 @@ _OTHER_RECORDINGS = RECORDINGS.keys() - names_with_check("short")
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     """Add the options that select a suite."""
-    parser.addoption("--suite", choices=("short", "rest"), help="Run only the tests of `make test`, or all others.")
+    parser.addoption("--suite", choices=("short", "all"), default="all", help="`make test` runs the short one.")
     parser.addoption("--also", action="append", default=[], metavar="PATH", help="Add these tests to the short suite.")
 
 
@@ -38,17 +38,15 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Function]) -> None:
-    """Deselect the tests of the other suite."""
-    chosen = config.getoption("suite")
-    if chosen is None:
+    """Deselect the tests that the short suite lacks."""
+    if config.getoption("suite") != "short":
         return
     added = tuple(config.getoption("also"))
-    by_suite = {"short": [], "rest": []}
+    chosen, others = [], []
     for item in items:
-        is_in_short = item.nodeid.startswith(added) or is_short(item.nodeid, parameters_of(item))
-        by_suite["short" if is_in_short else "rest"].append(item)
-    items[:] = by_suite.pop(chosen)
-    (others,) = by_suite.values()
+        is_chosen = item.nodeid.startswith(added) or is_short(item.nodeid, parameters_of(item))
+        (chosen if is_chosen else others).append(item)
+    items[:] = chosen
     config.hook.pytest_deselected(items=others)
 
 

@@ -42,7 +42,7 @@ _WITHOUT_SHARED_WORK = (
 
 
 def pytest_configure(config):
-    """Create the directory of the shared cases, unless it is inherited, as in a worker and in the two suites of CI."""
+    """Create the directory of the shared cases, unless it is inherited, as in a worker."""
     if FOLDER_VARIABLE in os.environ:
         return
     folder = tempfile.TemporaryDirectory(prefix="cases-")
