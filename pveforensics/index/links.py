@@ -173,10 +173,7 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
 
     The field `ended` is `up`, `stopped` (the node's own corosync stopped) or empty.
     """
-    joins = [ring for ring in logged_rings(view, node) if ring.joined]
-    changes = view.dated_events(node, "knet_link_down", "knet_link_up")
-    named_links = {event.fields.get("link") or "0" for _, event in changes}
-    reader = _LinkReader(view, node, TimeSequence(joins, lambda ring: ring.at), named_links)
+    reader = _make_reader(view, node)
     runs = list(corosync_runs(view, node))
     messages: list[tuple[Instant, Event | RingMembership]] = [*view.dated_events(node, *KINDS)]
     messages += ((ring.at, ring) for ring in logged_rings(view, node))
@@ -194,6 +191,14 @@ def link_outages(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     stopped_at = runs[0].end if runs else None
     reader.end_outages(reader.down, stopped_at, "stopped" if stopped_at is not None else "")
     return tuple(sorted(reader.done, key=lambda outage: outage.start.us if outage.start else 0))
+
+
+def _make_reader(view: TimelineIndex, node: str) -> _LinkReader:
+    """Return a reader that knows in advance when peers joined the node, and which links its log names."""
+    joins = [ring for ring in logged_rings(view, node) if ring.joined]
+    changes = view.dated_events(node, "knet_link_down", "knet_link_up")
+    named_links = {event.fields.get("link") or "0" for _, event in changes}
+    return _LinkReader(view, node, TimeSequence(joins, lambda ring: ring.at), named_links)
 
 
 @remembered

@@ -16,6 +16,7 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_failed_units,
     find_last_rollback,
     find_network_edit,
+    find_silent_network,
     find_waits_after_start,
 )
 from pveforensics.incidents.failures import is_orderly_shutdown
@@ -342,8 +343,8 @@ def _unconfirmed_availability(index: CaseIndex, times: TimePhrases) -> Opening |
 
 def _silent_network(index: CaseIndex, times: TimePhrases) -> Opening | None:
     """Return a headline about guests that received nothing. Without a ticket, that proves neither outage nor health."""
-    silence = index.case.history.silent_network
-    if silence is None or silence.start is None or index.case.guest_story is not None:
+    silence = find_silent_network(index)
+    if silence is None or silence.start is None:
         return None
     guests, network = list_guests(silence.fields["guests"].split(), _MOST_NAMED_GUESTS), silence.fields["network"]
     doubt = Phrase(f"It is unknown whether {guests} {'were' if silence.end else 'have been'} reachable", strong=True)

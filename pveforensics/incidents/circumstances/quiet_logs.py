@@ -9,6 +9,7 @@ from pveforensics.incidents.causes.change_search import find_network_work
 from pveforensics.model import (
     Case,
     Change,
+    Interval,
 )
 from pveforensics.model.actions import Action
 from pveforensics.setup.versions.settings import HOSTS, INTERFACES
@@ -69,3 +70,8 @@ def find_waits_after_start(index: CaseIndex, node: str) -> Iterator[int]:
         seconds = round(end.seconds_since(start))
         if (first, second) == ("startup", "wait_for_quorum") and _SHORTEST_WAIT_S <= seconds <= _LONGEST_WAIT_S:
             yield seconds
+
+
+def find_silent_network(index: CaseIndex) -> Interval | None:
+    """Return when the guests of one network received nothing, unless the report is about a single guest."""
+    return index.case.history.silent_network if index.case.guest_story is None else None
