@@ -429,10 +429,6 @@ class ReportContent:
         summary = self.summaries.get(incident)
         return summary is not None and summary.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 
-    def is_planned_work(self, incident: str) -> bool:
-        """Return whether the stops of an incident may be called planned. Any other stop was merely requested."""
-        return not self.is_failure(incident) and not self.may_be_mistake(incident)
-
     @property
     def other_outages(self) -> list[schema.IncidentSummary]:
         """Return the outages other than the leading incident."""

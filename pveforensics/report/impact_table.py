@@ -107,13 +107,13 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
 
 
 def _duration_cell(row: schema.ImpactRow) -> str:
-    """Return the duration, with a planned stop that the failure prolonged."""
+    """Return the duration, with a requested stop that the failure prolonged."""
     duration = duration_text(row)
     if not duration or row.unplanned_from is None:
         return duration or UNKNOWN
     if planned_s := _planned_s(row):
-        return f"{duration} (including a planned stop of {duration_words(planned_s)})"
-    return f"{duration} (after a planned stop)"
+        return f"{duration} (including a requested stop of {duration_words(planned_s)})"
+    return f"{duration} (after a requested stop)"
 
 
 def _effect_cell(row: schema.ImpactRow) -> str:

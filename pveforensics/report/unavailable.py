@@ -68,18 +68,17 @@ class UnavailableCells(NamedTuple):
         return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
 
 
-def write_rows(totals: Iterable[SubjectTotal], *, is_planned_work: bool = True) -> list[UnavailableCells]:
+def write_rows(totals: Iterable[SubjectTotal]) -> list[UnavailableCells]:
     """Return a row for the totals that are alike, with the guests first."""
-    intent = "planned" if is_planned_work else "requested"
     by_kind = group_by_key((total.first.kind, total) for total in totals)
     rows = []
     are_worse_unnamed = False
     for group in _group_alike(_worst_guests_first(by_kind.pop("guest", []))):
         # A name would single out a guest although others fared worse.
         are_worse_unnamed = are_worse_unnamed or len(group) > MOST_UNGROUPED
-        row = _write_row(group, intent)
+        row = _write_row(group)
         rows.append(row._replace(what=count_words(len(group), "guest")) if are_worse_unnamed else row)
-    return rows + [_write_row(group, intent) for kind in KINDS for group in _group_alike(by_kind[kind])]
+    return rows + [_write_row(group) for kind in KINDS for group in _group_alike(by_kind[kind])]
 
 
 def _worst_guests_first(totals: Sequence[SubjectTotal]) -> list[SubjectTotal]:
@@ -97,7 +96,7 @@ def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
     """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
     found: list[tuple[Hashable, dict[str, SubjectTotal]]] = []
     for total in totals:
-        manner = _describe_effect(total, ""), total.last.ongoing, total.last.condition == STILL_STOPPED
+        manner = _describe_effect(total), total.last.ongoing, total.last.condition == STILL_STOPPED
         alike = (members for other, members in found[-_MOST_PERIODS:] if other == manner and _fits(total, members))
         if members := next(alike, None):
             members[total.first.subject] = total
@@ -131,12 +130,12 @@ def _fits(total: SubjectTotal, members: Mapping[str, SubjectTotal]) -> bool:
     return are_close and (may_follow or max(starts_us) <= min(ends_us))
 
 
-def _write_row(group: _Group, intent: str) -> UnavailableCells:
+def _write_row(group: _Group) -> UnavailableCells:
     first = min((total.first for total in group), key=lambda row: row.start_us or FOREVER_US)
     last = max((total.last for total in group), key=lambda row: row.end_us)
     return UnavailableCells(
         what=name_subjects(first.kind, [total.first for total in group]),
-        effect=_describe_effect(group[0], intent),
+        effect=_describe_effect(group[0]),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
         until=_describe_end(last),
         duration=_describe_duration(group, first, last),
@@ -180,7 +179,7 @@ def _without_futile_restarts(period: Sequence[OutageRow]) -> Sequence[OutageRow]
     return [row for row in period if row.effect != "down"] if has_stayed else period
 
 
-def _describe_effect(total: SubjectTotal, intent: str) -> str:
+def _describe_effect(total: SubjectTotal) -> str:
     """Return words such as `Hung (inferred), then stopped` or `Down 3 times`."""
     first = total.first
     was_impaired = first.kind == "guest" and first.effect != "down"
@@ -194,7 +193,7 @@ def _describe_effect(total: SubjectTotal, intent: str) -> str:
     if all(row.condition == SKIPPED_AT_BOOT for row in total.rows):
         return f"{effect} (not started at boot)"
     if first.planned:
-        return f"{effect} ({intent if first.effect in ('down', 'paused') else 'expected'})"
+        return f"{effect} ({'requested' if first.effect in ('down', 'paused') else 'expected'})"
     return f"{effect} during the outage" if all(row.during_repair for row in total.rows) else effect
 
 

@@ -237,7 +237,7 @@ def _joint_duration(rows: Sequence[ImpactRow]) -> str:
 
 def _beyond_plan(rows: Sequence[ImpactRow]) -> str:
     """Return the words that account for a long planned stop, which the duration of each guest leaves out."""
-    return " beyond a planned stop" if all(row.omits_planned_stop for row in rows) else ""
+    return " beyond a requested stop" if all(row.omits_planned_stop for row in rows) else ""
 
 
 def _joint_reason(rows: Sequence[ImpactRow]) -> str:
@@ -249,23 +249,21 @@ def _joint_reason(rows: Sequence[ImpactRow]) -> str:
     return f" because {singular if len(rows) == 1 else plural}"
 
 
-def describe_planned_downtime(rows: Sequence[ImpactRow], *, may_be_mistake: bool = False) -> str:
+def describe_planned_downtime(rows: Sequence[ImpactRow]) -> str:
     """Return sentences on the guests that were stopped on request, or nothing."""
-    intent = "after a requested stop" if may_be_mistake else "as planned"
     sentences = []
     if restarted := [row for row in rows if row.end is not None]:
         duration = joint_duration(restarted)
-        sentences.append(f"{_subject(restarted)} down{f' for {duration}' if duration else ''} {intent}.")
+        sentences.append(f"{_subject(restarted)} down{f' for {duration}' if duration else ''} after a requested stop.")
     if stopped := [row for row in rows if row.end is None]:
-        intent = "on request" if may_be_mistake else "as planned"
-        sentences.append(f"{_subject(stopped)} stopped {intent}, and no restart is logged.")
+        sentences.append(f"{_subject(stopped)} stopped on request, and no restart is logged.")
     return " ".join(sentences)
 
 
 def describe_other_stops(rows: Sequence[ImpactRow]) -> Iterator[str]:
     """Yield the sentence on the guests that were down only for the planned shutdown in an incident."""
     if rows:
-        yield f"{_subject(rows)} also down{_joint_duration(rows)} because of the planned shutdown."
+        yield f"{_subject(rows)} also down{_joint_duration(rows)} because of the requested shutdown."
 
 
 def _subject(rows: Sequence[ImpactRow]) -> str:

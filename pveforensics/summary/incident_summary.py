@@ -134,11 +134,9 @@ def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:
 def _summarize_impact(incident: AssessedIncident) -> str:
     """Return the impact in a few sentences. Silence does not prove that there was none, so that takes a rating."""
     rows = incident.impact
-    if is_orderly_shutdown(incident.view.head) and incident.planned_downtimes:
+    has_only_stops = not rows and incident.rating.level is ImpactLevel.MINOR
+    if incident.planned_downtimes and (is_orderly_shutdown(incident.view.head) or has_only_stops):
         return describe_planned_downtime(incident.planned_downtimes)
-    if not rows and incident.planned_downtimes and incident.rating.level is ImpactLevel.MINOR:
-        is_shutdown = incident.view.head.class_ == "planned_shutdown"
-        return describe_planned_downtime(incident.planned_downtimes, may_be_mistake=not is_shutdown)
     sentences = describe_impact(rows)
     sentences += describe_other_stops(incident.planned_downtimes) if sentences else ()
     sentences += (*describe_unproven_effects(rows), *describe_backup_coverage(rows))

@@ -1,4 +1,4 @@
-"""Words the planned stops of guests on the last day of the logs. Somebody may have taken one for an outage."""
+"""Words the requested stops of guests on the last day of the logs. The logs show a request, and never a plan."""
 
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from pveforensics.incidents.durations import BRIEF_S
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Evidence, GuestOutage, ImpactRow, Phrase, StoryRow
-from pveforensics.model.actions import JOBS
+from pveforensics.model.actions import AUTOMATIC_ACTORS, JOBS
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant
@@ -21,9 +21,10 @@ _PURPOSES = {
     "migration": "it was migrated",
     "reboot": "it was rebooted",
     "rollback": "it was rolled back to a snapshot",
-    "stop": "it was stopped as planned",
+    "stop": "it was stopped on request",
 }
-_VERBS = {"hibernation": "hibernated", "migration": "migrated", "reboot": "rebooted", "stop": "stopped"}
+_DEEDS = {"hibernation": "hibernated it", "migration": "migrated it", "reboot": "rebooted it", "stop": "stopped it"}
+_DEEDS_OF_STOP_TASKS = {"stop": "hard-stopped it", "shutdown": "shut it down"}
 _MOST_ROWS = 8
 
 
@@ -37,6 +38,8 @@ class PlannedStop(NamedTuple):
     seconds: float
     duration: str
     evidence: tuple[Evidence, ...]
+    may_be_repair: bool
+    """Whether it is a stop or a reboot, with which people also treat a fault inside the guest."""
 
 
 def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
@@ -53,22 +56,26 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
         if row.start and row.end and row.duration_s is not None:
             guest = guest_label(row.guest, row.name)
             duration = describe_downtime(row)
+            lines = row.evidence[:1]
+            may_be_repair = outage.kind_of_stop in ("stop", "reboot") and outage.actor not in AUTOMATIC_ACTORS
             stops.append(
-                PlannedStop(guest, purpose, row.node_before, row.start, row.duration_s, duration, row.evidence[:1])
+                PlannedStop(guest, purpose, row.node_before, row.start, row.duration_s, duration, lines, may_be_repair)
             )
     return sorted(stops, key=lambda stop: -stop.seconds)
 
 
 def _describe_purpose(outage: GuestOutage) -> str:
     """Return the clause on why a single guest was stopped, or an empty string for any other downtime."""
-    return _name_script(outage) or _PURPOSES.get(outage.kind_of_stop, "")
+    return _name_requester(outage) or _PURPOSES.get(outage.kind_of_stop, "")
 
 
-def _name_script(outage: GuestOutage) -> str:
-    """Return the job or the API token that stopped a guest, as a clause. Its owner may not know of that stop."""
-    actor = outage.actor or ""
-    verb = _VERBS.get(outage.kind_of_stop)
-    return f"{actor} {verb} it" if verb and is_script(actor) else ""
+def _name_requester(outage: GuestOutage) -> str:
+    """Return the account or the job that stopped a guest and how, as a clause, or an empty string if none is known."""
+    deed = _DEEDS.get(outage.kind_of_stop)
+    if outage.kind_of_stop == "stop":
+        deed = _DEEDS_OF_STOP_TASKS.get(outage.interval.fields.get("operation", ""), deed)
+    is_proxmox = outage.actor in AUTOMATIC_ACTORS - JOBS
+    return f"{outage.actor} {deed}" if deed and outage.actor and not is_proxmox else ""
 
 
 def is_script(actor: str) -> bool:
@@ -82,16 +89,19 @@ def describe_downtime(row: ImpactRow) -> str:
 
 
 def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> list[Sentence]:
-    """Return the sentence on the longest stop, with and without a count of the others."""
+    """Return the sentence on the longest stop, with and without the remarks that follow it."""
     longest, *others = stops
     is_brief = longest.seconds < BRIEF_S
     state = "briefly down" if is_brief else "down"
     when = times.lasting(longest.start, "" if is_brief else longest.duration)
     statement = (Phrase(f" {longest.guest} was {state}"), *when, Phrase(f" because {longest.purpose}."))
-    count = Phrase(f" The logs show {count_words(len(others), 'shorter planned stop')}.")
+    explained = (*statement, Phrase(" The reason is not logged.")) if longest.may_be_repair else statement
+    count = Phrase(f" The logs show {count_words(len(others), 'shorter requested stop')}.")
     verb = "was" if len(others) == 1 else "were"
     short_count = Phrase(f" {count_words(len(others), 'other stop')} {verb} shorter.")
-    return [(*statement, count), (*statement, short_count), statement] if others else [statement]
+    if not others:
+        return [explained, statement]
+    return [(*explained, count), (*explained, short_count), (*statement, short_count), statement]
 
 
 def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:

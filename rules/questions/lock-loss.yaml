@@ -33,14 +33,14 @@ hypotheses:
     excluded_by:
       - {because: "the packets of the node arrived but could not be decrypted", state: node.key_refused, on: same, between: [end.start - 3m, end.start]}
       - {because: "corosync logged no link, token or quorum loss when the watchdog updates stopped", state: node.lock_renewal, where: {network: sound}, on: same, between: [end.start, end.start]}
-      - {because: "the node lost quorum when other nodes went down or left the cluster as planned", all: [{state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
+      - {because: "the node lost quorum when other nodes went down or left the cluster cleanly", all: [{state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
     decided_by: "the switch logs and port counters, and `ip -s link` and `ethtool -S` for the cluster NICs of all nodes"
   - name: others-down
     cause: others_down
     prior: -2.0
     for:
       - {weight: 5.0, because: "the node lost quorum when another node went down, according to that node's BMC", all: [{state: node.inquorate, on: same, between: [end.start - 3m, end.start - 30s]}, {state: node.bmc_record, where: {what: [power_lost, power_cycled, power_button, reset, os_stop, hardware, thermal]}, on: other, between: [end.start - 3m, end.start - 30s]}]}
-      - {weight: 7.0, stated: true, because: "the node lost quorum when other nodes went down or left the cluster as planned", all: [{state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
+      - {weight: 7.0, stated: true, because: "the node lost quorum when other nodes went down or left the cluster cleanly", all: [{state: node.votes_lost, where: {how: [down, planned]}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
       - {weight: 3.0, because: "one vote was already missing when the node lost contact with another node", all: [{state: node.votes_lost, where: {how: unknown, faults: several}, on: same, between: [end.start - 20s, end.start]}, {state: node.lock_renewal, where: {mechanism: [no_quorum, stalled_then_no_quorum]}, on: same, between: [end.start, end.start]}]}
       - {weight: 5.5, because: "all lost peers may have gone down together, because nothing shows that one of them kept running", state: node.network_trouble, where: {peer_may_be_down: all}, on: same, between: [end.start - 2m, end.start]}
     decided_by: "the logs of the node that went down first, and the votes of each node (`pvecm status`)"

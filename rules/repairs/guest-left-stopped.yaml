@@ -11,7 +11,7 @@ steps:
     otherwise: Leave it stopped, and skip to {next_step}.
     skip_past: start
   - role: check
-    text: Confirm that the planned work that stopped {every_guest} is complete.
+    text: Confirm that the work that stopped {every_guest} is complete.
     unless: actor
     expect: The guest should be running.
     otherwise: Leave it stopped, and skip to {next_step}.

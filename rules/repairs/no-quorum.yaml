@@ -36,7 +36,7 @@ steps:
   - role: change
     when: stopped_peers
     text: >-
-      Power on {stopped_peers}, which left the cluster in a planned stop, but not a node that was removed from the
+      Power on {stopped_peers}, which left the cluster in a requested stop, but not a node that was removed from the
       cluster. If one is running but stays disconnected, check its corosync service and its network. Quorum returns automatically.
     acts: [reconnect nodes]
     changes: [quorum]

@@ -155,12 +155,12 @@ def _describe_votes(loss: Mapping[str, str], *, is_fence: bool) -> str:
     if loss["how"] == "running" or (loss["how"] == "unknown" and not earlier):
         return ""
     if _are_all_planned_stops(loss):
-        stops = f"{list_nodes((*lost, *loss['away'].split()))} had left the cluster as planned"
+        stops = f"{list_nodes((*lost, *loss['away'].split()))} had left the cluster cleanly"
         return f"quorum was lost after {stops}" if is_fence else stops
     verb = {"down": "went down unexpectedly", "unknown": "became unreachable"}.get(loss["how"])
     if verb is None:
         is_reboot = set(lost) <= set(loss["rebooted"].split())
-        verb = f"{_was(lost)} rebooted" if is_reboot else "left the cluster as planned"
+        verb = f"{_was(lost)} rebooted" if is_reboot else "left the cluster cleanly"
     last = f"{list_nodes(lost)} {verb}"
     return f"{last} while {earlier}" if earlier else f"quorum was lost when {last}"
 
@@ -174,10 +174,10 @@ def _are_all_planned_stops(loss: Mapping[str, str]) -> bool:
 def _earlier_faults(loss: Mapping[str, str]) -> str:
     """Return a clause on the votes that were already missing, such as `pve3 was unreachable`, or an empty string.
 
-    `away` lists the nodes that had left as planned, and `absent` those that were unreachable.
+    `away` lists the nodes that had left cleanly, and `absent` those that were unreachable.
     """
     away, absent = loss["away"].split(), loss["absent"].split()
-    state = "rebooting" if set(away) <= set(loss["rebooted"].split()) else "offline as planned"
+    state = "rebooting" if set(away) <= set(loss["rebooted"].split()) else "offline after a clean stop"
     faults = [
         f"{list_nodes(away)} {_was(away)} {state}" if away else "",
         f"{list_nodes(absent)} {_was(absent)} unreachable" if absent else "",

@@ -158,7 +158,7 @@ def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> Downti
         outage, interval=down, planned=True, unplanned_from=None, incident="", stays_down="", data_age_s=None
     )
     row = row_of_outage(index, replace(stop, caused_by=next(iter(outage.ended_by), None), node_after=""))
-    return replace(row, text="Stopped as planned, until its start failed", restarted_by="")
+    return replace(row, text="Stopped on request, until its start failed", restarted_by="")
 
 
 def order_of_time(row: ImpactRow) -> tuple[bool, int]:

@@ -73,8 +73,7 @@ def _list_periods(report: ReportContent, rows: Sequence[schema.OutageRow], most:
 
 def _describe(report: ReportContent, row: OutageRow) -> StoredPeriod:
     incident = row.incident or ""
-    is_planned_work = not incident or report.is_planned_work(incident)
-    (cells,) = write_rows([sum_periods([row])], is_planned_work=is_planned_work)
+    (cells,) = write_rows([sum_periods([row])])
     # The times are local, like those of the sentence.
     at, ended = (
         report.clock.local(edge.us).isoformat(timespec="seconds") if edge else "" for edge in (row.start, row.end)

@@ -50,8 +50,7 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
         # A daemon that is still down is one that nothing uses, and its start is a follow-up.
         outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
     main_kind = _KINDS_OF_CLASSES.get(view.head.class_, "") if view.head else ""
-    tickets, is_planned_work = report.tickets_of(view.id), report.is_planned_work(view.id)
-    rows, omitted = select_rows(outages, tickets, is_planned_work=is_planned_work, main_kind=main_kind)
+    rows, omitted = select_rows(outages, report.tickets_of(view.id), main_kind=main_kind)
     return ImpactTable([_store_row(view, row) for row in rows], omitted, shows_seconds)
 
 
@@ -167,5 +166,5 @@ def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 
 def _describe_downtime(row: schema.DowntimeRow) -> str:
-    remarks = ", ".join(filter(None, (duration_text(row), "planned" if row.planned else "")))
+    remarks = ", ".join(filter(None, (duration_text(row), "requested" if row.planned else "")))
     return f"at {timestamp(row.start)} ({remarks})" if remarks else f"at {timestamp(row.start)}"

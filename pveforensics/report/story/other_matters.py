@@ -93,7 +93,7 @@ def _describe_later(report: ReportContent, clock: ReportClock, incident: schema.
     left_off = [row for row in report.rows_of(incident.incident) if row.condition == SKIPPED_AT_BOOT]
     if not left_off or incident.category != IncidentCategory.PLANNED:
         return describe_incident(clock, incident, describe_duration(report, incident))
-    title = f"A planned reboot left {list_guests(row.subject for row in left_off)} stopped"
+    title = f"A requested reboot left {list_guests(row.subject for row in left_off)} stopped"
     length = round_durations(describe_length(sum_by_subject(left_off)))
     return describe_incident(clock, replace(incident, title=title), length and f"down for {length}")
 

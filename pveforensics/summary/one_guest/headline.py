@@ -426,9 +426,9 @@ def _count_others(main: GuestOutage, outages: Sequence[GuestOutage]) -> str:
     if not others:
         return ""
     if all(outage.planned for outage in outages):
-        return f"The logs show {count_words(others, 'more planned stop')} and no unplanned downtime."
+        return f"The logs show {count_words(others, 'more requested stop')} and no other downtime."
     planned = sum(each.planned is True for each in outages)
     if planned == others and not main.planned:
-        return f"The logs also show {count_words(planned, 'planned stop')}."
-    stops = f", including {count_words(planned, 'planned stop')}" if planned else ""
+        return f"The logs also show {count_words(planned, 'requested stop')}."
+    stops = f", including {count_words(planned, 'requested stop')}" if planned else ""
     return f"It was down {len(outages)} times in these logs{stops}."

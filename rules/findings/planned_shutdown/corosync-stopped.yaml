@@ -6,7 +6,7 @@ headline:
   says: "left the cluster[[ {planned.fields.ended}]][[ {reset.fields.manner}]][[ when it was {outside.fields.state}]]"
   reason: "corosync was stopped[[ on {elsewhere}]]"
 phrases:
-  planned.fields.ended: {clean: "in a planned corosync stop"}
+  planned.fields.ended: {clean: "in a requested corosync stop"}
   reset.fields.manner: {unclean: "because corosync was stopped"}
   outside.fields.state: {inquorate: "already without quorum"}
 course: event

@@ -6,10 +6,10 @@ headline:
   says: "{gone.fields.meanwhile}"
   reason: "the node[[ {elsewhere}]] {gone.fields.meanwhile}"
 phrases:
-  gone.fields.meanwhile: {"": "left the cluster in a planned stop", ran_on: "left the cluster in a planned corosync stop", restarted: "went through a planned reboot"}
+  gone.fields.meanwhile: {"": "left the cluster in a requested stop", ran_on: "left the cluster in a requested corosync stop", restarted: "went through a requested reboot"}
 course: event
 criticality: info
-severity_reason: "the stop was planned"
+severity_reason: "the stop was requested"
 confidence: 0.9
 check: "Planned departure from the cluster"
 component: cluster

@@ -25,14 +25,14 @@ phrases:
   end.fields.completed: {"yes": "cleanly"}
   end.fields.who: {logind: "a user or program through logind", "power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
   end.fields.trigger:
-    "": "as planned"
+    "": "on request"
     services: "after a clean stop of its services"
     undecided: "for a shutdown or a service restart"
     button: "with the power button"
     heat: "by the kernel's overheating protection"
-    updates: "as planned by automatic updates (unattended-upgrades)"
-    schedule: "as planned by a scheduled shutdown"
-    cron: "as planned by a cron job"
+    updates: "by automatic updates (unattended-upgrades)"
+    schedule: "by a scheduled shutdown"
+    cron: "by a cron job"
 course: event
 criticality: info
 severity_reason: "an orderly shutdown or reboot is not a failure in itself"

@@ -1,11 +1,11 @@
 id: shutdown-hung
 class: planned_shutdown
-title: "{node} hung during a planned shutdown"
+title: "{node} hung during a requested shutdown"
 summary: "A planned {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The last record of that boot is from {hung.start}[[, and {hung.fields.unit} had not stopped in time]]. {hung.fields.reset_by} at {hung.end}."
 headline:
-  says: "hung during a planned {hung.fields.by}"
+  says: "hung during a requested {hung.fields.by}"
   consequence: "[[The unit {hung.fields.unit} did not stop in time.]]"
-  reason: "the node[[ {elsewhere}]] hung during a planned {hung.fields.by}"
+  reason: "the node[[ {elsewhere}]] hung during a requested {hung.fields.by}"
 phrases:
   hung.fields.by: {unknown: "shutdown", poweroff: "shutdown", kexec: "reboot"}
   hung.fields.reset_by:
@@ -14,7 +14,7 @@ phrases:
     hand: "Its BMC recorded a manual reset or power cycle"
 course: event
 criticality: medium
-severity_reason: "a planned shutdown did not finish, which prolonged the downtime"
+severity_reason: "a requested shutdown did not finish, which prolonged the downtime"
 confidence: 0.9
 check: "Hang during a shutdown"
 per: node

@@ -1,16 +1,16 @@
 id: stop-announced
 class: planned_shutdown
-title: "{node} announced a planned corosync stop"
-summary: "{node} announced a planned stop of corosync[[ at {stop.start}]]. The logs do not show whether the node was also shut down."
+title: "{node} announced a requested corosync stop"
+summary: "{node} announced a requested stop of corosync[[ at {stop.start}]]. The logs do not show whether the node was also shut down."
 headline:
-  says: "announced a planned corosync stop"
-  reason: "the node[[ {elsewhere}]] announced a planned corosync stop"
+  says: "announced a requested corosync stop"
+  reason: "the node[[ {elsewhere}]] announced a requested corosync stop"
 check:
   name: "Announced corosync stops"
   fallback: true
 course: event
 criticality: info
-severity_reason: "the stop was planned"
+severity_reason: "the stop was requested"
 confidence: 0.9
 component: cluster
 per: node

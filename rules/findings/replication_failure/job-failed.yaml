@@ -1,7 +1,7 @@
 id: job-failed
 class: replication_failure
 title: "Replication job {job.fields.jobid} failed[[ on {node}]]"
-summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]].[[ The problem was detected at {job.start}.]][[ Its target {job.fields.target} had been shut down as planned.]][[ Error: “{job.fields.error}”]]"
+summary: "Replication job {job.fields.jobid} of guest {job.fields.guest} failed[[ on {node}]].[[ The problem was detected at {job.start}.]][[ Its target {job.fields.target} had been shut down on request.]][[ Error: “{job.fields.error}”]]"
 headline:
   subject: "Replication job {job.fields.jobid}[[ on {node}]]"
   says: "failed"
@@ -18,7 +18,7 @@ error: {text: "{job.fields.error}", said_by: "{job.fields.said_by}", during: rep
 criticality: medium
 severity_reason: "the replica is not updated while the job fails"
 criticality_when:
-  - {to: info, because: "the target node had been shut down as planned", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}}
+  - {to: info, because: "the target node had been shut down on request", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}}
   - {to: low, because: "the job has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes", count: {below: 4}}, on: same, between: [job.start, job.start + 365d]}}
   - {to: medium, because: "the job failed more than three times but has succeeded since", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", recovered: "yes"}, on: same, between: [job.start, job.start + 365d]}}
   - {to: high, because: "the job failed more than three times", when: {state: job.failed, where: {jobid: "{job.fields.jobid}", count: {above: 3}}, on: same}}
@@ -44,7 +44,7 @@ causes:
     cause: planned
     prior: -3.0
     for:
-      - {weight: 7.0, stated: true, because: "the target node was in a planned shutdown or reboot", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}
+      - {weight: 7.0, stated: true, because: "the target node was in a requested shutdown or reboot", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: target_stopped}, on: same, between: [job.start, job.start]}
     decided_by: "the logs of the target"
   - name: storage
     cause: storage_stall

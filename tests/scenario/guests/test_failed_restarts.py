@@ -113,7 +113,7 @@ def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_
     boot = 3 * HOUR_S
     case = case_of(failed_restart(boot, POWER_OFF))
     assert leading_impact(case)["ct:200"].omits_planned_stop
-    assert "80 s beyond a planned stop" in case.summary.impact
+    assert "80 s beyond a requested stop" in case.summary.impact
     assert [seconds_of(row) for row in case.impact] == [(boot + 20, boot + 100)]
     assert [row.duration_s for row in case.impact] == [80]
 

@@ -23,7 +23,7 @@ CAUSES = (
     Wording("did not resolve", "loopback-node-name"),
     Wording("file attributes", "backup-without-acls"),
     Wording("new disks without snapshots", "restored-guest-replica-renamed"),
-    Wording("had left the cluster as planned", "two-nodes-shut-down"),
+    Wording("had left the cluster cleanly", "two-nodes-shut-down"),
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
     Wording("for a reason that was not determined", "damaged-disk-after-power-loss"),

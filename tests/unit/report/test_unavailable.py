@@ -14,8 +14,8 @@ def outage(subject, first, last, **fields):
     return schema.OutageRow(subject=subject, start=f"2026-03-14T02:{first}.000Z", end=end, **fields)
 
 
-def table_of(outages, **intent):
-    return write_rows(sum_by_subject(restore_rows(outages)), **intent)
+def table_of(outages):
+    return write_rows(sum_by_subject(restore_rows(outages)))
 
 
 @pytest.mark.parametrize(("start", "rows"), [("10:20", 1), ("10:40", 2)])
@@ -83,8 +83,3 @@ def test_a_planned_stop_before_an_outage_is_not_added_to_it():
     outages += [outage(guest, "11:00", "20:00", duration_s=540) for guest in guests]
     rows, _ = select_rows(restore_rows(outages))
     assert [(row.subjects, row.is_planned, row.duration) for row in rows] == [(guests, False, "9 min")]
-
-
-def test_a_doubtful_stop_is_not_called_planned():
-    stops = [outage("vm:100", "10:00", "11:00", effect="down", planned=True)]
-    assert table_of(stops, is_planned_work=False)[0].effect != table_of(stops)[0].effect

@@ -142,7 +142,7 @@ def test_no_downtime_is_not_claimed_for_a_container_whose_node_went_down():
 def test_the_unplanned_downtime_leads_and_every_downtime_has_a_row():
     case = after_outage("105", downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta"))
     assert "81 s" in case.summary.headline
-    assert case.summary.headline.endswith("The logs also show 1 planned stop.")
+    assert case.summary.headline.endswith("The logs also show 1 requested stop.")
     assert [each.planned for each in case.guest_story.down] == [False, True]
     assert [row.guest for row in case.impact] == ["vm:105"] * 2
 
@@ -197,7 +197,7 @@ def test_a_time_selects_among_the_downtimes(asked, start, relation):
     stop = downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta")
     summary = story("105", FENCE, intervals=[*FENCED, *stop], options=Options(at=at(asked).iso())).summary
     assert f"went down at {start}" in summary.headline
-    assert "no unplanned" not in summary.headline
+    assert "no other downtime" not in summary.headline
     assert relation in summary.selection
 
 
@@ -294,7 +294,7 @@ def test_a_planned_reboot_does_not_hide_the_failure_that_prevents_the_start():
     stop = downtime("vm:105", 610, None, state="stopped", planned="yes")
     case = story("105", reboot, agent, intervals=stop, nodes=[rebooted("alpha")])
     assert (case.summary.status, case.summary.findings) == (Status.ONGOING, (agent.id,))
-    assert "no unplanned downtime" not in case.summary.headline
+    assert "no other downtime" not in case.summary.headline
 
 
 def test_a_crash_of_the_ha_master_that_is_over_still_explains_the_long_downtime():

@@ -24,7 +24,7 @@ def test_a_finished_maintenance_states_its_downtimes_and_is_not_unknown_because_
     summary = weeks(finding("beta", 100, 110, **TASK), reboot, intervals=stops).summary
     assert (summary.status, summary.impact_reason) == (
         "recovered",
-        "VM 101 and VM 102 were down for 1 to 2 min as planned.",
+        "VM 101 and VM 102 were down for 1 to 2 min after a requested stop.",
     )
     assert "checks" not in " ".join(fact.answer for fact in summary.facts)
 
