@@ -10,6 +10,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, index_intervals, open_span, span_of_times
 from pveforensics.history.actions.logins import logins_at, nodes_by_address
 from pveforensics.history.episodes import is_stopping
+from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.network.carriers import CarrierLoss, carriers_of
 from pveforensics.history.nodes.states import NodeCondition, state_at
 from pveforensics.index.recorded import recorded_periods
@@ -24,7 +25,12 @@ from pveforensics.outages.symptoms.network_restarts import last_restart
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.management import infer_management_network, interfaces_with_gateway, uplink_to
+from pveforensics.setup.management import (
+    infer_management_network,
+    interfaces_with_gateway,
+    management_address_on,
+    uplink_to,
+)
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 _TOGETHER_US = MINUTE
@@ -73,26 +79,34 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
 def _of_lost_carriers(
     view: TimelineIndex, reachable: Capability, states: Sequence[Interval], guests: GuestsBehindPorts
 ) -> Iterator[Observation]:
-    """Yield the periods in which the NIC that cost a node its cluster was also its only path to the gateway."""
+    """Yield the periods in which a node had no link on the only NIC through which it is managed."""
     node = reachable.node
     for trouble in (state for state in states if state.state == "network_trouble"):
         fields = trouble.fields
-        if fields.get("nic_fault") != "link" or fields["redundancy"] != "lost" or fields["explained_by"]:
+        if fields.get("nic_fault") != "link" or fields["explained_by"]:
             continue
-        if fields["bridge"] not in interfaces_with_gateway(view, node):
-            continue
+        has_lost_gateway = fields["redundancy"] == "lost" and fields["bridge"] in interfaces_with_gateway(view, node)
         for loss in carriers_of(view, node).during(*open_span(trouble.start, trouble.end)):
-            if loss.interface == fields["nic"]:
+            if loss.interface == fields["nic"] and (has_lost_gateway or _has_cut_off_management(view, node, loss)):
                 period = Interval(f"node:{node}", "cut_off", loss.start, loss.end)
                 sids = tuple(guests.fields_of(period, loss.interface).get("guests", "").split())
-                yield from _without_carrier(reachable, loss, sids)
+                yield from _without_carrier(view, reachable, loss, sids)
 
 
-def _without_carrier(reachable: Capability, loss: CarrierLoss, sids: tuple[str, ...]) -> Iterator[Observation]:
+def _has_cut_off_management(view: TimelineIndex, node: str, loss: CarrierLoss) -> bool:
+    """Return whether a lost link was the only uplink of the bridge that has the address of the node."""
+    bridges = bridges_without_uplink(view, node, loss.interface, loss.start)
+    return any(management_address_on(view, node, bridge) for bridge in bridges)
+
+
+def _without_carrier(
+    view: TimelineIndex, reachable: Capability, loss: CarrierLoss, sids: tuple[str, ...]
+) -> Iterator[Observation]:
+    is_bridge_inferred = infer_management_network(view, reachable.node) is not None
     for capability in (reachable, *(Capability(Aspect.REACHABLE, sid) for sid in sids)):
         failure = failed(capability, Effect.UNREACHABLE, loss.start, loss.end)
         failure = replace(failure, evidence=loss.evidence[:1], node=reachable.node, guests=sids)
-        yield replace(failure, is_open=loss.end is None, is_inferred=capability is not reachable)
+        yield replace(failure, is_open=loss.end is None, is_inferred=is_bridge_inferred or capability is not reachable)
         if loss.end and loss.has_returned:
             yield worked(capability, loss.end, loss.evidence[-1:])
 

@@ -107,7 +107,7 @@ def _describe_answer(logs: LogContext, match: TicketMatch) -> str:
     return {
         TicketVerdict.CONFIRMED: f"The logs confirm the reported outage of {label}.",
         TicketVerdict.SHORTER_FAILURE: f"The logs confirm only a part of the reported outage of {label}.",
-        TicketVerdict.RELATED_FAILURE: f"No outage of {label} itself was found, but this incident can be related.",
+        TicketVerdict.RELATED_FAILURE: f"The reported outage of {label} is not logged, but this incident can be related.",
         TicketVerdict.EARLIER_OUTAGE: f"No outage of {label} was found at the reported time, but an earlier one.",
         TicketVerdict.UNCONFIRMED: f"The logs neither confirm nor rule out the reported outage of {label}.",
     }[match.verdict]
