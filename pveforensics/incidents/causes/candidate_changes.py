@@ -15,6 +15,7 @@ from pveforensics.incidents.causes.prerequisites import (
     prerequisites_of_need,
     thing_of,
 )
+from pveforensics.incidents.failures import role_of_requirement
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import Change, Finding, GuestOutage, History, RequirementRow
 from pveforensics.model.actions import TRUSTED_KEYS, Action, Verb
@@ -85,7 +86,7 @@ class ChangeIndex:
         first_us = min((fault.start.us for fault in faults if fault.start), default=self._end_us)
         found = []
         for need, finding in needs:
-            found += self._touching(prerequisites_of_need(need, finding), finding, first_us)
+            found += self._behind_need(need, finding, first_us)
         for fault in (*_undiagnosed(faults, [need for need, _ in needs]), *filter(excluding_rules, findings)):
             prerequisites = prerequisites_of_fault(fault, self._history)
             if fault.start or prerequisites.need:
@@ -118,6 +119,12 @@ class ChangeIndex:
 
     def _needs_of(self, finding: Finding) -> Sequence[RequirementRow]:
         return finding.earlier.requirements if finding.earlier else self._needs.get(finding.id, ())
+
+    def _behind_need(self, need: RequirementRow, finding: Finding, failed_us: int) -> list[CandidateChange]:
+        """Return the changes behind an unmet need. If it has stopped nothing yet, only a value can point to one."""
+        touching = self._touching(prerequisites_of_need(need, finding), finding, failed_us)
+        is_forecast = role_of_requirement(finding) not in ("", "cause") and need.purpose != "reach"
+        return [candidate for candidate in touching if candidate.role is ChangeRole.CAUSE or not is_forecast]
 
     def _touching(self, prerequisites: Prerequisites, fault: Finding, failed_us: int) -> list[CandidateChange]:
         """Return the newest change that explains a failure, or else all that may have caused it."""
