@@ -172,7 +172,7 @@ def is_current_failed_start(failure: Finding, unstarted: Interval | None) -> boo
 
 
 def role_of_requirement(finding: Finding) -> str:
-    """Return `cause`, `next`, `risk` or `dormant` for the finding about an unmet requirement, or an empty string."""
+    """Return the `ObstacleRole` of the finding about an unmet requirement, such as `cause`, or an empty string."""
     return finding.facts[0].first.fields["role"] if finding.rule == REQUIREMENT_RULE and finding.facts else ""
 
 

@@ -1,7 +1,7 @@
 id: requirement-capacity
 rules: requirement-unmet
 when: need.fields.thing=cpu|memory
-unless: need.fields.role=dormant
+unless: need.fields.role=dormant|refuted
 subject: "{guest} {need.fields.option} {need.fields.resource}"
 answers: guest-start-failed
 stage: guests

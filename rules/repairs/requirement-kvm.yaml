@@ -1,7 +1,7 @@
 id: requirement-kvm
 rules: requirement-unmet
 when: need.fields.thing=kvm
-unless: [need.fields.role=dormant, need.fields.vms_run]
+unless: need.fields.role=dormant|refuted
 subject: "{need.fields.resource} on {node}"
 answers: guest-start-failed
 stage: services

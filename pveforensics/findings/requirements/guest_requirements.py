@@ -1,6 +1,7 @@
 """Reports the guests that should run and do not, and the unmet requirements of all guests."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 
 from msgspec.structs import replace
 
@@ -20,6 +21,7 @@ from pveforensics.history.changes.edits import find_edits
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Interval
@@ -31,6 +33,7 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.network_users import is_inactive_uplink
+from pveforensics.setup.dependencies.node_defects import is_in_this_boot
 from pveforensics.setup.parts import Guest, without_port
 from pveforensics.timebase import FOREVER_US, HOUR
 
@@ -42,14 +45,15 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     symptoms = {symptom.guest: symptom for symptom in finder.find_all()}
     last_errors_us = _find_last_storage_errors(intervals)
     for sid, symptom in symptoms.items():
-        obstacles = list(explain_symptom(dependencies, symptom, _own_fault(view, configuration, symptom)))
+        explanations = explain_symptom(dependencies, symptom, _own_fault(view, configuration, symptom))
+        obstacles = list(map(partial(_test_against_starts, view, finder), explanations))
         cause = next((str(found.unmet.resource) for found in obstacles if found.role is ObstacleRole.CAUSE), "")
         if symptom.kind is SymptomKind.PAUSED:
             yield _pause(view, symptom, cause)
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
             cleared = "" if cause else _why_cleared(view, configuration, symptom, last_errors_us)
             yield from _missing_start(view, symptom, cause, cleared, is_managed=finder.is_managed(sid))
-        yield from (_requirement(view, finder, configuration.guests[sid], obstacle) for obstacle in obstacles)
+        yield from (_requirement(view, configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
         if sid not in symptoms:
             yield from _without_symptom(view, finder, guest)
@@ -79,24 +83,50 @@ def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -
     role = ObstacleRole.RISK if is_needed else ObstacleRole.DORMANT
     # The volumes of a guest that is being created, moved or removed are not where its configuration says.
     if guest.lock not in ("create", "clone", "migrate", "destroyed"):
-        yield from (_requirement(view, finder, guest, Obstacle(unmet, role)) for unmet in own_unmet(dependencies, user))
+        for unmet in own_unmet(dependencies, user):
+            yield _requirement(view, guest, _test_against_starts(view, finder, Obstacle(unmet, role)))
 
 
-def _do_vms_run_without_kvm(view: TimelineIndex, finder: SymptomFinder, obstacle: Obstacle) -> bool:
-    """Return whether KVM has stopped no start, and a VM that needs it runs. The firmware is then not at fault."""
-    if obstacle.unmet.key != "kvm" or obstacle.role is ObstacleRole.CAUSE:
-        return False
-    users = dependencies_of_view(view).users_of(obstacle.unmet.resource)
-    return any(finder.is_running(user.name) for user in users if user.kind is ResourceKind.GUEST)
+def _test_against_starts(view: TimelineIndex, finder: SymptomFinder, obstacle: Obstacle) -> Obstacle:
+    """Return the obstacle as refuted if a VM has run in this boot with that hardware. A file can go at any time."""
+    unmet = obstacle.unmet
+    is_kvm = unmet.key == "kvm"
+    is_hardware = is_kvm or unmet.resource.kind in (ResourceKind.CPU, ResourceKind.MEMORY)
+    if not is_hardware or obstacle.role is ObstacleRole.DORMANT:
+        return obstacle
+    # All VMs need the same of KVM, so each one is a witness for the others.
+    users = dependencies_of_view(view).users_of(unmet.resource) if is_kvm else [unmet.user]
+    guests = [user.name for user in users]
+    start = _last_telling_start(view, obstacle, guests)
+    if start is None:
+        has_worked = is_kvm and obstacle.role is not ObstacleRole.CAUSE and any(map(finder.is_running, guests))
+    else:
+        setup = setup_of(view)
+        # A size may have been raised with an editor, which leaves no request in the logs.
+        is_known = is_kvm or setup.option(start.guest, unmet.key, start.at).is_shown
+        has_worked = start.has_succeeded and is_known and not setup.was_edited_since(start.guest, unmet.key, start.at)
+    return replace(obstacle, role=ObstacleRole.REFUTED) if has_worked else obstacle
 
 
-def _requirement(view: TimelineIndex, finder: SymptomFinder, guest: Guest, obstacle: Obstacle) -> Interval:
+def _last_telling_start(view: TimelineIndex, obstacle: Obstacle, guests: Sequence[str]) -> GuestRequest | None:
+    """Return the last start in this boot that succeeded, or that the obstacle can have stopped."""
+    unmet = obstacle.unmet
+    blamed = unmet.user.name if obstacle.role is ObstacleRole.CAUSE else ""
+    tasks = (task for sid in guests for task in requests_between(view, sid, 0, FOREVER_US) if task.type == "qmstart")
+    starts = (task for task in tasks if task.node == unmet.user.node and is_in_this_boot(view, task.node, task.at))
+    telling = (
+        task
+        for task in starts
+        if task.has_succeeded or task.guest == blamed or TaskError(task.status, ()).is_about(unmet)
+    )
+    return max(telling, key=lambda task: task.at.us, default=None)
+
+
+def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Interval:
     unmet = obstacle.unmet
     is_unapplied = _is_unapplied_bridge(view, unmet.resource)
     correction = Correction() if is_unapplied else obstacle.correction or find_correction(guest, unmet)
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
-    if _do_vms_run_without_kvm(view, finder, obstacle):
-        details["vms_run"] = "yes"
     if is_unapplied:
         details["unapplied"] = "yes"
     details["server"] = _server_of(view, unmet.resource)

@@ -37,6 +37,8 @@ class ObstacleRole(StrEnum):
     RISK = "risk"
     DORMANT = "dormant"
     """The user is a template, or is stopped and not meant to run."""
+    REFUTED = "refuted"
+    """The collected state lacks it, but a VM that needs it has run since the node booted."""
 
 
 class Obstacle(Struct, frozen=True):

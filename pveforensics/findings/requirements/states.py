@@ -91,6 +91,8 @@ def _effect_on_user(obstacle: Obstacle) -> str:
         return "no_service"
     if not blocks_start(obstacle.unmet):
         return "no_data" if obstacle.unmet.resource.kind is ResourceKind.MOUNT else "no_device"
+    if obstacle.role is ObstacleRole.REFUTED:
+        return "doubtful_start"
     return "no_start" if obstacle.role is ObstacleRole.CAUSE else "no_next_start"
 
 

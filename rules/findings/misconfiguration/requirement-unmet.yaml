@@ -103,6 +103,7 @@ phrases:
   need.fields.effect:
     no_start: cannot start
     no_next_start: will fail at the next start
+    doubtful_start: may fail at the next start
     no_device: cannot use a passthrough device
     no_data: cannot see the files of a bind mount
     no_service: cannot work as configured
@@ -120,6 +121,7 @@ criticality: medium
 severity_reason: "a guest, storage or job cannot work without it"
 criticality_when:
   - {to: info, because: "nothing that needs it is in use", when: {state: need.unmet, where: {needs: "{need.fields.needs}", user: "{need.fields.user}", role: dormant}, on: same}}
+  - {to: info, because: "a VM that needs it has run since the node booted", when: {state: need.unmet, where: {needs: "{need.fields.needs}", user: "{need.fields.user}", role: refuted}, on: same}}
   - {to: low, because: "a VM also starts without its USB device", when: {state: need.unmet, where: {needs: "{need.fields.needs}", thing: usb, purpose: reach}, on: same}}
 confidence: 0.97
 confidence_when:
