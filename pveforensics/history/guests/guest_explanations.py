@@ -23,7 +23,7 @@ from pveforensics.history.guests.missed_guests import (
     find_undone_deletion,
     is_id_reused,
 )
-from pveforensics.history.guests.starts import starts_at_boot
+from pveforensics.history.guests.starts import was_excluded_from_boot
 from pveforensics.history.operations.decide import requester_of_worker
 from pveforensics.history.operations.record import Channel, GuestRequest, TaskOutcome
 from pveforensics.history.operations.stops import stop_request_at
@@ -451,7 +451,7 @@ def _was_left_out_at_boot(view: TimelineIndex, start: GuestRequest, stopped: Ins
     boot = view.boot_at(start.node, start.at)
     if boot is None or boot.start is None or not stopped.us < boot.start.us < start.at.us - MINUTE:
         return False
-    return starts_at_boot(view, start.guest, start.node, boot.start) is False
+    return was_excluded_from_boot(view, start.guest, start.node, boot.start)
 
 
 def _why_left_off(down: Interval, setup: GuestSetup) -> str:

@@ -72,6 +72,14 @@ def starts_at_boot(view: TimelineIndex, guest: str, node: str, at: Instant | Non
     return option.value == "1" if shown is None and option.value is not None else shown
 
 
+def was_excluded_from_boot(view: TimelineIndex, guest: str, node: str, boot: Instant) -> bool:
+    """Return whether a guest was not set to start with a boot. A file without a time may have been corrected since."""
+    if starts_at_boot(view, guest, node, boot) is False:
+        return True
+    is_assumed = not setup_of(view).option(guest, "onboot", boot).is_shown
+    return is_assumed and was_passed_over_at_boot(view, guest, node, boot)
+
+
 def was_passed_over_at_boot(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:
     """Return whether a boot started other guests, and finished that task without an attempt at this one."""
     task = _start_of_all(view, node, at)
