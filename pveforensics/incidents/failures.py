@@ -9,11 +9,13 @@ from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.model import Course, Criticality, Ending, Evidence, FailureHarm, Finding, Interval
 from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.outages import Aspect
+from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
 HARMLESS_CLASSES = frozenset({"planned_shutdown", "evidence_gap", "misconfiguration", "near_miss", "guest_stopped"})
 REQUIREMENT_RULE = "requirement-unmet"
 _NEEDED_BY_WEB_INTERFACE = ("web@", "service:pveproxy@", "service:pvedaemon@", "service:pve-cluster@")
+_BACKGROUND_UNITS = units_with(ServiceRole.BACKGROUND)
 _WEB_FUNCTIONS = ("function:web_interface@", "function:remote_access@")
 
 
@@ -60,6 +62,16 @@ def is_orderly_shutdown(finding: Finding | schema.Finding) -> bool:
 def is_reboot(shutdown: Finding) -> bool:
     """Return whether a node was asked to come back at once from a shutdown."""
     return any(match.first.fields.get("outcome") == "reboot" for match in shutdown.facts)
+
+
+def is_power_off(shutdown: Finding) -> bool:
+    """Return whether a node was asked to stay off after a shutdown."""
+    return any(match.first.fields.get("outcome") == "poweroff" for match in shutdown.facts)
+
+
+def is_of_background_service(failure: Finding) -> bool:
+    """Return whether a failure is about a daemon for which neither guests nor logins wait."""
+    return failure.is_about("service") and failure.subject_name in _BACKGROUND_UNITS
 
 
 def runs_twice(failure: Finding) -> bool:

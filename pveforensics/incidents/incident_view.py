@@ -9,6 +9,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
     interrupts_web_interface,
     is_failed_start,
+    is_of_background_service,
     is_only_observed,
     is_problem,
     is_reboot,
@@ -18,6 +19,7 @@ from pveforensics.incidents.linking.links import reach_all
 from pveforensics.incidents.seriousness import Seriousness, seriousness_of
 from pveforensics.model import Course, Criticality, Ending, Finding, Incident
 from pveforensics.model.outages import Depth
+from pveforensics.setup.service_table import PROXY
 from pveforensics.timebase import DAY, MINUTE, Meaning
 
 _SIDE_EFFECTS = frozenset(
@@ -288,7 +290,7 @@ def _are_all_side_effects(index: CaseIndex, view: IncidentView, stops: Mapping[s
 def _is_quorum_given_up(index: CaseIndex, view: IncidentView) -> bool:
     """Return whether restarts alone took too many votes away, as that of one of two nodes does, and no task met that."""
     stops = [finding for finding in view.findings if finding.class_ == "planned_shutdown"]
-    if not all(map(_is_prompt_restart, stops)) or any(problem.class_ == "task_failure" for problem in view.problems):
+    if not all(map(is_prompt_restart, stops)) or any(problem.class_ == "task_failure" for problem in view.problems):
         return False
     size = index.count_nodes(view.start)
     has_spare_vote = bool(index.case.history.cluster_at(view.start).qdevice)
@@ -297,7 +299,7 @@ def _is_quorum_given_up(index: CaseIndex, view: IncidentView) -> bool:
     return size > 0 and not has_spare_vote and all(2 * len(nodes) >= size for nodes in away)
 
 
-def _is_prompt_restart(stop: Finding) -> bool:
+def is_prompt_restart(stop: Finding) -> bool:
     """Return whether a node or its corosync was right back. A watchdog would not outlast a longer stop of corosync."""
     if stop.end is None:
         return False
@@ -328,7 +330,9 @@ def is_mirror(one: Finding, other: Finding) -> bool:
     return is_same_line and not is_same_failure(one, other)
 
 
-def _precedence_as_head(problem: Finding) -> tuple[Seriousness, float, bool, int]:
+def _precedence_as_head(problem: Finding) -> tuple[Seriousness, float, bool, tuple[bool, bool], int]:
     """Return the sort key of equally deep problems. Of jobs that fail together, one may log only an exit code."""
     is_explained_job = bool(problem.jobs and problem.headline.because)
-    return seriousness_of(problem), problem.confidence, is_explained_job, -start_us(problem)
+    # Of daemons that fail together, users miss the web interface the most, and background work the least.
+    visibility = (problem.subject_name == PROXY, not is_of_background_service(problem))
+    return seriousness_of(problem), problem.confidence, is_explained_job, visibility, -start_us(problem)

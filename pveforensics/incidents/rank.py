@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.endings.outcome import as_failed_request
-from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.failures import is_orderly_shutdown, is_skipped_at_boot
 from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.standing import (
@@ -46,8 +46,11 @@ def _position_of(own: IncidentStanding, rivals: "_Rivals") -> _Position:
     lacks_date = own.is_of_unknown_age and rivals.has_dated_outage
 
     # 1. Data is in danger at any age, or something failed on the last day and is still down.
+    # A background service follows the guests and nodes that were out at that time, even after a request.
     if own.harm is IncidentHarm.DATA_AT_RISK:
         return _Position(Tier.URGENT)
+    if own.is_in_background and rivals.has_harm_to_guests_near(own):
+        return _Position(Tier.RECENT_FAILURE, after=Tier.REQUESTED)
     if own.is_still_down and not lacks_date:
         return _Position(Tier.URGENT, after=Tier.URGENT)
 
@@ -155,6 +158,21 @@ class _Rivals:
         self.is_uneventful = all(map(_yields_to_risk, standings))
         self._has_waiting_guest = any(each.holds_up_guest for each in standings)
         self._outages = SpanIndex(dated, attrgetter("span"))
+        requested = [each for each in standings if each.harm is IncidentHarm.REQUESTED and each.is_of_last_day]
+        self._requested = SpanIndex(requested, attrgetter("span"))
+
+    def has_harm_to_guests_near(self, own: IncidentStanding) -> bool:
+        """Return whether guests or a node were out within an hour of a new failure. A power-off counts once that is over."""
+        if not (own.is_recent_outage or own.is_recent_failure):
+            return False
+        first_us, last_us = own.span
+        period = (first_us - HOUR, last_us + HOUR)
+        if any(outage.has_lost_something_vital for outage in self._outages.touching(*period)):
+            return True
+        stops = [work.incident for work in self._requested.touching(*period)]
+        if any(is_skipped_at_boot(stop.view.head) for stop in stops):
+            return True
+        return own.incident.status is Status.RECOVERED and any(stop.has_powered_off_guests for stop in stops)
 
     def has_wider_outage_near(self, own: IncidentStanding) -> bool:
         """Return whether a failure is over, and an outage within an hour of it took more away."""

@@ -6,6 +6,7 @@ from collections.abc import Collection, Iterable, Sequence
 from msgspec import Struct
 
 from pveforensics.findings.subjects import aspects_of
+from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import CommonPart
@@ -21,6 +22,7 @@ from pveforensics.incidents.failures import (
     is_lasting_stop,
     is_only_ticket,
     is_orderly_shutdown,
+    is_power_off,
     is_risk,
     is_undone_stop,
     quoted_reason,
@@ -290,6 +292,13 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def is_routine_work(self) -> bool:
         """Whether it is an orderly round of shutdowns or an undone stop."""
         return self.is_undone_stop or is_orderly_shutdown(self.view.head)
+
+    @property
+    def has_powered_off_guests(self) -> bool:
+        """Whether it is the power-off of a node whose guests stayed down for as long as it was off."""
+        shutdown = self.view.head
+        waiting = (row.end is None or row.end.us >= end_us(shutdown) for row in self.planned_downtimes)
+        return is_power_off(shutdown) and any(waiting)
 
     @property
     def is_led_by_later_fault(self) -> bool:

@@ -10,7 +10,14 @@ from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, has_held_up_guest, is_failed_start, is_failure, is_reboot
+from pveforensics.incidents.failures import (
+    failure_time,
+    has_held_up_guest,
+    is_failed_start,
+    is_failure,
+    is_power_off,
+    is_reboot,
+)
 from pveforensics.incidents.impact.downtime import RESTART_US, has_dated_stop
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.model import Course, Finding, GuestOutage
@@ -61,7 +68,7 @@ class RequestedStops:
         """Return a finding, which no longer calls a reboot planned if that was a step of a repair."""
         if finding.rule != "orderly-shutdown" or self._failure_before_reboot(finding) is None:
             return finding
-        clause = "restarted during the outage"
+        clause = f"{'powered off' if is_power_off(finding) else 'restarted'} during the outage"
         headline = replace(
             finding.headline, says=f"was {clause}", many=f"were {clause}", reason=f"the node was {clause}"
         )

@@ -18,6 +18,7 @@ from pveforensics.incidents.failures import (
     interrupts_web_interface,
     is_current_failed_start,
     is_failed_start,
+    is_of_background_service,
     is_orderly_shutdown,
     runs_twice,
 )
@@ -146,6 +147,17 @@ class IncidentStanding(Struct, frozen=True, eq=False):
         return not (self.incident.has_failed or self.is_long)
 
     @property
+    def is_in_background(self) -> bool:
+        """Whether nothing failed in it but daemons that do background work, and no guest was affected."""
+        is_harmless = not (self.incident.impact or self.has_lost_something_vital)
+        return is_harmless and all(map(is_of_background_service, self.incident.view.problems))
+
+    @property
+    def has_lost_something_vital(self) -> bool:
+        """Whether a guest, a node or quorum was out."""
+        return not _kinds_of(_rows_of_losses(self.incident)).isdisjoint(_VITAL)
+
+    @property
     def is_serious_risk(self) -> bool:
         """Whether it is a risk of high severity."""
         return self.harm is IncidentHarm.RISK and self.incident.view.head.criticality.rank >= Criticality.HIGH.rank
@@ -165,7 +177,7 @@ class IncidentStanding(Struct, frozen=True, eq=False):
         if not self.incident.is_outage:
             return False
         if not other.incident.is_outage and _kinds_of(others).isdisjoint((*_VITAL, "web")):
-            return not _kinds_of(rows).isdisjoint(_VITAL)
+            return self.has_lost_something_vital
         if not _is_of_one_guest(others) or other.incident.view.depth is Depth.DATA:
             return False
         if _kinds_of(rows).isdisjoint(_VITAL):

@@ -40,6 +40,7 @@ class ServiceRole(StrEnum):
     HA = "ha"
     PERL = "perl"
     REPORTS = "reports"  # It only reports on storages and guests, so its errors are signs of their failure.
+    BACKGROUND = "background"  # Neither guests nor logins wait for it.
     STARTS_GUESTS = "starts_guests"  # Guests may not be started while it is down.
 
 

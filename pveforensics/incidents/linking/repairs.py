@@ -7,7 +7,14 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, span_of_times
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.records import GuestRecord, guest_records
-from pveforensics.incidents.failures import is_failed_start, is_failure, is_orderly_shutdown, runs_twice
+from pveforensics.incidents.failures import (
+    is_failed_start,
+    is_failure,
+    is_of_background_service,
+    is_orderly_shutdown,
+    is_power_off,
+    runs_twice,
+)
 from pveforensics.incidents.linking.links import reach
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import Course, Ending, Finding, History, Link
@@ -103,6 +110,8 @@ class OpenFailures:
 
     def _may_have_prompted(self, failure: Finding, attempt: Finding) -> bool:
         """Return whether work was about a failure. It was not if the failure was days old and then stayed for days."""
+        if is_power_off(attempt) and is_of_background_service(failure):
+            return False  # Nobody powers off a node to restart such a daemon.
         first_us, last_us = self._spans[failure.id]
         at_us = start_us(attempt)
         is_tolerated = at_us - first_us > DAY and last_us - at_us > DAY
