@@ -2,12 +2,14 @@
 
 from collections.abc import Iterator, Sequence
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
     is_failed_start,
+    is_power_off,
     nodes_of,
     role_of_requirement,
 )
@@ -48,6 +50,7 @@ from pveforensics.summary.impact import (
 )
 from pveforensics.summary.quotes import quote_log
 from pveforensics.summary.total_words import describe_guests
+from pveforensics.timebase import MINUTE
 
 
 def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
@@ -125,6 +128,8 @@ def _name_reboot(incident: AssessedIncident) -> str:
     """Return the words for the reboot that alone took the guests of an incident down, or an empty string."""
     if not incident.has_only_rebooted_guests:
         return ""
+    if any(map(is_power_off, incident.view.shutdowns_during_repair)):
+        return "a node shutdown"
     return "the second of two node reboots" if incident.is_second_reboot_a_repair else "a node reboot"
 
 
@@ -140,6 +145,7 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _failed_start(logs, view)
     yield from _ha_failure(logs, incident)
     yield from _sibling_daemons(view)
+    yield from _daemons_stopped_with(view)
     yield from _sibling_jobs(view)
     if not repeats:
         yield from downtime_in_brief(incident)
@@ -286,6 +292,18 @@ def _sibling_daemons(view: IncidentView) -> Iterator[HeadlinePart]:
     names = {other.subject: other.headline.subject for other in others if daemon_family(other) == family}
     if names:
         yield remark(f"The same happened to {join_names(list(names.values()), 3)}.")
+
+
+def _daemons_stopped_with(view: IncidentView) -> Iterator[HeadlinePart]:
+    """Yield the other daemons of the same nodes that were stopped together with the one in the first sentence."""
+    head = view.head
+    if head.rule != "inactive-daemon":
+        return
+    alike = (other for other in view.problems if (other.rule, other.headline.says) == (head.rule, head.headline.says))
+    near = (other for other in alike if abs(start_us(other) - start_us(head)) <= MINUTE)
+    units = {other.subject_name for other in near if other.nodes == head.nodes} - {head.subject_name}
+    if units:
+        yield remark(f"The same happened to {join_names(sorted(units), 3)}.")
 
 
 def _sibling_jobs(view: IncidentView) -> Iterator[HeadlinePart]:

@@ -1,13 +1,15 @@
 """What leads a report that has no failure: an unrecognized error, a risk, planned work, or a healthy log."""
 
+import math
 from collections.abc import Iterator, Sequence
+from itertools import pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.findings.time_order import start_us
+from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.extent import find_nodes_with_logs, has_recognized_lines
 from pveforensics.incidents.circumstances.quiet_logs import (
@@ -19,7 +21,8 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_silent_network,
     find_waits_after_start,
 )
-from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.failures import is_orderly_shutdown, nodes_of
+from pveforensics.incidents.incident_view import is_prompt_restart
 from pveforensics.incidents.length_words import describe_length, joint_duration
 from pveforensics.incidents.network_restarts import (
     find_network_restart,
@@ -87,6 +90,7 @@ from pveforensics.timebase import (
     FOREVER_US,
     HOUR,
     MINUTE,
+    SECOND,
     Instant,
     duration_words,
     longest_pause_us,
@@ -538,12 +542,16 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
 
 
 def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
+    if _is_rolling_restart(stops):
+        return f"{_name_rolling_restart(index, stops)}."
     clause = describe(stops, index)
     return as_sentence(f"{clause} and later booted again" if _powered_on_at(index, stops) else clause)
 
 
 def _state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
     """Return a sentence on planned stops. After a power-off, it also says that the nodes are running again."""
+    if _is_rolling_restart(stops):
+        return _state_rolling_restart(index, times, stops)
     powered_on = _powered_on_at(index, stops)
     if powered_on is None:
         return (*state_failure(index, stops, times).sentence, Phrase("."))
@@ -555,17 +563,38 @@ def _state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Fi
     return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."))
 
 
+def _is_rolling_restart(stops: Sequence[Finding]) -> bool:
+    """Return whether corosync was restarted on several nodes, and was running again on each before the next stop."""
+    are_restarts = all(stop.rule == "corosync-stopped" and is_prompt_restart(stop) for stop in stops)
+    if not are_restarts or len(nodes_of(stops)) <= 1:
+        return False
+    return all(end_us(earlier) < start_us(later) for earlier, later in pairwise(sorted(stops, key=start_us)))
+
+
+def _name_rolling_restart(index: CaseIndex, stops: Sequence[Finding]) -> str:
+    nodes = list_nodes(nodes_of(stops), index.count_nodes(stops[0].start))
+    return f"corosync was restarted one node at a time on {nodes}"
+
+
+def _state_rolling_restart(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
+    """Return the sentences on a rolling restart. Its period alone would read as one stop of the whole cluster."""
+    edges = [edge for stop in stops for edge in (stop.start, stop.end) if edge]
+    longest_s = max(end_us(stop) - start_us(stop) for stop in stops) / SECOND
+    length = Phrase(f". Each restart took at most {duration_words(math.ceil(longest_s) or 1)}.")
+    return (Phrase(_name_rolling_restart(index, stops), strong=True), *times.between(min(edges), max(edges)), length)
+
+
 def _powered_on_at(index: CaseIndex, stops: Sequence[Finding]) -> Instant | None:
     """Return when the last node began its current boot, if these stops were power-offs and all nodes are online."""
     online = {node.name for node in index.case.at_end.nodes if node.state is NodeState.ONLINE}
     names = {name for stop in stops for name in stop.nodes}
-    if not names <= online or not all(stop.end and _is_power_off(stop) for stop in stops):
+    if not names <= online or not all(stop.end and _may_be_power_off(stop) for stop in stops):
         return None
     current_boots = (boot for name in names for boot in index.nodes[name].boots[-1:])
     return max((boot.start for boot in current_boots if boot.start), default=None)
 
 
-def _is_power_off(stop: Finding) -> bool:
+def _may_be_power_off(stop: Finding) -> bool:
     return any(match.first.fields.get("outcome") in ("poweroff", "unknown") for match in stop.facts)
 
 
@@ -619,9 +648,16 @@ def _work_beside_known_problem(
 def _uneventful_work(
     index: CaseIndex, statement: Sentence, stops: Sequence[Finding], work: AssessedIncident | None
 ) -> Opening | None:
-    """Return an all-clear with the planned shutdowns, unless they are older than a day and guests were stopped since."""
+    """Return an all-clear with the planned shutdowns, unless they are older than a day and guests were stopped since.
+
+    A power-off of running guests is stated without the all-clear.
+    """
     if work is None and find_planned_stops(index):
         return None
+    if work and work.has_powered_off_guests:
+        # Nothing shows whether that was meant, and the guests stayed down until somebody powered the node on.
+        headline = _with_downtime(statement, work, _failed_units(index.case))
+        return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
     # Only `No failure was found` is emphasized in this headline.
     plain = (Phrase(part.text, quiet=part.quiet) for part in statement)
     headline = _with_downtime((_NO_FAILURE, Phrase(". "), *plain), work, _failed_units(index.case))

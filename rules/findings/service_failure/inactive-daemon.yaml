@@ -6,7 +6,7 @@ summary: "{stop.fields.unit}[[ on {node}]] was {stop.fields.how}[[ at {stop.star
 check: {name: "Daemons that were stopped or not started", fallback: true}
 course: outage
 headline:
-  subject: "{stop.fields.unit}[[ on {node}]]"
+  subject: "{named.fields.unit}[[ on {node}]]"
   says: "was {stop.fields.how}"
   since: "has been[[ {request.fields.how}]][[ {boot.fields.how}]]"
   now: "is not running"
@@ -14,6 +14,7 @@ headline:
   because: "[[the boot of {boot.node} had not started it]]"
   reason: "{stop.fields.unit}[[ on {elsewhere}]] was {stop.fields.how}"
 phrases:
+  named.fields.unit: {pveproxy: "The web interface (pveproxy)"}
   stop.fields.how: {not_started: down}
   boot.fields.how: {not_started: down}
   stop.fields.closed_by:
@@ -43,6 +44,7 @@ find:
     coverage: best_effort
   - {as: request, state: service.inactive, where: {unit: "{stop.fields.unit}", how: stopped}, on: same, between: [stop.start, stop.start], optional: true}
   - {as: boot, state: service.inactive, where: {unit: "{stop.fields.unit}", how: not_started}, on: same, between: [stop.start, stop.start], optional: true}
+  - {as: named, state: service.inactive, where: {unit: "{stop.fields.unit}"}, on: same, between: [stop.start, stop.start]}
 diagnose:
   - text: "Check who or what stopped {stop.fields.unit} on {node}"
     on: "{node}"
