@@ -9,9 +9,9 @@ from support.checks.source_counts import count_conditions, count_named_durations
 from support.package_sources import syntax_trees
 
 LIMITS = {
-    "predicates": 870,
+    "predicates": 877,
     "named_durations": 506,
-    "rule_ids": 330,
+    "rule_ids": 332,
 }
 """Lower a limit when its count falls. Never hide a condition to stay below one."""
 

@@ -1,0 +1,95 @@
+"""Guests, nodes and the web interface lead over background services, and requested stops are told as they were."""
+
+from pathlib import Path
+
+import pytest
+from support.bundles.busy_nodes import GUESTS, BusyNodes
+from support.checks.case_facts import leading_incident, missing_from
+from support.shared_cases import shared_case
+
+EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-1"
+KERNEL = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4"
+REBOOT = ("System is rebooting.", "reboot.target - System Reboot.")
+POWER_OFF = ("System is powering down.", "poweroff.target - System Power Off.")
+
+
+@pytest.fixture
+def nodes(tmp_path):
+    return BusyNodes(tmp_path)
+
+
+def shut_down(nodes, manner, started=tuple(GUESTS)):
+    """Take alpha down at 3010, and let the boot at 3200 start these guests."""
+    request, target = manner
+    nodes.log(3010, f"systemd-logind[7]: {request}")
+    for vmid in GUESTS:
+        nodes.task(3012, "shutdown", vmid, program="pve-guests")
+    nodes.log(3030, f"systemd[1]: Reached target {target}").log(3200, KERNEL)
+    start_all = "UPID:alpha:00000C8A:000003E8:69B4B30A:startall::root@pam:"
+    nodes.log(3210, f"pve-guests[7]: <root@pam> starting task {start_all}")
+    for position, vmid in enumerate(started):
+        nodes.task(3212 + 3 * position, "start", vmid, program="pve-guests")
+    nodes.log(3230, f"pve-guests[7]: <root@pam> end task {start_all} OK")
+    return nodes.log(3231, "systemd[1]: Started pvescheduler.service - Proxmox VE scheduler.")
+
+
+def fail(nodes, at, unit):
+    return nodes.log(
+        at,
+        f"systemd[1]: {unit}.service: Main process exited, code=killed, status=11/SEGV",
+        f"systemd[1]: {unit}.service: Failed with result 'signal'.",
+    )
+
+
+def leading_kind(case):
+    return min(case.summary.incidents, key=lambda incident: incident.rank).kind
+
+
+def test_a_power_off_leads_over_a_background_service_that_failed_before_it(nodes):
+    case = shut_down(fail(nodes, 2950, "pvescheduler"), POWER_OFF).analyze()
+    assert leading_kind(case) == "orderly-shutdown"
+    assert not any(incident.during_repair for incident in case.incidents)
+
+
+def test_a_background_service_leads_over_a_reboot(nodes):
+    assert leading_kind(shut_down(fail(nodes, 2950, "pvescheduler"), REBOOT).analyze()) == "daemon-crashed"
+
+
+def test_a_background_service_that_is_still_down_leads_over_a_power_off(nodes):
+    assert leading_kind(fail(shut_down(nodes, POWER_OFF), 3400, "pvescheduler").analyze()) == "daemon-crashed"
+
+
+def test_a_power_off_during_an_outage_is_not_called_a_reboot(nodes):
+    case = shut_down(fail(nodes, 2800, "pveproxy"), POWER_OFF).analyze()
+    assert leading_kind(case) == "daemon-crashed"
+    assert missing_from(case.summary.headline, "reboot", "shutdown") == ["reboot"]
+
+
+def test_a_guest_that_the_boot_skipped_leads_over_a_background_service(nodes):
+    path = "alpha/etc/pve/nodes/alpha/lxc/200.conf"
+    nodes.files[path] = nodes.files[path].replace("onboot: 1", "onboot: 0")
+    shut_down(nodes, REBOOT, started=(100, 101)).task(3500, "start", 200)
+    assert leading_kind(fail(nodes, 3550, "pvestatd").analyze()) == "guest-started-again"
+
+
+def test_a_boot_shows_that_a_guest_was_skipped_although_its_option_has_been_corrected():
+    case = shared_case(EPISODES / "31-autostart-dropped/cluster.tgz")
+    assert leading_incident(case).kind == "guest-missed-boot"
+    assert [finding.guests for finding in case.findings if finding.rule == "guest-missed-boot"] == [("ct:110",)]
+
+
+def test_the_web_interface_leads_the_daemons_that_were_stopped_with_it():
+    case = shared_case(EPISODES / "20-maintenance-script-leaves-daemons-stopped/cluster.tgz")
+    assert min(("pvestatd", "pvedaemon", "pveproxy"), key=case.summary.headline.index) == "pveproxy"
+
+
+@pytest.mark.parametrize(("second_at", "is_rolling"), [(3100, True), (3012, False)])
+def test_restarts_of_corosync_are_rolling_only_if_they_do_not_overlap(nodes, second_at, is_rolling):
+    start = (
+        "corosync[9]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up",
+        "corosync[9]:   [QUORUM] This node is within the primary component and will provide service.",
+    )
+    for node, at in (("alpha", 3010), ("beta", second_at)):
+        nodes.log(10, *start, node=node).log(at + 5, *start, node=node)
+        nodes.log(at, "corosync[9]:   [MAIN  ] Corosync Cluster Engine exiting normally", node=node)
+    assert ("one node at a time" in nodes.analyze().summary.headline) is is_rolling
