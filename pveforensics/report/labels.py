@@ -21,6 +21,7 @@ TOPICS = {
     "root_cause": "Root cause",
     "recurrence": "Risk of recurrence",
     "risk": "Configuration risk",
+    "routine_work": "Work on guests",
     "changes": "Recent changes",
     "confidence": "Confidence",
     "missing_evidence": "Missing evidence",

@@ -70,6 +70,7 @@ from pveforensics.summary.other_problems import (
     list_other_problems,
 )
 from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
+from pveforensics.summary.planned_stops import describe_routine_work
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
@@ -324,7 +325,9 @@ def _summarize(
         clock=index.clock,
         node_count=index.size.nodes,
         is_node_count_exact=index.size.is_exact,
-        facts=tuple(filter(None, (describe_requested_time(index, lead), *scope, *_key_facts(index, lead, incidents)))),
+        facts=tuple(
+            filter(None, (describe_requested_time(index, lead), *scope, *_key_facts(index, opening, incidents)))
+        ),
         incidents=described,
         other_problems=list_other_problems(index, incidents, lead, by_id),
         since_then=describe_time_since(index, incidents, lead, index.case.findings),
@@ -381,17 +384,19 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     return min(filter(None, moments), default=index.end or find_time_of_collection(index))
 
 
-def _key_facts(
-    index: CaseIndex, lead: AssessedIncident | None, incidents: Sequence[AssessedIncident]
-) -> Iterator[KeyFact | None]:
+def _key_facts(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> Iterator[KeyFact | None]:
     """Yield the key facts in order, and None for one without content. Only a failure has a root cause."""
+    lead = opening.incident
     if lead is None:
         yield key_facts.describe_configuration_risk(index)
+        in_table = opening.planned_work.planned_downtimes if opening.planned_work else ()
+        yield describe_routine_work(index, opening.planned_stop, in_table)
         yield describe_last_changes(index)
     elif lead.is_only_reported:
         yield describe_nearest_outages(index, lead, index.case.outages)
         return
     elif is_risk(lead.view.head):
+        yield None if lead.has_failed else describe_routine_work(index)
         yield describe_recent_changes(index, lead) or describe_last_changes(index)
     else:
         view = lead.view

@@ -231,7 +231,8 @@ def _name_author(change: Change) -> str:
 
 
 def _name_nodes(logs: LogContext, equal: Sequence[_Dated]) -> str:
-    names = {change.node for _, change in equal} - {"", UNKNOWN_NODE}
+    # The HA master logs the mode of every node, so its own name would only mislead.
+    names = {change.node for _, change in equal if change.subject != "ha:mode"} - {"", UNKNOWN_NODE}
     return f" on {list_nodes(names, logs.count_nodes(equal[0][0]))}" if names else ""
 
 

@@ -78,6 +78,7 @@ from pveforensics.summary.headline_parts import (
 from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, remark_on_other_storages, state_known_problem
 from pveforensics.summary.missing_logs import CANNOT_JUDGE, DOUBTS
 from pveforensics.summary.planned_stops import (
+    PlannedStop,
     describe_planned_stops,
     find_planned_stops,
     list_planned_stops,
@@ -127,6 +128,8 @@ class Opening(Struct, frozen=True):
     stated: StatedFacts = StatedFacts()
     planned_work: AssessedIncident | None = None
     """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
+    planned_stop: PlannedStop | None = None
+    """The stop of a guest that the headline gives."""
 
     @classmethod
     def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":
@@ -812,7 +815,8 @@ def _with_planned_stops(index: CaseIndex, times: TimePhrases, headline: Sentence
     beginnings = (headline, (_NO_FAILURE, Phrase(".")))
     endings = describe_planned_stops(times, stops)
     options = [HeadlinePart((*beginning, *ending)) for ending in endings for beginning in beginnings]
-    return Opening(first_that_fits(options, MOST_WORDS).sentence, Status.NO_FAILURE, timeline=list_planned_stops(stops))
+    sentence = first_that_fits(options, MOST_WORDS).sentence
+    return Opening(sentence, Status.NO_FAILURE, timeline=list_planned_stops(stops), planned_stop=stops[0])
 
 
 def _failed_units(case: Case) -> Sentence:

@@ -15,7 +15,7 @@ _ALWAYS = frozenset(
     {"findings", "internal_error", "latest_evidence", "later_shutdown"}
     | {"nearest_outages", "requested_time", "ticket"}
 )
-_WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "new_messages", "not_checked", "working"}
+_WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "new_messages", "not_checked", "routine_work", "working"}
 """An all-clear has to state its scope."""
 
 
