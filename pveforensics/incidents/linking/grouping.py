@@ -10,7 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.resources import are_unrelated
 from pveforensics.findings.time_order import end_us, start_us, time_order
-from pveforensics.incidents.failures import is_failed_start, is_risk
+from pveforensics.incidents.failures import is_failed_start, is_of_background_service, is_power_off, is_risk
 from pveforensics.incidents.linking.in_effect import CausePeriods
 from pveforensics.incidents.linking.links import CLASSES, LOOKED_BACK, is_active_between, time_of_findings
 from pveforensics.model import Criticality, Ending, FailureHarm, Finding
@@ -309,6 +309,8 @@ def _bounds_failure(shutdown: Finding, failure: Finding) -> bool:
         return False
     if failure.class_ == "planned_shutdown":  # It is the reason for this shutdown, such as an empty UPS.
         return True
+    if is_power_off(shutdown) and is_of_background_service(failure) and start_us(failure) < start_us(shutdown):
+        return False  # The power-off did more harm than the failure that it happened to end.
     edges = filter(None, (failure.start, failure.end))
     return any(start_us(shutdown) <= edge.us <= end_us(shutdown) + _MARGIN_US for edge in edges)
 

@@ -3,8 +3,8 @@
 from pathlib import Path
 
 import pytest
-from support.bundles.busy_nodes import GUESTS, BusyNodes
-from support.checks.case_facts import leading_incident, missing_from
+from support.bundles.busy_nodes import GUESTS, BusyNodes, time_at
+from support.checks.case_facts import leading_incident, leading_rows, missing_from
 from support.shared_cases import shared_case
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-1"
@@ -48,7 +48,12 @@ def leading_kind(case):
 def test_a_power_off_leads_over_a_background_service_that_failed_before_it(nodes):
     case = shut_down(fail(nodes, 2950, "pvescheduler"), POWER_OFF).analyze()
     assert leading_kind(case) == "orderly-shutdown"
-    assert not any(incident.during_repair for incident in case.incidents)
+    assert {row.subject for row in leading_rows(case)} == {"node:alpha", "vm:100", "vm:101", "ct:200"}
+
+
+def test_a_power_off_answers_a_ticket_about_its_node(nodes):
+    case = shut_down(fail(nodes, 2950, "pvescheduler"), POWER_OFF).analyze(at=time_at(3060), outages=("node:alpha",))
+    assert leading_incident(case).kind == "orderly-shutdown"
 
 
 def test_a_background_service_leads_over_a_reboot(nodes):
