@@ -469,7 +469,7 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid peer refused_by refusing_option admitted_at asked_for_ip guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry}
+    failed: {fields: jobid peer refused_by refusing_option admitted_at asked_for_ip guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry no_run_since}
     replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     set_aside: {fields: jobid guest target volume, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}

@@ -195,7 +195,7 @@ def _restored_by(need: Need, procedure: Procedure) -> Capability | None:
 def _check_of(need: Need, procedure: Procedure) -> Need | None:
     """Return the check that takes the place of a repair, if what it restores can have come back unnoticed."""
     restored = _restored_by(need, procedure)
-    if restored is None or restored.aspect not in _CHECKED_ASPECTS:
+    if restored is None or restored.aspect not in _CHECKED_ASPECTS or need.facts.get("has_own_check"):
         return None
     facts = {**need.facts, "aspect": restored.aspect.value, "repair": procedure.id}
     return replace(need, procedure=_CHECK, subject=str(restored), facts=facts, stage=need.stage or procedure.stage)

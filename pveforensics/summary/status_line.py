@@ -20,6 +20,7 @@ from pveforensics.incidents.circumstances.final_state import (
     is_likely_down,
 )
 from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
+from pveforensics.incidents.endings.unconfirmed_jobs import find_unrepaired_divergences
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
@@ -93,6 +94,10 @@ _IMPAIR_RUNNING_GUESTS = ("storage_failure", "network_failure")
 _SUSPENSIONS = ("ha-left-disarmed", "node-left-in-maintenance", "node-closed-to-transfers", "replication-switched-off")
 _NEVER_STOPPED = ("on_storage", "spared")
 _NO_RECOVERY = "A recovery could not be confirmed."
+_NO_RESYNC = (
+    "This error persists until the replica is resynchronized, and no such repair is logged. "
+    "Without it, a failover would lose all changes since the last successful sync."
+)
 _NO_FULL_RECOVERY = "A full recovery could not be confirmed."
 _UNDATED = "The bundle has no system log that dates the state of the nodes."
 _NO_STATE = "The state of the nodes is unknown."
@@ -327,6 +332,8 @@ def _describe_doubt(
     losses = (finding for finding in leading if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not has_recovered(index, loss) for guest in loss.guests}:
         return [f"It was not determined whether the data of {list_guests(guests)} has been recovered."]
+    if any(find_unrepaired_divergences(index, leading)):
+        return [_NO_RESYNC]
     return _describe_unknown_outcome(index, leading, has_known_effect=has_known_effect)
 
 

@@ -34,7 +34,7 @@ steps:
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`FailCount` is 0."
-    otherwise: Stop until `NextSync` has passed. If the job fails again, add the output of `pvesr status` to the bundle, and the new report has the repair.
+    otherwise: Wait until `NextSync` has passed, and check again. If the job still fails, collect a new bundle with the output of `pvesr status` for the repair, and stop.
     when: aspect=job
   - role: check
     text: Check that {every_guest} is no longer locked.

@@ -1,7 +1,7 @@
 id: check-job-still-fails
 steps:
   - role: check
-    text: Check that the job still fails, because the bundle does not show that.
+    text: Check that the job still fails.
     on: "{source}"
     command: pvesr status --guest {vmid}
     expect: "`FailCount` is above 0."

@@ -12,11 +12,18 @@ tested:
   stopped_when: the guest was running on its replica
 steps:
   - {include: check-job-still-fails, when: [is_unconfirmed, source, vmid]}
+  - {include: check-job-still-fails, when: [cause=diverged, source, vmid], unless: is_unconfirmed}
   - role: protect
     each: enabled_jobs
     text: Disable replication, so that no run starts while you rename the disks.
     on: "{source}"
     command: pvesr disable {item}
+  - role: check
+    text: Check that {source} has the current data of {guest}, because the sync replaces the replica.
+    on: both nodes
+    command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-disk-
+    expect: "{source} has every disk, and the guest is not missing any data, as it can be after a rollback or restore."
+    otherwise: Stop, because the replica on {target} may be the only copy of that data.
   - {include: rename-replica}
   - role: change
     text: Start the sync.

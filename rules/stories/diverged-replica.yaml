@@ -14,7 +14,7 @@ sentences:
     topic: failure
   - text: "Replication sends only the changes since a common snapshot, so without one it cannot update the replica."
   - role: effect
-    text: "Until the replica is rebuilt, a failover would use outdated data."
+    text: "Retries do not clear this error. Until the replica is resynchronized, a failover would lose all changes since the last successful sync."
     when: is_ongoing
   - role: effect
     text: "The earlier replica is still on {set_aside_on} as {set_aside}. It uses space until you destroy it, so check first that its data is not needed."

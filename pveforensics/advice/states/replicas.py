@@ -21,6 +21,7 @@ from pveforensics.advice.states.transfers import jobs_of_closed_nodes
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.replicas.diverged_replicas import DATA_ONLY_ON_TARGET
+from pveforensics.incidents.endings.unconfirmed_jobs import find_unrepaired_divergences
 from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets, set_aside_datasets
@@ -256,7 +257,10 @@ class _ReplicaStates:
         facts = self._facts(route)
         cause = self._last_field(job, "cause")
         if any(finding.rule in _DIVERGED_RULES for finding in findings):
-            procedure = "diverged-replica" if facts["disks"] else "diverged-replica-undecided"
+            # A repair in a shell leaves no line, so the reader compares the two sides before anything is renamed.
+            is_in_doubt = job in find_unrepaired_divergences(self._context.index, findings)
+            procedure = "diverged-replica" if facts["disks"] and not is_in_doubt else "diverged-replica-undecided"
+            facts |= {"cause": cause, "has_own_check": is_in_doubt}
         elif self._waits_for_node(route, cause) or job in self._jobs_of_closed_nodes:
             return
         else:

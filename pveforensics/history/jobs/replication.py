@@ -12,10 +12,11 @@ from pveforensics.history.actions.logins import nodes_by_address
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
-from pveforensics.history.jobs.retries import RUN_S, is_scheduler_held_up, next_retry
+from pveforensics.history.jobs.retries import PASS_S, RUN_S, is_scheduler_held_up, next_retry
 from pveforensics.history.nodes.states import is_off_on_purpose
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.meanings import replication_cause
+from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.model.outages import LONGEST_RETRY_US
@@ -93,6 +94,7 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     `target_stopped`. A failure has `failed_again` if a successful run or migration separates it from the next one.
     An unfinished run has `died` if the node's boot ended after its last line.
     The last failure of a job has `awaits_retry` if the logs show that no retry has been completed.
+    It has `no_run_since` if its replica has diverged, and the log of its target shows that no run has arrived there since.
     """
     unfinished = list(_runs_without_end(view, node))
     failures = _failures(view, node)
@@ -100,7 +102,32 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     for position in newest.values():
         if _awaits_retry(view, failures[position], unfinished):
             failures[position] = _as_awaiting_retry(failures[position])
+        failures[position] = _with_proof_of_no_run(view, failures[position])
     return (*failures, *unfinished)
+
+
+def _with_proof_of_no_run(view: TimelineIndex, failed: Interval) -> Interval:
+    """Mark a divergence after which the source has not logged in to the target, as every run does."""
+    last, end = last_failure_of_job(failed), end_of_logs(view)
+    if last is None or end is None or failed.fields["cause"] != "diverged":
+        return failed
+    jobs = setup_of(view).replication(name_guest(view, failed.fields["guest"]), last).or_else(())
+    target = next((job.target for job in jobs if job.id == failed.fields["jobid"]), "")
+    if target not in view.nodes or not view.covered(target, last, max(last, end.plus(-PASS_S))):
+        return failed
+    # Only an earlier login shows that this log records those of the source.
+    logins = list(_logins_of_root(view, failed.node, target, since_us=0))
+    if not logins or logins[-1] > last:
+        return failed
+    return replace(failed, fields={**failed.fields, "no_run_since": "yes"})
+
+
+def _logins_of_root(view: TimelineIndex, source: str, target: str, since_us: int) -> Iterator[Instant]:
+    """Yield when one node logged in to another."""
+    for at, login in view.events_between(target, since_us, FOREVER_US, "session.opened"):
+        is_of_source = nodes_by_address(view).get(login.fields.get("address", "")) == source
+        if is_of_source and login.fields.get("user") == "root":
+            yield at
 
 
 def _awaits_retry(view: TimelineIndex, failed: Interval, unfinished: Sequence[Interval]) -> bool:
@@ -183,11 +210,7 @@ def _find_admission(view: TimelineIndex, failed: Interval, peer: str) -> Instant
     """Return when the target first accepted root from the source after the last failure and its own last refusal."""
     refusals = (refusal.last or at for at, refusal in view.dated_events(peer, "ssh_root_refused"))
     since_us = max(at.us for at in (last_failure_of_job(failed), *refusals) if at)
-    for at, login in view.events_between(peer, since_us, FOREVER_US, "session.opened"):
-        is_of_source = nodes_by_address(view).get(login.fields.get("address", "")) == failed.node
-        if is_of_source and login.fields.get("user") == "root":
-            return at
-    return None
+    return next(_logins_of_root(view, failed.node, peer, since_us), None)
 
 
 def _can_be_of_node(view: TimelineIndex, refusal: Event, node: str) -> bool:

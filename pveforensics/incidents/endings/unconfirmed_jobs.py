@@ -1,5 +1,7 @@
 """Finds the failed replication jobs that may work again, which only the state of the job would show."""
 
+from collections.abc import Iterable, Iterator
+
 from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.jobs.replication import LASTING_CAUSES, TARGET_MAY_BE_DOWN, last_failure_of_job
 from pveforensics.history.jobs.retries import EARLY_RETRIES, PASS_S
@@ -20,24 +22,42 @@ def is_unconfirmed(index: CaseIndex, finding: Finding) -> bool:
     return all(_may_work_again(index, job) for job in finding.jobs)
 
 
+def find_unrepaired_divergences(index: CaseIndex, findings: Iterable[Finding]) -> Iterator[str]:
+    """Yield the unconfirmed jobs that lacked a common snapshot in their last logged run, and have no logged repair."""
+    unconfirmed = (finding for finding in findings if finding.id in index.case.at_end.unconfirmed)
+    for job in (job for finding in unconfirmed for job in finding.jobs):
+        failed = _last_series(index, job)
+        last = last_failure_of_job(failed) if failed and failed.fields["cause"] == "diverged" else None
+        if last and not _was_worked_on(index, job, last):
+            yield job
+
+
+def _last_series(index: CaseIndex, job: str) -> Interval | None:
+    """Return the last failures of a job, unless something shows whether they are over."""
+    outage = index.outages.unrecovered(Capability(Aspect.JOB, job))
+    if outage is None or outage.is_open:
+        return None
+    series = index.intervals(f"job:{job}@{outage.failures[-1].node}", "failed")
+    return series[-1] if series else None
+
+
 def _may_work_again(index: CaseIndex, job: str) -> bool:
     """Return whether a job can have succeeded since its last error. A successful run leaves no line."""
-    outage = index.outages.unrecovered(Capability(Aspect.JOB, job))
-    if outage is None or outage.is_open or index.end is None:
+    failed = _last_series(index, job)
+    if failed is None or index.end is None:
         return False
-    series = index.intervals(f"job:{job}@{outage.failures[-1].node}", "failed")
-    last = last_failure_of_job(series[-1]) if series else None
+    last = last_failure_of_job(failed)
     if last is None or index.end.seconds_since(last) <= PASS_S:
         return False
-    return _was_worked_on(index, job, last) or not _is_persistent(index, series[-1], last)
+    return _was_worked_on(index, job, last) or not _is_persistent(index, failed, last)
 
 
 def _is_persistent(index: CaseIndex, failed: Interval, last: Instant) -> bool:
-    """Return whether an error has outlasted the early retries, or needs a repair that nobody can have made."""
+    """Return whether an error has outlasted the early retries, or needs a repair that no run can have followed."""
     cause = failed.fields["cause"]
     if cause in TARGET_MAY_BE_DOWN and index.returns_of(failed.fields["peer"]).any_between(last.us, FOREVER_US):
         return False
-    if int(failed.fields["count"]) > EARLY_RETRIES:
+    if int(failed.fields["count"]) > EARLY_RETRIES or "no_run_since" in failed.fields:
         return True
     had_shell = any(login.end > last for login in reversed(index.case.history.logins))
     return cause in LASTING_CAUSES and not had_shell

@@ -247,7 +247,7 @@ def test_a_replica_that_a_run_has_reached_is_not_renamed(procedure):
     commands = [step.command or "" for step in repair.steps]
     decision = repair.steps[next(at for at, command in enumerate(commands) if "zfs rename" in command) - 1]
     enabling = repair.steps[commands.index("pvesr enable 100-0")]
-    assert commands[0] == "pvesr disable 100-0"
+    assert next(command for command in commands if not command.startswith("pvesr status")) == "pvesr disable 100-0"
     assert "LastSync" in decision.expect
     assert re.search(r"\d\d:\d\d:\d\d UTC", decision.text), "The reader needs the time with which to compare it."
     assert f"skip to the step “{enabling.text.partition('.')[0]}”" in decision.otherwise
