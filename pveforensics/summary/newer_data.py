@@ -16,8 +16,11 @@ def find_unproven_overwrites(findings: Sequence[Finding]) -> list[Mapping[str, s
 
 
 def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
-    """Yield what may or has likely become of the newer data, and how to check."""
+    """Yield why there is newer data, what may or has likely become of it, and how to check."""
     recoveries = find_unproven_overwrites(findings)
+    for basis, alike in group_by_key((recovery["job_basis"], recovery) for recovery in recoveries).items():
+        if basis != "own_disks":
+            yield _describe_starts(alike, is_assumed=basis == "assumed")
     by_likelihood = group_by_key((bool(recovery["ran_back_by"]), recovery) for recovery in recoveries)
     if at_risk := by_likelihood.get(False):
         yield f"The next replication overwrites {_name_data(at_risk)}, unless one already has."
@@ -29,6 +32,15 @@ def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
     if likely_lost:
         targets = list_nodes(recovery["node_before"] for recovery in likely_lost)
         yield f"If it shows a sync to {targets} after the failover, the data was overwritten."
+
+
+def _describe_starts(recoveries: Sequence[Mapping[str, str]], *, is_assumed: bool) -> str:
+    guests = {recovery["guest"] for recovery in recoveries}
+    nodes = list_nodes(recovery["node_after"] for recovery in recoveries)
+    is_one = len(guests) == 1
+    verb, their, replica = ("was", "its", "its replica") if is_one else ("were", "their", "their replicas")
+    origin = f"an older copy of {their} disks, {hedge(SentenceBasis.LIKELY)}{replica}" if is_assumed else replica
+    return f"{list_guests(guests)} {verb} started on {nodes} from {origin}, and lost the writes since the last sync."
 
 
 def _name_data(recoveries: Sequence[Mapping[str, str]]) -> str:

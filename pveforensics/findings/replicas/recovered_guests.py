@@ -150,8 +150,8 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         "age_s": f"{age:.0f}" if age is not None else "",
         "last": found.last.utc_words() if found.last is not None and not is_return else "",
         "diverged_at": refusals[0][0].utc_words() if refusals else "",
-        # A later sync may be missing from the bundle, and the loss is often dated by its detection.
-        "data": f"data up to {age_text} old" if age_text else "data of unknown age",
+        "data": _describe_data(found, age_text),
+        "interval": "" if age_text else _scheduled_interval(configuration, job),
         "allowed": "" if is_return else _exceeded_interval(job, age),
         "disks": ", ".join(
             f"{key} up to {upper_bound_words(seconds + found.unseen_s)}" for key, seconds in differing_ages.items()
@@ -194,6 +194,21 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
         "saved_in": join_names(list(volumes.names), None),
         "volumes_listed": "yes" if old_volumes.datasets or old_volumes.snapshots else "no",
     }
+
+
+def _describe_data(found: RecoveredGuest, age: str) -> str:
+    if age:
+        # A later sync may be missing from the bundle, and the loss is often dated by its detection.
+        return f"data up to {age} old"
+    is_replica = not found.left_over and found.away_s is None
+    return "only the data of its last sync" if is_replica else "data of unknown age"
+
+
+def _scheduled_interval(configuration: Configuration, job: ReplicationJob) -> str:
+    """Return the longest time between the runs of an enabled job in words. It does not show that the job ran."""
+    configured = configuration.jobs_by_id.get(job.id)
+    interval_s = longest_interval(configured.schedule) if configured and not configured.disabled else None
+    return duration_words(interval_s) if interval_s else ""
 
 
 def _exceeded_interval(job: ReplicationJob, age_s: float | None) -> str:

@@ -85,6 +85,17 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
             if match.first.fields.get("diverged_at"):
                 text = _describe_diverged_replica(failover, match.first.fields)
                 yield Statement(kinds.OLD_DATA, text, lines_of([failover]))
+            elif failover.impact.effect == "data_lost" and match.first.fields.get("interval"):
+                text = _describe_schedule(match.first.fields)
+                yield Statement(kinds.OLD_DATA, text, lines_of([failover]), at=failover.start)
+
+
+def _describe_schedule(recovery: Mapping[str, str]) -> str:
+    guest = list_guests([recovery["guest"]])
+    return (
+        f"The replication of {guest} is scheduled at least every {recovery['interval']}, "
+        "but the logs do not show when it last ran."
+    )
 
 
 def _tell_manual_moves(incident: AssessedIncident) -> Iterator[Statement]:

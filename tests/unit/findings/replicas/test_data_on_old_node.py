@@ -316,3 +316,16 @@ def test_a_precaution_is_folded_below_the_story_only_if_the_outage_is_over():
     recovered, in_doubt = recording_case("fenced-after-corosync-stop-plain"), case(LIKELY_RUNS["due"])
     readings = [TeamReading(tell_report(make_document(each))) for each in (recovered, in_doubt)]
     assert [(reading.has_repair, reading.is_repair_urgent) for reading in readings] == [(True, False), (True, True)]
+
+
+@pytest.mark.parametrize(("name", "has_warning"), [("due", True), ("error", False)])
+def test_the_story_has_the_warning_of_a_precaution_as_an_alert(name, has_warning):
+    story = tell_report(make_document(case((LIKELY_RUNS | UNLIKELY_RUNS)[name]))).story
+    warnings = [each for each in story.statements if (each.part, each.kind) == ("alert", "caution")]
+    assert [each.is_internal for each in warnings] == [False] * has_warning
+
+
+@pytest.mark.parametrize(("name", "interval"), [("due", "15 min"), ("disabled", "")])
+def test_logins_give_a_replica_no_age_and_only_an_enabled_job_has_a_schedule(name, interval):
+    recovery = restored((LIKELY_RUNS | UNLIKELY_RUNS)[name])
+    assert (recovery["age"], recovery["interval"]) == ("", interval)

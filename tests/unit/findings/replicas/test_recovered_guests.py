@@ -136,7 +136,7 @@ def test_the_log_of_the_last_run_gives_the_replica_age_if_the_state_is_missing()
         "data up to 15 min 20 s old"
         in the(back(**{path: run + f"{stamp}5 100-0: end replication job\n"}), "came-back-with-old-data").title
     )
-    assert "data of unknown age" in the(back(**{path: run}), "came-back-with-old-data").title
+    assert "only the data of its last sync" in the(back(**{path: run}), "came-back-with-old-data").title
 
 
 def test_the_log_of_the_old_node_shows_when_the_guest_stopped_writing():
