@@ -27,6 +27,8 @@ class FilledSentence(NamedTuple):
     statement: Statement
     template: SentenceTemplate
     facts: Sequence[StoryFact]
+    is_quote: bool
+    """Whether the logged error is all that it states."""
 
 
 class FailureBases(NamedTuple):
@@ -76,7 +78,8 @@ def _fill_sentence(
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
     statement = Statement(kind_in_story(story, template), text, evidence, link, at, template.paragraph)
-    return FilledSentence(statement.resting_on(*_bases_of(template, placeholders, bases)), template, used)
+    statement = statement.resting_on(*_bases_of(template, placeholders, bases))
+    return FilledSentence(statement, template, used, is_quote=named == ["error"])
 
 
 def _bases_of(

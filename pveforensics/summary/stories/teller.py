@@ -256,12 +256,19 @@ class _Narration:
             return []
         self._cover(group)
         if sentences := self._teller.fill(self._index, self._incident, group):
-            passage = self._record(sentences, group)
+            passage = self._record([self._mark_repeated_quote(sentence, group) for sentence in sentences], group)
         else:
             passage = list(self._general.tell(group))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
         return _with_topic(passage, self._topic_of(group))
+
+    def _mark_repeated_quote(self, sentence: FilledSentence, group: _Group) -> FilledSentence:
+        """Mark a quotation that the headline has too, although it may have shortened it."""
+        is_in_headline = HeadlineFact.QUOTE in self._headline.facts and self._incident.view.head in group
+        if not (sentence.is_quote and is_in_headline):
+            return sentence
+        return sentence._replace(statement=sentence.statement.with_topic(NarrativeTopic.HEADLINE))
 
     def _topic_of(self, group: _Group) -> NarrativeTopic:
         """Return whether the headline has a failure, as the main one or as another."""
@@ -277,7 +284,7 @@ class _Narration:
         root = self._incident.cause.finding
         was_root_pending = root.id not in self._covered
         passage: list[Statement] = []
-        for statement, template, facts in sentences:
+        for statement, template, facts, _ in sentences:
             (self._labeled if statement.role in _LABELED_ROLES else passage).append(statement)
             self._replaced.update(template.replaces)
             self._cover(finding for finding in findings if {finding.rule, finding.class_} & set(template.covers))
