@@ -21,10 +21,12 @@ from pveforensics.advice.states.transfers import jobs_of_closed_nodes
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.replicas.diverged_replicas import DATA_ONLY_ON_TARGET
+from pveforensics.history.jobs.replication import last_failure_of_job
 from pveforensics.incidents.endings.unconfirmed_jobs import find_unrepaired_divergences
 from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets, set_aside_datasets
+from pveforensics.timebase import FOREVER_US
 
 OWN_DATA_RULES = (
     "came-back-with-old-data",
@@ -269,9 +271,17 @@ class _ReplicaStates:
                 is_same_replica and self._last_field(job, "unchanged") == "yes" and route.guest not in self._doubled
             )
             procedure = "failing-replication" if is_unchanged else "failing-replication-undecided"
-            facts |= self._correction(route, findings) or _facts_of_cause(job, cause, findings)
+            facts |= self._facts_of_failure(route, cause, findings)
         guests = (route.guest,) if route.guest else ()
         yield Need(procedure, subject=job or route.guest, facts=facts, findings=tuple(findings), guests=guests)
+
+    def _facts_of_failure(self, route: ReplicaRoute, cause: str, findings: Sequence[Finding]) -> RepairFacts:
+        """Return what removes the cause. A target that has returned since the last error leaves nothing to correct."""
+        last = next(filter(None, map(last_failure_of_job, reversed(self._by_job.get(route.job, ())))), None)
+        returns = self._context.index.returns_of(route.target)
+        if cause == "unreachable" and last and returns.any_between(last.us, FOREVER_US):
+            return {"cause": cause}
+        return self._correction(route, findings) or _facts_of_cause(route.job, cause, findings)
 
     def _correction(self, route: ReplicaRoute, findings: Sequence[Finding]) -> RepairFacts:
         """Return the setting that an error of the job objects to. The job's status may show only an exit code."""
