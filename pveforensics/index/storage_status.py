@@ -9,7 +9,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
 from pveforensics.timebase import Instant
 
-_CACHE_EXPIRES_S = 300
+CACHE_EXPIRES_S = 300
 """pmxcfs serves the last good status of a storage for this long (RRDEXPIRE in pve-cluster:src/pmxcfs/status.c)."""
 
 POLL_S = 30
@@ -22,8 +22,8 @@ def age_of_status(view: TimelineIndex, status: Snapshot) -> int:
         return 0
     sent = _times_of_metrics(view, status.node)
     # On a busy node, the last report of pvestatd is copied long before the status is asked for.
-    gap_s = min((math.ceil(abs(status.at.seconds_since(at))) for at in sent), default=_CACHE_EXPIRES_S)
-    return POLL_S if gap_s <= POLL_S else min(gap_s + POLL_S, _CACHE_EXPIRES_S)
+    gap_s = min((math.ceil(abs(status.at.seconds_since(at))) for at in sent), default=CACHE_EXPIRES_S)
+    return POLL_S if gap_s <= POLL_S else min(gap_s + POLL_S, CACHE_EXPIRES_S)
 
 
 @remembered

@@ -1,19 +1,27 @@
-"""Adds the samples that show a storage filling up to the failures that a lack of space caused."""
+"""What the samples of a storage show: that it is full, and how it filled up before a failure."""
 
+from collections.abc import Iterator
 from itertools import dropwhile, takewhile
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.history.guests.paused_guests import paused_guests
+from pveforensics.history.storage.storage_signs import Report, StorageSign
+from pveforensics.index.row_times import newest_time
+from pveforensics.index.storage_status import CACHE_EXPIRES_S
+from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
 from pveforensics.metrics.store import MetricStore
 from pveforensics.model import History, Interval, cite_sample
+from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Instant
 
 _FULL_PERCENT = 90
 """A failed backup removes its partial archive, so the samples often miss the last percent."""
 _EXHAUSTED_PERCENT = 97
 """A full ext4 file system shows less than 100%, because it keeps up to 2% for its metadata."""
+_NO_SPACE_PERCENT = 99.99
 _LEAST_FREED_PERCENT = 0.5
 _LEAST_RISE_PERCENT = 5
 _MARGIN_S = 120  # This includes the first average of a whole minute after a failure.
@@ -26,6 +34,34 @@ def cite_storage_usage(store: MetricStore, history: History) -> History:
     if not store:
         return history
     return replace(history, intervals=tuple(_with_usage(store, interval) for interval in history.intervals))
+
+
+def read_full_storages(view: TimelineIndex, node: str) -> Iterator[Report]:
+    """Yield the storages that /etc/pve/.rrd shows as full, unless the node has a listing of their free space.
+
+    The file has no available space, so a usage just below 100% counts only if a write of a VM has failed there.
+    """
+    now = newest_time(view)
+    if now is None or view.snapshots_of(node, "pvesm_status"):
+        return
+    refusing = _storages_of_paused_writers(view, node, now)
+    for storage in setup_of(view).storages_on(node, now):
+        least_percent = _EXHAUSTED_PERCENT if storage.id in refusing else _NO_SPACE_PERCENT
+        for sample in view.timeline.metric_store.latest(MetricSubject("storage", storage.id, node))[-1:]:
+            is_current = now.seconds_since(sample.at) <= CACHE_EXPIRES_S
+            # It is normal for all space of a volume group or an iSCSI target to be allocated.
+            can_fill_up = storage.type not in ("lvm", "iscsi", "iscsidirect")
+            if is_current and can_fill_up and (sample.percent(Quantity.DISK_USED) or 0) >= least_percent:
+                sign = StorageSign(name=storage.id, by="id", kind=storage.type, state="full", source="dump")
+                yield sign, (cite_sample(sample, Quantity.DISK_USED),)
+
+
+def _storages_of_paused_writers(view: TimelineIndex, node: str, at: Instant) -> set[str]:
+    """Return the storages of the VMs of a node that QEMU has paused after an I/O error."""
+    setup = setup_of(view)
+    writers = (pause.guest for pause in paused_guests(view).values() if pause.status == "io-error")
+    own_writers = (guest for guest in writers if setup.last_nodes.get(guest) == node)
+    return {disk.storage for guest in own_writers for disk in setup.disks(guest, at).value or ()}
 
 
 class Exhaustion(NamedTuple):

@@ -18,6 +18,7 @@ from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle, recorded_hangs
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
 from pveforensics.history.storage.named_storages import storages_of_sign
+from pveforensics.history.storage.sampled_storages import read_full_storages
 from pveforensics.history.storage.signs_of_use import first_use_of_pool
 from pveforensics.history.storage.silenced_polls import POLLER, without_false_silence
 from pveforensics.history.storage.stalled_journals import end_stall, with_stalled_storage
@@ -123,7 +124,7 @@ def _reported_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the storage problems that the logs and the command output of a node report."""
     troubles = (_add_unusable_devices(view, node, trouble) for trouble in _find_troubles(view, node))
     found = [_end_missed_polls(_add_what_waited(view, node, _add_mount_error(view, trouble))) for trouble in troubles]
-    for sign, lines in read_storage_reports(view, node):
+    for sign, lines in (*read_storage_reports(view, node), *read_full_storages(view, node)):
         found = list(map(partial(_confirm_degraded_pool, sign, lines), found))
         fields = {**_describe_trouble(view, node, sign, newest_time(view)), "count": "1", "closed_by": ""}
         found.append(Interval(f"storage:{fields['storage']}@{node}", sign.state, None, None, fields, lines))

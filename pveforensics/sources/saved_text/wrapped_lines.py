@@ -138,7 +138,9 @@ def _is_hard_wrap(breaks: list[_Break], width: int) -> bool:
 
 def _is_word_wrap(breaks: list[_Break], width: int) -> bool:
     """Return whether the lines were broken before the first word that exceeded `width`, as a mail program does."""
-    return _is_nearly_all(sum(has_no_room(before, after, width) for before, after in breaks), breaks)
+    # Lines of one word, such as those of /etc/pve/.rrd, are long by nature and were not broken between words.
+    has_words = any(" " in pair.before for pair in breaks)
+    return has_words and _is_nearly_all(sum(has_no_room(before, after, width) for before, after in breaks), breaks)
 
 
 def _is_nearly_all(count: int, breaks: list[_Break]) -> bool:
