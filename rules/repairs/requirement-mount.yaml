@@ -11,6 +11,8 @@ goal_when:
     when: need.fields.problem=bad_superblock|inconsistent
   - text: "Reconnect the disk of {need.fields.mount} on {node}, and then mount it."
     when: need.fields.problem=device_absent
+  - text: "Enable the entry of {need.fields.mount} in /etc/fstab on {node}, and then mount it."
+    when: need.fields.problem=commented_out
 cautions:
   - Do not format the disk, and do not remove `is_mountpoint` from its storage.
 tested:
@@ -77,7 +79,17 @@ steps:
     expect: No file is listed.
     otherwise: Shut down the guests that use these files, and move the files elsewhere, because the mount would hide them. Check first that these guests can start again. Then repeat this check.
   - role: change
+    text: Remove the `#` before the entry of {need.fields.mount} in /etc/fstab. First check why it was disabled, and that the entry still names the right disk or share.
+    when: need.fields.problem=commented_out
+    on: "{node}"
+  - role: change
+    text: Mount the file system.
+    when: need.fields.problem=commented_out
+    on: "{node}"
+    command: systemctl daemon-reload && systemctl start {need.fields.mount}
+  - role: change
     text: Mount the file system. If systemd finds no such unit, first add the file system to /etc/fstab.
+    unless: need.fields.problem=commented_out
     on: "{node}"
     command: systemctl daemon-reload && systemctl start {need.fields.mount}
   - role: verify

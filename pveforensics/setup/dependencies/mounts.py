@@ -19,6 +19,7 @@ from pveforensics.model.dependencies import (
     ResourceKind,
     ResourceState,
 )
+from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dependencies.block_devices import disk_resource
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect
@@ -55,9 +56,18 @@ def known_mounts(view: TimelineIndex, node: str) -> Mapping[str, ListedRow]:
     return {**by_mount_point, **_mounted(view, node)}
 
 
+@remembered
+def _expected_mounts(view: TimelineIndex, node: str) -> frozenset[str]:
+    """Return the known mount points, and those that the inactive storages of a node require."""
+    configuration = configuration_of_view(view)
+    storages = (configuration.storages or {}).values()
+    inactive = (storage for storage in storages if configuration.status_of(node, storage.id)[0] == "inactive")
+    return frozenset({*known_mounts(view, node), *filter(None, (each.required_mount_point for each in inactive))})
+
+
 def mount_above(view: TimelineIndex, node: str, path: str) -> Resource | None:
     """Return the mount point that holds a path or should hold it, or None if the bundle shows none."""
-    mounts = known_mounts(view, node)
+    mounts = _expected_mounts(view, node)
     directory = path.rstrip("/")
     while directory and directory not in mounts:
         directory = directory.rpartition("/")[0]
@@ -77,6 +87,8 @@ def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:
     if table is not None and not is_mounted:
         lines = distinct_lines(line, *table.evidence[:1])
         defect = Defect(DefectKind.INACTIVE, "mounted", "not mounted", evidence=lines)
+        if row is None and (comment := _commented_entry(view, resource)):
+            defect = replace(defect, problem="commented_out", evidence=distinct_lines(comment.line, *lines))
         defect = with_logged_reason(view, resource, _device_path(row) if row else "", defect)
     return ResourceState(
         requirements=(Requirement(resource, (source,), RequirementPurpose.RUN, line),) if source else (),
@@ -86,6 +98,12 @@ def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:
         # A name of the device mapper can look like a logical volume without being one.
         is_working=is_mounted and source is not None and source.name.startswith("mapper/"),
     )
+
+
+def _commented_entry(view: TimelineIndex, mount: Resource) -> ListedRow | None:
+    """Return the entry of a mount point that is commented out in fstab."""
+    entries = listing_of(view, mount.node, "disabled_mounts", "mount").rows.values()
+    return next((entry for entry in entries if mount_point_of(entry.values) == mount.name), None)
 
 
 def _device_path(mount: ListedRow) -> str:

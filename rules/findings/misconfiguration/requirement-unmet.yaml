@@ -42,6 +42,7 @@ phrases:
     above_cores: exceeds the cores of the VM
     bad_superblock: "cannot be mounted (bad superblock or option)"
     cannot_run: cannot be run
+    commented_out: is commented out in fstab
     cpu_type: "does not support the CPU type[[ {need.fields.expected}]][[ ({need.fields.actual})]]"
     damaged: is damaged
     damaged_volume: is damaged

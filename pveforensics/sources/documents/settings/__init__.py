@@ -4,6 +4,7 @@ from pveforensics.sources.documents.page import DocumentReader
 from pveforensics.sources.documents.settings import (
     corosync_conf,
     firewall,
+    fstab_comments,
     guest_conf,
     host_files,
     module_options,
@@ -19,6 +20,7 @@ READERS: tuple[DocumentReader, ...] = (
     *sections.READERS,
     *guest_conf.READERS,
     *firewall.READERS,
+    fstab_comments.READER,
     *user_cfg.READERS,
     *vzdump_files.READERS,
 )
