@@ -1601,6 +1601,24 @@
 
 - causes: service_failure
   effects: task_failure
+  cause_rules: guest-down-for-backup
+  effect_rules: guest-start-failed
+  shared: guest
+  while_it_lasts: true
+  because: a backup locks its guest until it ends
+
+- causes: service_failure
+  effects: task_failure
+  cause_rules: guest-down-for-backup
+  effect_rules: [backup-task-aborted, guest-backup-failed]
+  shared: guest
+  within: 1m
+  after_recovery: 1m
+  only_related: true
+  because: a backup that is stopped starts its guest again
+
+- causes: service_failure
+  effects: task_failure
   cause_rules: [services-blocked, guests-under-former-name]
   effect_rules: [guest-not-running, guest-start-failed]
   shared: guest

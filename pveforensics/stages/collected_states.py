@@ -24,6 +24,7 @@ from pveforensics.outages.checked_scope import find_scope
 from pveforensics.outages.symptoms import (
     backup_freezes,
     backup_states,
+    backup_stops,
     bridge_ports,
     cut_off_guests,
     disconnected_guests,
@@ -36,6 +37,7 @@ from pveforensics.outages.symptoms import (
     replication_runs,
 )
 from pveforensics.outages.symptoms.backup_states import find_guest_backups, find_outdated_backups
+from pveforensics.outages.symptoms.disks_left_behind import find_disks_left_behind
 from pveforensics.outages.symptoms.lone_losses import find_lone_losses
 from pveforensics.outlook import failback, listed_ha_guests, pending_faults
 from pveforensics.outlook.risks import cluster, guests, storage_growth
@@ -57,6 +59,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
     disconnected_guests.track,
     disconnected_guests.track_undone,
     backup_freezes.track,
+    backup_stops.track,
     listed_ha_guests.track,
     node_tasks.locked_guests,
     node_tasks.incomplete_snapshots,
@@ -82,6 +85,7 @@ CONFIGURATION_TRACKERS: tuple[Callable[[TimelineIndex, Configuration, Sequence[I
 _FIELD_FINDERS = (
     find_lost_servers,
     find_lone_losses,
+    find_disks_left_behind,
     cut_off_guests.find_guests_behind_nics,
     recorded_uplinks.find_extent,
     backup_freezes.find_unsafe_retries,

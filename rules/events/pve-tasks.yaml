@@ -1283,6 +1283,19 @@
         seconds: '14'
   not:
     - 'vzdump: INFO: Finished Backup of VM 101 (00:02:31)'
+- id: backup-bandwidth-limit
+  kind: backup.bandwidth_limit
+  says: The backup of a guest runs with a bandwidth limit.
+  match: 'INFO: bandwidth limit: (?P<kib>\d{1,12}) Ki?B/s'
+  versions: PVE 4-9
+  source: 'proxmox/pve-manager:PVE/VZDump.pm'
+  severity: info
+  samples:
+    - line: 'vzdump: INFO: bandwidth limit: 51200 KiB/s'
+      fields:
+        kib: '51200'
+  not:
+    - 'vzdump: INFO: ionice priority: 7'
 - id: guest-start-refused
   kind: guest.start_refused
   says: A guest cannot start on this node with its current configuration.

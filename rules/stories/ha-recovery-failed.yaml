@@ -20,6 +20,11 @@ sentences:
       - {text: "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]].", unless: moved}
     link: failed
   - role: effect
+    text:
+      - {text: "Storage {start.fields.left_storage} is local to each node, and the disk was still on {start.fields.left_on}.", when: start.fields.left_why=local}
+      - {text: "Storage {start.fields.left_storage} is marked as shared, so a migration does not copy its disks.", when: start.fields.left_why=marked_shared}
+    cite: start
+  - role: effect
     text: "{gave_up.at}, HA put {guests} into the error state, in which it makes no further attempt."
     link: error state
 examples:

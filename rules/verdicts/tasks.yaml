@@ -100,6 +100,7 @@
     - backup.guest_start
     - backup.guest_end
     - backup.guest_paused
+    - backup.bandwidth_limit
     - pbs.backup_started
     - pve_guests_stop
     - change.node_added

@@ -10,6 +10,7 @@ from itertools import zip_longest
 
 from msgspec import Struct
 
+from pveforensics.history.guests.backup_processes import mode_of_backup
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
@@ -103,6 +104,15 @@ def result_of_backup(view: TimelineIndex, node: str, guest: str, at: Instant) ->
         return None
     is_running = before.kind == "backup.guest_start" and after.kind != "backup.guest_start"
     return after if is_running else None
+
+
+def unfinished_stop_backup(view: TimelineIndex, node: str, guest: str, at: Instant) -> Event | None:
+    """Return the start of a container's backup in stop mode that had begun by a time, and whose end is not logged."""
+    last = _backup_lines(view, node, guest).last_until(FOREVER_US)
+    if last is None or last.at is None or last.kind != "backup.guest_start" or not guest.startswith("ct:"):
+        return None
+    is_in_this_boot = last.at <= at and view.starts_of_boots(node).after(last.at.us) is None
+    return last if is_in_this_boot and mode_of_backup(view, node, guest, at) == "stop" else None
 
 
 @remembered

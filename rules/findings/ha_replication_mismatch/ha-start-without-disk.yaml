@@ -12,6 +12,7 @@ headline:
 phrases:
   start.fields.lacks:
     disk: "volume {start.fields.volume} was not found"
+    left_disk: "the migration from {start.fields.left_on} had not moved its disk on storage {start.fields.left_storage}"
     unnamed_disk: "a disk was not found"
     storage: "storage {start.fields.lacked_name} was not available there"
     pool: "storage pool {start.fields.lacked_name} was not found"
@@ -41,6 +42,8 @@ diagnose: []
 avoid: []
 fix: []
 prevent:
+  - text: "Check that storage {start.fields.left_storage} is marked as shared only if all nodes see the same data there, because a migration copies no disks of a shared storage"
+    where: {left_why: {not: ""}}
   - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with {ha_restriction}"
     where: {reason: {contains: [logical volume, dataset, zvol, local, pool, not available]}}
 why: |
