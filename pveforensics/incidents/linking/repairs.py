@@ -20,7 +20,7 @@ from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import Course, Ending, Finding, History, Link
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.model.outages import RELAPSE_US, Aspect, Depth, Outage
+from pveforensics.model.outages import RELAPSE_US, Aspect, Depth, Effect, Outage
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND
 
 _BEFORE_SHUTDOWN_US = 3 * MINUTE
@@ -112,6 +112,13 @@ class OpenFailures:
         """Return whether work was about a failure. It was not if the failure was days old and then stayed for days."""
         if is_power_off(attempt) and is_of_background_service(failure):
             return False  # Nobody powers off a node to restart such a daemon.
+        losses = {(outage.capability.aspect, outage.effect) for outage in self._reported.main_outages_of([failure])}
+        if (
+            attempt.class_ == "network_failure"
+            and failure.is_about("guest")
+            and losses == {(Aspect.RUNNING, Effect.DOWN)}
+        ):
+            return False  # The network can be why a start fails, but not why the process of a guest ended.
         first_us, last_us = self._spans[failure.id]
         at_us = start_us(attempt)
         is_tolerated = at_us - first_us > DAY and last_us - at_us > DAY
