@@ -31,13 +31,15 @@ def state_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases
 
 
 def _select_counted(logs: LogContext, incident: AssessedIncident) -> Sequence[Finding]:
-    """Return the failures that last, or else one for each subject that failed as often as the main one."""
+    """Return the failures that last, or else the first ones of each subject that failed as often as the main one."""
     view = incident.view
     lasting = [failure for failure in view.group if failure.id in logs.ongoing]
     if lasting and incident.main.last.ongoing:
         return lasting
     by_subject = group_by_key((failure.subject, failure) for failure in view.group)
-    return [own[0] for own in by_subject.values() if len(own) == len(by_subject[view.head.subject])]
+    as_frequent = (own for own in by_subject.values() if len(own) == len(by_subject[view.head.subject]))
+    # The first period of a bridge has one finding for each of its guests.
+    return [failure for own in as_frequent for failure in own if failure.start == own[0].start]
 
 
 def _state(
