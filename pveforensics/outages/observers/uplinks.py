@@ -21,7 +21,7 @@ from pveforensics.outages.observers.clients import ClientPause, find_client_paus
 from pveforensics.outages.observers.states import failed, worked
 from pveforensics.outages.symptoms.cut_off_guests import GuestsBehindPorts
 from pveforensics.outages.symptoms.host_faults import find_cutting_command, is_fault_of_host
-from pveforensics.outages.symptoms.network_restarts import last_restart
+from pveforensics.outages.symptoms.network_restarts import NetworkRestartPeriod, all_restarts, last_restart
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import parse_ip
 from pveforensics.setup.dated import setup_of
@@ -64,7 +64,7 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
     by_node = group_by_key((state.node, state) for state in intervals if state.start)
     for node in view.nodes:
         reachable = Capability(Aspect.REACHABLE, node=node)
-        if restart := last_restart(view, node):
+        for restart in _telling_restarts(view, node, by_node[node]):
             lines = restart.event.evidence[:1]
             yield replace(failed(reachable, Effect.UNREACHABLE, restart.stopped, restart.started), evidence=lines)
             yield worked(reachable, restart.started, lines)
@@ -74,6 +74,13 @@ def observe_uplinks(view: TimelineIndex, intervals: Sequence[Interval]) -> Itera
         for uplink, behind in group_by_key((uplink_to(view, node, loss.address), loss) for loss in losses).items():
             for together in _lost_together(view, node, uplink, behind) if uplink else ():
                 yield from _of_dead_uplink(view, reachable, uplink, together, guests)
+
+
+def _telling_restarts(view: TimelineIndex, node: str, states: Sequence[Interval]) -> list[NetworkRestartPeriod]:
+    """Return the last restart of the network in this boot, and the earlier ones that detached guests."""
+    detached = {state.start for state in states if state.state == "lost_guest"}
+    last = last_restart(view, node)
+    return [restart for restart in all_restarts(view, node) if restart == last or restart.stopped in detached]
 
 
 def _of_lost_carriers(

@@ -8,8 +8,9 @@ from msgspec.structs import replace
 from pveforensics.history.guests.bridges import last_port_message
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.records import GuestRecord, guest_records
-from pveforensics.index.by_node import remembered
+from pveforensics.index.by_node import boot_end_after, remembered
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, History, Interval
 from pveforensics.model.actions import NETWORKING
@@ -65,29 +66,43 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
 
     Only the next start of the guest or the collection limits such an outage.
     """
-    restarts = {node: restart for node in view.nodes if (restart := last_restart(view, node))}
+    nodes = [node for node in view.nodes if all_restarts(view, node)]
     homes = {guest.sid: guest.current_node for guest in configuration.guests.values()}
-    records = guest_records(History(view.cluster, tuple(intervals), guest_nodes=homes)) if restarts else {}
-    for guest in configuration.guests.values():
-        if restart := restarts.get(guest.node):
-            yield from _lost_ports(view, guest, records[guest.sid], restart)
-    for node, restart in restarts.items():
-        if not network_of(view, node).live:
-            local = [(guest, records[guest.sid]) for guest in configuration.guests.values() if guest.node == node]
-            yield from _restarted_ports(view, node, local, restart)
+    records = guest_records(History(view.cluster, tuple(intervals), guest_nodes=homes)) if nodes else {}
+    for node in nodes:
+        local = [(guest, records[guest.sid]) for guest in configuration.guests.values() if guest.node == node]
+        last = last_restart(view, node)
+        latest = _losses_of_last_restart(view, node, local, last) if last else []
+        for restart in all_restarts(view, node):
+            # While the outcome of later work in this boot is unknown, an earlier loss would pass for the recovery.
+            if restart != last and (latest or boot_end_after(view, node, restart.started)):
+                yield from _restarted_ports(view, node, local, restart)
+        yield from latest
+
+
+def _losses_of_last_restart(
+    view: TimelineIndex, node: str, guests: Sequence[tuple[Guest, GuestRecord]], restart: NetworkRestartPeriod
+) -> list[Interval]:
+    if network_of(view, node).live:
+        return [loss for guest, record in guests for loss in _lost_ports(view, guest, record, restart)]
+    if _stops_of_unit(view, node).between(restart.started.us + 1, FOREVER_US):
+        return []  # Its bridges are gone again.
+    return _restarted_ports(view, node, guests, restart)
 
 
 def _restarted_ports(
     view: TimelineIndex, node: str, guests: Sequence[tuple[Guest, GuestRecord]], restart: NetworkRestartPeriod
 ) -> list[Interval]:
-    """Return the losses of a node without a list of its ports, if all its guests have since been started again.
+    """Return the losses that no list of ports can show, if all guests of the node were then started again.
 
     Any other guest may still be detached, or may have been attached by hand, so that the outage has no known end.
     """
     if view.events_of(node, "bridge_port_state"):
         return []  # The kernel has logged what became of the ports.
-    if any(at > restart.started for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped")):
-        return []  # Its bridges are gone again.
+    # The next stop of the unit or the end of the boot takes the bridges away again.
+    later_stops = _stops_of_unit(view, node).between(restart.started.us + 1, FOREVER_US)
+    ends = filter(None, (*later_stops[:1], boot_end_after(view, node, restart.started)))
+    gone_us = min((end.us for end in ends), default=FOREVER_US)
     losses: list[Interval] = []
     for guest, record in guests:
         bridges = dict.fromkeys(bridge_of(guest.options[key]) for key in network_devices(guest))
@@ -95,7 +110,7 @@ def _restarted_ports(
         if not bridges or was_running is False or record.node_at(restart.stopped) != node:
             continue
         start = _next_start(view, record, restart.started)
-        if start is None:
+        if start is None or start.at.us > gone_us:
             return []
         if was_running:
             losses += (_loss_until_start(guest, bridge, restart, start) for bridge in bridges)
@@ -151,16 +166,27 @@ def _silently_attached_ports(view: TimelineIndex, guest: Guest) -> Iterator[tupl
 
 
 @remembered
+def all_restarts(view: TimelineIndex, node: str) -> Sequence[NetworkRestartPeriod]:
+    """Return the restarts within a boot, in order of time. A reload keeps the ports, and does not stop the unit."""
+    stops = _stops_of_unit(view, node)
+    restarts = []
+    for started, event in view.events_with(node, "unit", NETWORKING, "service.started"):
+        recent = stops.between(started.us - _RESTART_US, started.us)
+        if recent and view.boot_at(node, recent[-1]) == view.boot_at(node, started):
+            restarts.append(NetworkRestartPeriod(recent[-1], started, event))
+    return restarts
+
+
 def last_restart(view: TimelineIndex, node: str) -> NetworkRestartPeriod | None:
-    """Return the last restart in the current boot. A reload keeps the ports, and does not stop the unit."""
-    starts = view.events_with(node, "unit", NETWORKING, "service.started")
-    if not starts:
-        return None
-    started, event = starts[-1]
-    stops = (at for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped"))
-    recent = (at for at in stops if 0 <= started.us - at.us <= _RESTART_US and is_in_this_boot(view, node, at))
-    stopped = max(recent, default=None)
-    return NetworkRestartPeriod(stopped, started, event) if stopped else None
+    """Return the last restart in the current boot, unless the unit has been started again since."""
+    last_starts = [at for at, _ in view.events_with(node, "unit", NETWORKING, "service.started")[-1:]]
+    current = (restart for restart in all_restarts(view, node)[-1:] if is_in_this_boot(view, node, restart.stopped))
+    return next((restart for restart in current if restart.started in last_starts), None)
+
+
+@remembered
+def _stops_of_unit(view: TimelineIndex, node: str) -> TimeSequence[Instant]:
+    return TimeSequence((at for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped")), lambda at: at)
 
 
 def _last_loss_of_routes(view: TimelineIndex, node: str, bridge: str) -> tuple[Instant, Event] | None:
