@@ -224,7 +224,7 @@ def test_a_stop_of_corosync_that_fences_its_node_is_the_trigger_and_no_plan():
     report = log.analyze()
     assert causes(report) == [(400, "dana")]
     assert "`systemctl stop corosync`" in story(leading_incident(report))
-    assert "planned" not in story(leading_incident(report))
+    assert "on request" not in story(leading_incident(report))
     assert report.summary.headline.count("corosync") == report.summary.headline.count("dana") == 1
 
 

@@ -122,10 +122,10 @@ def test_a_guest_is_started_only_after_the_ceph_daemons_that_it_waits_for(tmp_pa
     assert commands.index("systemctl start ceph-mon@elm") < commands.index("qm start 300")
 
 
-def test_a_stop_of_corosync_without_a_reset_is_called_planned(tmp_path):
+def test_a_stop_of_corosync_without_a_reset_is_called_requested(tmp_path):
     case = case_of(
         tmp_path, stamped("06:00:00 corosync[15]:   [MAIN  ] Corosync Cluster Engine exiting normally", LATER)
     )
     (stop,) = case.findings
     assert (stop.class_, leading_incident(case).category) == ("planned_shutdown", "planned")
-    assert "planned" in stop.headline.says
+    assert "requested" in stop.headline.says
