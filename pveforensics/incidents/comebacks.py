@@ -1,6 +1,6 @@
 """Finds the node, link or server whose return ended a disruption that no action ended."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from enum import Enum, auto
 
 from msgspec import Struct
@@ -80,6 +80,8 @@ class Comeback(Struct, frozen=True):
     disruption: Disruption
     ended_on: str = ""
     """The node on which one of two instances ended, if the logs show it."""
+    missing_port: Mapping[str, str] | None = None
+    """The fields of the state `without_port`, if its bridge got an uplink again."""
 
 
 def find_comebacks(
@@ -94,6 +96,7 @@ def find_comebacks(
     found = list(filter(None, (_find_comeback(index, one) for one in disruptions if one not in ended)))
     found += list(_of_rows(rows, found))
     found += list(_of_nics(index, failures, disruptions, found))
+    found += list(_of_bridges(index, failures, found))
     links = _lost_links(disruptions, found)
     reboots = [step for step in steps if step.action.verb in (Verb.BOOT, Verb.REBOOT) and not step.action.guest]
     own = [back for back in found if not _was_behind(links, back) and not _only_ends_reboot(back, reboots)]
@@ -159,6 +162,19 @@ def _of_nics(
         lines = index.lines_at(end, reversed(failure.evidence))
         if ended and lines:
             yield Comeback(ComebackKind.UPLINK, failure.nodes[0], end, lines[:1], ended)
+
+
+def _of_bridges(index: CaseIndex, failures: Sequence[Finding], known: Sequence[Comeback]) -> Iterator[Comeback]:
+    """Yield when a bridge got a port again. The rows may have ended earlier, with the reboot that applied the repair."""
+    if any(back.kind is ComebackKind.UPLINK for back in known):
+        return
+    losses = ((failure, loss) for failure in failures for loss in matches_of([failure], "loss"))
+    for failure, loss in losses:
+        if loss.start and loss.end and loss.fields.get("restored_port"):
+            node = Resource(ResourceKind.NODE, failure.nodes[0])
+            lost = Disruption(node, Aspect.REACHABLE, loss.start.us, loss.start.us, loss.end)
+            if lines := index.lines_at(loss.end, reversed(failure.evidence)):
+                yield Comeback(ComebackKind.UPLINK, node.name, loss.end, lines[:1], lost, missing_port=loss.fields)
 
 
 def _is_of_uplink(failure: Finding) -> bool:

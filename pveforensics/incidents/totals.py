@@ -98,7 +98,7 @@ def _from_its_stop(row: OutageRow) -> OutageRow:
         return row
     planned_s = row.start.seconds_since(row.stopped_at)
     seconds = None if row.duration_s is None else planned_s + row.duration_s
-    return replace(row, start=row.stopped_at, duration_s=seconds, stopped_at=None)
+    return replace(row, start=row.stopped_at, duration_s=seconds, stopped_at=None, includes_stop=True)
 
 
 def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Totals:

@@ -91,6 +91,11 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
         return self.is_forgotten or (self.is_repair and self.stays_down == "stopped_on_request")
 
     @property
+    def awaits_quorum(self) -> bool:
+        """Whether its node has booted, and starts no guest until it has quorum."""
+        return self.interval.fields.get("awaits_quorum") == "yes"
+
+    @property
     def kind_of_stop(self) -> str:
         """The purpose of a requested stop, such as `reboot`. Sentences do not call a hibernation or rollback a stop."""
         request = self.interval.fields.get("request", "")
@@ -393,6 +398,8 @@ class OutageRow(Struct, frozen=True):
     """When a guest was stopped for the restart that did not return it to service. The time until `start` was planned."""
     step_of: tuple[str, ...] = ()
     """The other incidents whose steps have the planned reboot behind this row."""
+    includes_stop: bool = False
+    """Whether `start` has been moved back to `stopped_at`, so that the guest was first off."""
 
     @property
     def start_us(self) -> int:

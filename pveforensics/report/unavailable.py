@@ -179,13 +179,20 @@ def _without_futile_restarts(period: Sequence[OutageRow]) -> Sequence[OutageRow]
     return [row for row in period if row.effect != "down"] if has_stayed else period
 
 
-def _describe_effect(total: SubjectTotal) -> str:
-    """Return words such as `Hung (inferred), then stopped` or `Down 3 times`."""
+def _list_states(total: SubjectTotal) -> list[str]:
+    """Return the states of a subject in order of time. A row that starts at the stop of its guest begins with that."""
     first = total.first
     was_impaired = first.kind == "guest" and first.effect != "down"
     periods = map(_without_futile_restarts, total.periods)
     of_rows = ([_name_state(row, was_impaired=was_impaired) for row in period] for period in periods)
     states = [state for of_period in of_rows for state, _ in groupby(of_period)]
+    return ["Stopped", *states] if was_impaired and first.includes_stop else states
+
+
+def _describe_effect(total: SubjectTotal) -> str:
+    """Return words such as `Hung (inferred), then stopped` or `Down 3 times`."""
+    first = total.first
+    states = _list_states(total)
     runs = [state + _count_times(len(list(run))) for state, run in groupby(states)]
     effect = ", then ".join((runs[0], *map(lower_first, runs[1:])))
     if len(runs) > _MOST_STATES:

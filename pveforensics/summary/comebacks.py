@@ -65,6 +65,9 @@ def describe_last_comeback(comebacks: Sequence[Comeback]) -> str:
 
 def _describe(group: Sequence[Comeback]) -> str:
     names = sort_names({back.name for back in group})
+    if len(group) == 1 and (loss := group[0].missing_port):
+        instead = "" if loss["restored_port"] == loss["port"] else f" instead of {loss['port']}"
+        return f"bridge {loss['bridge']} on {names[0]} came up with port {loss['restored_port']}{instead}"
     plural, each = ("s", "each of ") if len(names) > 1 else ("", "")
     node = group[0].ended_on
     clause = _INSTANCE_ON_NODE if node else _CLAUSES[group[0].kind]

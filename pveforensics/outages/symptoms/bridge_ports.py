@@ -55,9 +55,17 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             users = {
                 "unused": unused,
                 "address": management_address_on(view, node, bridge),
+                "restored_port": _port_that_ended(view, loss),
                 **guests.fields_of(loss, bridge),
             }
             yield _with_new_name(view, replace(loss, fields={**loss.fields, **users}), intervals)
+
+
+def _port_that_ended(view: TimelineIndex, loss: Interval) -> str:
+    """Return the uplink that began to forward at the end of a loss, or an empty string."""
+    changes = view.events_between(loss.node, loss.end.us, loss.end.us, "bridge_port_state") if loss.end else ()
+    own = (change for _, change in changes if change.fields["bridge"] == loss.fields["bridge"])
+    return next((change.fields["ifname"] for change in own if is_uplink_forwarding(change)), "")
 
 
 def track_missing_bridges(view: TimelineIndex, _: Configuration, __: Sequence[Interval]) -> Iterator[Interval]:
