@@ -23,7 +23,7 @@ from pveforensics.history.guests.missed_guests import (
     find_undone_deletion,
     is_id_reused,
 )
-from pveforensics.history.guests.starts import was_excluded_from_boot
+from pveforensics.history.guests.starts import autostart_awaits_quorum, was_excluded_from_boot
 from pveforensics.history.operations.decide import requester_of_worker
 from pveforensics.history.operations.record import Channel, GuestRequest, TaskOutcome
 from pveforensics.history.operations.stops import stop_request_at
@@ -46,6 +46,7 @@ from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 _OTHER_CAUSES = ("guest.vcpu_stopped", "oom_kill", "host.oom_detail", "service.oom_killed")
 _LEAVE_PROCESS_ALONE = ("qmclone", "qmresume")
+_BULK_SHUTDOWNS = ("stopall", "bulk-shutdown")
 _REBOOT_TAKES_S = 30
 """A guest that is back this soon without HA was rebooted from inside."""
 _MISSED_WITHIN_US = 7 * DAY
@@ -101,14 +102,18 @@ def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since
     """
     # The line of a task that HA ran does not show who had asked for it.
     request = (task.parent or task.command or task) if task.channel is Channel.HA else task
-    lines = distinct_lines(*down.evidence[:1], *request.evidence, *down.evidence[1:])
+    is_with_node = _is_for_node_shutdown(view, task, since)
+    is_bulk = task.origin.type in _BULK_SHUTDOWNS and not is_with_node
+    bulk_lines = task.origin.evidence[:1] if is_bulk else ()
+    lines = distinct_lines(*down.evidence[:1], *request.evidence, *bulk_lines, *down.evidence[1:])
+    down = _with_fields(down, bulk="yes") if is_bulk else down
     down = _with_fields(down, hook_of=task.hook_of) if task.hook_of else down
     if task.account and task.requester not in ("", task.account):
         down = _with_fields(down, account=task.account)
     return _with_fields(
         replace(down, evidence=lines),
         planned="yes",
-        request="node_shutdown" if _is_for_node_shutdown(view, task, since) else task.purpose_of_stop,
+        request="node_shutdown" if is_with_node else task.purpose_of_stop,
         actor="" if task.requester == SYSTEMD else task.requester,
         operation=noun_of_task(task.type),
     )
@@ -302,7 +307,16 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
     was_meant_to_return = setup.starts_at_boot and down.fields.get("request") == "node_shutdown"
     if reason in ("start_at_boot_failed", "start_failed") and was_meant_to_return:
         down = _with_fields(down, planned="no")
+    if _has_booted_without_quorum(view, down, down.start):
+        down = _with_fields(down, awaits_quorum="yes")
     return _with_fields(replace(down, evidence=distinct_lines(*down.evidence, *lines)), stays_down=reason)
+
+
+def _has_booted_without_quorum(view: TimelineIndex, down: Interval, since: Instant) -> bool:
+    """Return whether a guest is still on a node that has booted since its stop, and has not begun to start guests."""
+    node = down.fields["node_before"]
+    has_booted = view.starts_of_boots(node).any_between(since.us, FOREVER_US)
+    return has_booted and not down.fields["recovered_to"] and autostart_awaits_quorum(view, node)
 
 
 def _why_not_started(
@@ -368,6 +382,7 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
         return
     actor = down.fields.get("actor", "")
     fields |= {"operation": down.fields.get("operation", "unknown"), "hook_of": down.fields.get("hook_of", "")}
+    fields |= {"bulk": down.fields.get("bulk", "")}
     is_stopped_by_user = down.fields.get("stays_down") == "stopped_on_request" and _is_by_account(down)
     last_change = down.end or down.start
     if last_change is None or end_of_logs_us(view) - last_change.us > DAY:

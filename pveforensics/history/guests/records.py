@@ -293,6 +293,8 @@ def _is_still_down(down: Interval, node: NodeAtEnd, end: EndOfLogs) -> bool:
         return True  # The logs leave no time for a start.
     if state == "error" or node.is_unavailable or down.fields.get("stays_down") == "start_at_boot_failed":
         return True
+    if down.fields.get("awaits_quorum") and node.state is NodeState.NO_QUORUM:
+        return True
     # The log that shows the end of its process continues, and would show its start. Disarmed HA starts it nowhere else.
     stays_on_node = state == "ended" or down.fields.get("stays_down") == "ha_disarmed"
     return stays_on_node and down.is_unplanned and node.state in _RUNNING_NODES

@@ -88,6 +88,12 @@ def was_passed_over_at_boot(view: TimelineIndex, guest: str, node: str, at: Inst
     return _was_included(view, guest, task) is False
 
 
+def autostart_awaits_quorum(view: TimelineIndex, node: str) -> bool:
+    """Return whether the start of the guests has been waiting for quorum since the last boot of a node."""
+    waits = view.events_of(node, "guests_waiting_for_quorum", "guests_got_quorum", "boot_started")
+    return bool(waits) and waits[-1].kind == "guests_waiting_for_quorum"
+
+
 def last_autostart(view: TimelineIndex, node: str, until_us: int) -> GuestRequest | None:
     """Return the newest task with which the boot that was current at a time had started a guest."""
     last = _autostarts(view, node).last_until(until_us)

@@ -27,6 +27,10 @@ _NEEDS_MANUAL_START = (
     "{} is not set to start at boot, so it will need a manual start.",
     "{} are not set to start at boot, so they will need a manual start.",
 )
+_AWAITS_QUORUM = (
+    "{} has not been started since the boot, because guests do not start without quorum.",
+    "{} have not been started since the boot, because guests do not start without quorum.",
+)
 _STAYS_DOWN_WITHOUT_HA = {
     "no_onboot": (
         "{} is neither managed by HA nor set to start at boot.",
@@ -122,6 +126,9 @@ class GuestPart:
     def _why_still_down(self, row: ImpactRow) -> tuple[str, str] | None:
         if not row.ongoing or row.presumed:
             return None
+        stop = self._outages.get(row.guest)
+        if stop and stop.awaits_quorum and not row.stays_down and self._incident.view.head.class_ != "quorum_loss":
+            return _AWAITS_QUORUM
         if not self._managed or row.guest in self._managed:
             is_down_anyway = row.stays_down == "no_onboot" and self._has_no_guest_started
             return _NEEDS_MANUAL_START if is_down_anyway else _STAYS_DOWN.get(row.stays_down)

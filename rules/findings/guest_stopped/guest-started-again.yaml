@@ -9,6 +9,7 @@ phrases:
     rollback: "{stop.fields.actor} rolled it back to a snapshot"
     restore: "{stop.fields.actor} stopped it before its deletion and restore"
     "": "“Start at boot” was not enabled when the node booted"
+  stop.fields.bulk: {"yes": "with a bulk shutdown"}
 headline:
   subject: "{guests}"
   says: "went down"
@@ -17,8 +18,8 @@ headline:
   now: "is stopped"
   now_many: "are stopped"
   recovered: "was started again"
-  because: "{stop.fields.operation}"
-  because_many: "[[{stop.fields.requester} stopped them]]"
+  because: "{stop.fields.operation}[[ {stop.fields.bulk}]]"
+  because_many: "[[{stop.fields.requester} stopped them]][[ {stop.fields.bulk}]]"
   lead: "[[It had run for {stop.fields.unsaved} since its last backup began, and the restore discarded those changes.]]"
 check: {name: "Stops that somebody undid", fallback: true}
 course: outage

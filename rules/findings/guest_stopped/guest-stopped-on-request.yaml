@@ -7,6 +7,7 @@ phrases:
     "*": "{stop.fields.actor} stopped"
     hibernation: "{stop.fields.actor} hibernated"
     rollback: "a snapshot rollback by {stop.fields.actor} stopped"
+  stop.fields.bulk: {"yes": "with a bulk shutdown"}
   stop.fields.managed: {"yes": "is managed by HA", "no": "is set to start at boot"}
 headline:
   subject: "{guests}"
@@ -15,8 +16,8 @@ headline:
   since_many: "have been down"
   now: "is stopped"
   now_many: "are stopped"
-  because: "{stop.fields.operation} it[[ on {node}]]"
-  because_many: "{stop.fields.operation} them[[ on {node}]]"
+  because: "{stop.fields.operation} it[[ {stop.fields.bulk}]][[ on {node}]]"
+  because_many: "{stop.fields.operation} them[[ {stop.fields.bulk}]][[ on {node}]]"
   reason: "{stop.fields.operation} {guests}"
 check: "Guests that a user recently stopped"
 course: outage
