@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import start_us
+from pveforensics.history.actions.resources import guest_resource
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
     failure_time,
@@ -21,6 +22,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.impact.downtime import RESTART_US, has_dated_stop
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.model import Course, Finding, GuestOutage
+from pveforensics.model.actions import Verb
 from pveforensics.model.outages import PREPARATION_US, Aspect
 from pveforensics.sources.task_types import REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
@@ -89,14 +91,21 @@ class RequestedStops:
         )
 
     def _quorum_lost_at_stop(self, stop: GuestOutage) -> Finding | None:
-        """Return the loss of quorum in which a guest was stopped, if it was started soon after that became possible."""
-        if not stop.planned or stop.down_from is None or stop.down_to is None:
+        """Return the loss of quorum in which a guest was stopped, if that kept somebody from starting it again."""
+        if not stop.planned or stop.down_from is None:
             return None
-        for loss in self._quorum_losses.touching(stop.down_from.us, stop.down_from.us):
-            has_waited = loss.end is not None and 0 <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S
-            if has_waited and stop.node_before in loss.nodes and is_failure(loss):
-                return loss
-        return None
+        losses = filter(is_failure, self._quorum_losses.touching(stop.down_from.us, stop.down_from.us))
+        own = (loss for loss in losses if stop.node_before in loss.nodes)
+        return next((loss for loss in own if self._has_held_back(loss, stop)), None)
+
+    def _has_held_back(self, loss: Finding, stop: GuestOutage) -> bool:
+        """Return whether a guest was started soon after a loss of quorum, or was refused in one that still lasts."""
+        if loss.end and stop.down_to:
+            return 0 <= stop.down_to.seconds_since(loss.end) <= _RECOVERY_S
+        if loss.end or stop.down_to:
+            return False
+        requests = self._index.actions.on_resource(guest_resource(stop.guest), *open_span(stop.down_from, None))
+        return any(request.verb is Verb.START and request.lacked_quorum for request in requests)
 
     def _failed_boot(self, stop: GuestOutage, shutdown: Finding) -> Finding | None:
         """Return the first failure after a boot of a unit without which no guest starts, if the guest waited for it."""

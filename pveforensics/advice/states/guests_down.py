@@ -8,6 +8,7 @@ from pveforensics.advice.placeholders import Fact
 from pveforensics.advice.states.context import StateContext
 from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.starts import autostart_awaits_quorum
 from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_lasting_stop
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
@@ -39,12 +40,22 @@ def find_guests_down(context: StateContext) -> Iterator[Need]:
     for state in context.case.at_end.guests:
         if state.state is GuestState.DOWN or _is_unstarted(context, state.guest):
             found[state.guest] = (GUEST_DOWN, _explain_downtime(context, state.guest, heads))
-    for stop in filter(is_lasting_stop, context.case.findings):
-        found |= dict.fromkeys(stop.guests, (GUEST_STOPPED, [stop]))
+    found |= {guest: (GUEST_STOPPED, [stop]) for guest, stop in _left_stopped(context)}
     for guest, (procedure, findings) in found.items():
         is_removed = any(outage.removed for outage in context.index.outages_of(guest)[-1:])
         if findings and not is_removed:
             yield _need_of(context, guest, procedure, findings)
+
+
+def _left_stopped(context: StateContext) -> Iterator[tuple[str, Finding]]:
+    """Yield the guests that may be meant to stay stopped, unlike one whose start an ongoing loss of quorum refused."""
+    index = context.index
+    for stop in filter(is_lasting_stop, context.case.findings):
+        for guest in stop.guests:
+            wanted = (down for down in index.outages_of(guest)[-1:] if not down.planned and not down.is_left_off)
+            causes = index.look_up(down.caused_by for down in wanted if down.caused_by)
+            if not any(cause.class_ == "quorum_loss" and cause.id in index.ongoing for cause in causes):
+                yield guest, stop
 
 
 def _is_unstarted(context: StateContext, guest: str) -> bool:
@@ -135,9 +146,7 @@ def _awaits_cluster(context: StateContext, guest: str) -> bool:
     autostart = listed_service(context.view, node, AUTOSTART)
     if autostart.is_waiting or autostart.active == "activating" or find_boot_mount(context.view, node):
         return True
-    waits = context.view.events_of(node, "guests_waiting_for_quorum", "guests_got_quorum", "boot_started")
-    is_waiting = bool(waits) and waits[-1].kind == "guests_waiting_for_quorum"
-    return is_waiting or context.is_off(node) or _is_lost_with_node(context, guest)
+    return autostart_awaits_quorum(context.view, node) or context.is_off(node) or _is_lost_with_node(context, guest)
 
 
 def _is_lost_with_node(context: StateContext, guest: str) -> bool:

@@ -5,10 +5,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.failures import is_failed_start, is_lasting_stop
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.outages import Aspect, Capability, Outage
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+
+_STOPS_ON_REQUEST = ("guest-started-again", "guest-stopped-on-request")
 
 
 class StoppedGuest(NamedTuple):
@@ -22,7 +24,18 @@ class StoppedGuest(NamedTuple):
 
 def find_blocked_starts(index: CaseIndex, incident: AssessedIncident) -> Mapping[Outage, Sequence[StoppedGuest]]:
     """Return the stopped guests of an incident by the lost quorum or storage that they had to wait for."""
-    return group_by_key((outage, stop) for stop in _list_stops(incident) for outage in _find_obstacles(index, stop))
+    stops = dict.fromkeys((*_list_stops(incident), *_list_stops_without_quorum(index, incident)))
+    return group_by_key((outage, stop) for stop in stops for outage in _find_obstacles(index, stop))
+
+
+def _list_stops_without_quorum(index: CaseIndex, incident: AssessedIncident) -> Iterator[StoppedGuest]:
+    """Yield the guests that should run, and were stopped during an ongoing loss of quorum. No log has their refusal."""
+    loss = incident.view.head
+    if loss.class_ != "quorum_loss" or loss.id not in index.ongoing or loss.start is None:
+        return
+    for stop in filter(is_lasting_stop, index.findings_of_rules(_STOPS_ON_REQUEST)):
+        if stop.start and stop.start >= loss.start and stop.nodes[0] in loss.nodes:
+            yield from (StoppedGuest(guest, stop.nodes[0], stop.start, None) for guest in stop.guests)
 
 
 def _list_stops(incident: AssessedIncident) -> Iterator[StoppedGuest]:
@@ -34,7 +47,7 @@ def _list_stops(incident: AssessedIncident) -> Iterator[StoppedGuest]:
         if is_requested and down.down_from and down.guest not in explained:
             yield StoppedGuest(down.guest, down.node_before, down.down_from, down.down_to)
     for stop in incident.view.group:
-        if stop.rule in ("guest-started-again", "guest-stopped-on-request") and stop.start and stop.nodes:
+        if stop.rule in _STOPS_ON_REQUEST and stop.start and stop.nodes:
             yield from (StoppedGuest(guest, stop.nodes[0], stop.start, stop.end) for guest in stop.guests)
 
 
