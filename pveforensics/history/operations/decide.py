@@ -15,7 +15,8 @@ from pveforensics.history.operations.site_units import requester_by_units
 from pveforensics.history.operations.tools import find_command, origin_of_tool
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model.actions import HA, HOOK_SCRIPT, SCHEDULER, START_AT_BOOT, SYSTEMD, Action, Verb
+from pveforensics.model.actions import HA, HOOK_SCRIPT, LOCAL_COMMAND, SCHEDULER, START_AT_BOOT, SYSTEMD, Action, Verb
+from pveforensics.sources.task_types import STOPPING_TASKS
 from pveforensics.timebase import SECOND, Instant
 
 _OFTEN_AUTOMATIC = (Verb.START, Verb.MIGRATE, Verb.BACK_UP)
@@ -95,5 +96,8 @@ def _requester_by_channel(view: TimelineIndex, task: GuestRequest) -> str:
         return ""
     if origin := origin_of_tool(view, task.node, task.guest, task.at):
         return origin
-    is_of_tool = task.channel is Channel.TOOL
-    return requester_by_units(view, task.node, task.at, task.end) if is_of_tool else task.account
+    if task.channel is not Channel.TOOL:
+        return task.account
+    # A stop without any requester would pass for one by Proxmox VE itself, which needs no finding.
+    unknown = LOCAL_COMMAND if task.type in STOPPING_TASKS else ""
+    return requester_by_units(view, task.node, task.at, task.end) or unknown

@@ -8,7 +8,7 @@ from support.bundles.repair_logs import GUEST, START, RepairLog
 from support.checks.case_facts import leading_incident
 from support.checks.laws_of_operations import a_downtime_and_its_step_have_the_same_requester
 
-from pveforensics.model.actions import CRON_JOB, HA, HOOK_SCRIPT, SCHEDULER, TIMER
+from pveforensics.model.actions import CRON_JOB, HA, HOOK_SCRIPT, LOCAL_COMMAND, SCHEDULER, TIMER
 from pveforensics.sources.task_types import TASK_TYPES
 
 ROOT = "root@pam"
@@ -460,7 +460,7 @@ def test_a_person_is_not_blamed_for_what_a_frequent_timer_may_do_in_every_run(lo
     log.exit(402)
     log.login(350, 900)
     downs, _ = log.facts()
-    assert downs == [("stop", None)]
+    assert downs == [("stop", LOCAL_COMMAND)]
 
 
 def test_an_edit_does_not_belong_to_a_timer_that_runs_every_minute(log):
