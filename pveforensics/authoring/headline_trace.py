@@ -19,8 +19,8 @@ from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.headline_parts import HeadlinePart, plain_text
+from pveforensics.summary.opening import Opening
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.without_failure import Opening
 
 HEADLINE = "headline"
 """The value of `--why` that selects this trace."""

@@ -63,6 +63,7 @@ from pveforensics.summary.incident_summary import most_severe, summarize_inciden
 from pveforensics.summary.key_facts import describe_scope
 from pveforensics.summary.known_problems import defer_steps, write_own_headline
 from pveforensics.summary.missing_logs import ask_for_logs
+from pveforensics.summary.opening import Opening
 from pveforensics.summary.other_problems import (
     describe_selection,
     describe_time_since,
@@ -81,7 +82,6 @@ from pveforensics.summary.tickets.nearest import describe_nearest_outages
 from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import TimePhrases
 from pveforensics.summary.without_failure import (
-    Opening,
     admit_accepted_failures,
     is_nothing_new,
     is_without_outage,

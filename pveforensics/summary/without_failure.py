@@ -4,7 +4,6 @@ import math
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
-from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
@@ -77,8 +76,8 @@ from pveforensics.summary.headline_parts import (
 )
 from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, remark_on_other_storages, state_known_problem
 from pveforensics.summary.missing_logs import CANNOT_JUDGE, DOUBTS
+from pveforensics.summary.opening import Opening
 from pveforensics.summary.planned_stops import (
-    PlannedStop,
     describe_planned_stops,
     find_planned_stops,
     list_planned_stops,
@@ -111,30 +110,6 @@ _FAILED_CHECKS = {
     CheckedArea.STORAGES: "Not all enabled storages were active on {}",
     CheckedArea.GATEWAY: "The default gateway of {} did not respond",
 }
-
-
-class Opening(Struct, frozen=True):
-    """A headline with its status, and what it rests on: an incident, loose findings, or single lines."""
-
-    headline: Sentence
-    status: Status
-    incident: AssessedIncident | None = None
-    findings: Sequence[Finding] = ()
-    timeline: tuple[StoryRow, ...] = ()
-    counted: Sequence[AssessedIncident] = ()
-    """The outages that the headline counts."""
-    steps: Sequence[AdvisedStep] = ()
-    """The checks for a headline that rests on no finding."""
-    stated: StatedFacts = StatedFacts()
-    planned_work: AssessedIncident | None = None
-    """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
-    planned_stop: PlannedStop | None = None
-    """The stop of a guest that the headline gives."""
-
-    @classmethod
-    def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":
-        """Return the opening of a report that an incident leads."""
-        return cls(headline.sentence, incident.status, incident, stated=headline.stated)
 
 
 def open_without_failure(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:

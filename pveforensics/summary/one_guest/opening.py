@@ -18,8 +18,8 @@ from pveforensics.model.outages import Aspect
 from pveforensics.model.wording import guest_label
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.one_guest.headline import GuestHeadline, name_requester
+from pveforensics.summary.opening import Opening
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.without_failure import Opening
 from pveforensics.timebase import FOREVER_US, Meaning, parse_moment
 
 

@@ -41,10 +41,10 @@ from pveforensics.summary.assemble import describe_incidents, write_first_screen
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.one_guest.opening import GuestOpener
+from pveforensics.summary.opening import Opening
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.tickets.nearest import suggest_ticket
 from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.without_failure import Opening
 from pveforensics.timebase import parse_moment
 
 _NOT_CHECKED = "The inside of {} and the network beyond its node were not checked."

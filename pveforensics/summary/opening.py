@@ -1,0 +1,36 @@
+"""The choice of what a report begins with, whether or not something has failed."""
+
+from collections.abc import Sequence
+
+from msgspec import Struct
+
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Finding, Status, StoryRow
+from pveforensics.model.advice import AdvisedStep
+from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts
+from pveforensics.summary.planned_stops import PlannedStop
+from pveforensics.summary.times import Sentence
+
+
+class Opening(Struct, frozen=True):
+    """A headline with its status, and what it rests on: an incident, loose findings, or single lines."""
+
+    headline: Sentence
+    status: Status
+    incident: AssessedIncident | None = None
+    findings: Sequence[Finding] = ()
+    timeline: tuple[StoryRow, ...] = ()
+    counted: Sequence[AssessedIncident] = ()
+    """The outages that the headline counts."""
+    steps: Sequence[AdvisedStep] = ()
+    """The checks for a headline that rests on no finding."""
+    stated: StatedFacts = StatedFacts()
+    planned_work: AssessedIncident | None = None
+    """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
+    planned_stop: PlannedStop | None = None
+    """The stop of a guest that the headline gives."""
+
+    @classmethod
+    def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":
+        """Return the opening of a report that an incident leads."""
+        return cls(headline.sentence, incident.status, incident, stated=headline.stated)
