@@ -46,7 +46,7 @@ def _position_of(own: IncidentStanding, rivals: "_Rivals") -> _Position:
     lacks_date = own.is_of_unknown_age and rivals.has_dated_outage
 
     # 1. Data is in danger at any age, or something failed on the last day and is still down.
-    # A background service follows the guests and nodes that were out at that time, even after a request.
+    # A background service follows the guests and nodes that were out at that time.
     if own.harm is IncidentHarm.DATA_AT_RISK:
         return _Position(Tier.URGENT)
     if own.is_in_background and rivals.has_harm_to_guests_near(own):
@@ -162,17 +162,17 @@ class _Rivals:
         self._requested = SpanIndex(requested, attrgetter("span"))
 
     def has_harm_to_guests_near(self, own: IncidentStanding) -> bool:
-        """Return whether guests or a node were out within an hour of a new failure. A power-off counts once that is over."""
+        """Return whether guests or a node were out within an hour of a new failure."""
         if not (own.is_recent_outage or own.is_recent_failure):
             return False
         first_us, last_us = own.span
         period = (first_us - HOUR, last_us + HOUR)
         if any(outage.has_lost_something_vital for outage in self._outages.touching(*period)):
             return True
-        stops = [work.incident for work in self._requested.touching(*period)]
-        if any(is_skipped_at_boot(stop.view.head) for stop in stops):
-            return True
-        return own.incident.status is Status.RECOVERED and any(stop.has_powered_off_guests for stop in stops)
+        if own.incident.status is not Status.RECOVERED:
+            return False  # The story of a requested stop would not say that the service is still down.
+        stops = (work.incident for work in self._requested.touching(*period))
+        return any(is_skipped_at_boot(stop.view.head) or stop.has_powered_off_guests for stop in stops)
 
     def has_wider_outage_near(self, own: IncidentStanding) -> bool:
         """Return whether a failure is over, and an outage within an hour of it took more away."""

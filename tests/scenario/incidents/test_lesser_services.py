@@ -11,6 +11,7 @@ EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-1"
 KERNEL = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4"
 REBOOT = ("System is rebooting.", "reboot.target - System Reboot.")
 POWER_OFF = ("System is powering down.", "poweroff.target - System Power Off.")
+UNITS = {"pveproxy": "pveproxy.service - PVE API Proxy Server", "pvestatd": "pvestatd.service - PVE Status Daemon"}
 
 
 @pytest.fixture
@@ -70,11 +71,15 @@ def test_a_power_off_during_an_outage_is_not_called_a_reboot(nodes):
     assert missing_from(case.summary.headline, "reboot", "shutdown") == ["reboot"]
 
 
-def test_a_guest_that_the_boot_skipped_leads_over_a_background_service(nodes):
+@pytest.mark.parametrize(("is_back", "kind"), [(True, "guest-started-again"), (False, "daemon-crashed")])
+def test_a_guest_that_the_boot_skipped_leads_only_over_a_background_service_that_is_back(nodes, is_back, kind):
     path = "alpha/etc/pve/nodes/alpha/lxc/200.conf"
     nodes.files[path] = nodes.files[path].replace("onboot: 1", "onboot: 0")
     shut_down(nodes, REBOOT, started=(100, 101)).task(3500, "start", 200)
-    assert leading_kind(fail(nodes, 3550, "pvestatd").analyze()) == "guest-started-again"
+    fail(nodes, 3550, "pvestatd")
+    if is_back:
+        nodes.log(3900, f"systemd[1]: Started {UNITS['pvestatd']}.")
+    assert leading_kind(nodes.analyze()) == kind
 
 
 def test_a_boot_shows_that_a_guest_was_skipped_although_its_option_has_been_corrected():
