@@ -145,7 +145,6 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _failed_start(logs, view)
     yield from _ha_failure(logs, incident)
     yield from _sibling_daemons(view)
-    yield from _daemons_stopped_with(view)
     yield from _sibling_jobs(view)
     if not repeats:
         yield from downtime_in_brief(incident)
@@ -282,28 +281,35 @@ def _absent_nodes(incident: AssessedIncident) -> Iterator[HeadlinePart]:
 
 
 def _sibling_daemons(view: IncidentView) -> Iterator[HeadlinePart]:
-    """Yield the other OSDs, or instances of a unit, that failed like the one in the first sentence."""
+    """Yield the other daemons to which the first sentence applies."""
+    if names := _name_other_instances(view) or _name_daemons_stopped_with(view):
+        yield remark(f"The same happened to {join_names(names, 3)}.")
+
+
+def _name_other_instances(view: IncidentView) -> list[str]:
+    """Return the other OSDs, or instances of a unit, that failed like the main one."""
     head = view.head
     family = daemon_family(head)
     if not family or head.headline.about != "thing":
-        return
+        return []
     named = {finding.subject for finding in view.group}
     others = (finding for finding in view.problems if finding.rule == head.rule and finding.subject not in named)
     names = {other.subject: other.headline.subject for other in others if daemon_family(other) == family}
-    if names:
-        yield remark(f"The same happened to {join_names(list(names.values()), 3)}.")
+    return list(names.values())
 
 
-def _daemons_stopped_with(view: IncidentView) -> Iterator[HeadlinePart]:
-    """Yield the other daemons of the same nodes that were stopped together with the one in the first sentence."""
+def _name_daemons_stopped_with(view: IncidentView) -> list[str]:
+    """Return the other daemons of the same nodes that were stopped with the main one, and are back only if it is."""
     head = view.head
     if head.rule != "inactive-daemon":
-        return
-    alike = (other for other in view.problems if (other.rule, other.headline.says) == (head.rule, head.headline.says))
-    near = (other for other in alike if abs(start_us(other) - start_us(head)) <= MINUTE)
-    units = {other.subject_name for other in near if other.nodes == head.nodes} - {head.subject_name}
-    if units:
-        yield remark(f"The same happened to {join_names(sorted(units), 3)}.")
+        return []
+
+    def course_of(stop: Finding) -> tuple[object, ...]:
+        return stop.nodes, stop.facts[0].first.fields["how"], stop.end is None
+
+    alike = (other for other in view.problems if other.rule == head.rule and course_of(other) == course_of(head))
+    units = {other.subject_name for other in alike if abs(start_us(other) - start_us(head)) <= MINUTE}
+    return sorted(units - {head.subject_name})
 
 
 def _sibling_jobs(view: IncidentView) -> Iterator[HeadlinePart]:

@@ -93,6 +93,14 @@ def test_the_web_interface_leads_the_daemons_that_were_stopped_with_it():
     assert min(("pvestatd", "pvedaemon", "pveproxy"), key=case.summary.headline.index) == "pveproxy"
 
 
+@pytest.mark.parametrize("restarted", [(), ("pveproxy",), ("pvestatd",)])
+def test_a_headline_on_daemons_that_are_still_stopped_names_none_that_is_back(nodes, restarted):
+    for unit in UNITS.values():
+        nodes.log(3000, f"systemd[1]: Stopping {unit}...", f"systemd[1]: Stopped {unit}.")
+    nodes.log(3900, *(f"systemd[1]: Started {UNITS[name]}." for name in restarted))
+    assert missing_from(nodes.analyze().summary.headline, *UNITS) == list(restarted)
+
+
 @pytest.mark.parametrize(("second_at", "is_rolling"), [(3100, True), (3012, False)])
 def test_restarts_of_corosync_are_rolling_only_if_they_do_not_overlap(nodes, second_at, is_rolling):
     start = (
