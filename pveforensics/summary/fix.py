@@ -1,6 +1,6 @@
 """Words the fix of an incident in one sentence, for the top of its story."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
@@ -66,4 +66,13 @@ def _describe_return(steps: Sequence[JudgedAction], deed: str) -> str:
         return ""
     guests = {step.action.guest for step in steps} - {""}
     subject = list_guests(guests) if guests else "The last guests"
+    if len(guests) == 1:
+        deed = _with_pronouns(deed, subject, {step.action.part for step in steps} - {""})
     return f"{subject} came back after {deed}."
+
+
+def _with_pronouns(deed: str, guest: str, parts: Iterable[str]) -> str:
+    """Return a clause with `its configuration` and `it` for a guest that the sentence has already named."""
+    for part in parts:
+        deed = deed.replace(f"{part} of {guest}", f"its {part.removeprefix('the ')}")
+    return deed if f"of {guest}" in deed else deed.replace(guest, "it")

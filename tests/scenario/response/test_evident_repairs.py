@@ -101,3 +101,7 @@ def test_a_delay_was_interrupted_only_if_the_boot_went_on_early(program, is_rebo
 )
 def test_the_error_shows_what_was_done_to_a_path(recording, deed):
     assert deed in leading_incident(recording_case(recording)).fix
+
+
+def test_the_return_of_a_guest_has_its_name_once():
+    assert leading_incident(recording_case("manual-recovery")).fix.count("VM 101") == 1
