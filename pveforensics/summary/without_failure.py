@@ -593,7 +593,7 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     others = [each for each in incidents if each.tier not in (Tier.REQUESTED, Tier.RISK)]
     statement = _state_planned_work(index, times, stops)
     if outdated := sum(incident.has_failed for incident in others):
-        remark = Phrase(f" The report also lists {count_words(outdated, 'unrelated failure')}.")
+        remark = Phrase(f" The report also lists {count_words(outdated, 'separate failure')}.")
         # The status is that of the planned work, so a node that is back leaves nothing unknown.
         status = Status.RECOVERED if all(stop.end for stop in stops) else Status.NO_FAILURE
         return Opening(_with_downtime(statement, work, (remark,)), status, findings=stops, planned_work=work)

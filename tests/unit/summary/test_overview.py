@@ -98,7 +98,7 @@ def test_a_later_warning_does_not_take_the_lead_from_an_outage():
 @pytest.mark.parametrize(
     ("failed_on", "headline"),
     [
-        (1, "beta was rebooted as planned on 3 Apr at 02:00. The report also lists 1 unrelated failure."),
+        (1, "beta was rebooted as planned on 3 Apr at 02:00. The report also lists 1 separate failure."),
         (19, "A backup failed on 2 Apr at 02:00."),
     ],
 )
