@@ -29,7 +29,7 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.REPORTED_OVER: "Over",
     OutcomeStatus.STILL_STOPPED: "Still stopped",
     OutcomeStatus.RUNNING_AGAIN: "Running again",
-    OutcomeStatus.PLANNED: "Planned work",
+    OutcomeStatus.PLANNED: "Requested work",
     OutcomeStatus.RISK: "Risk",
 }
 _STATUSES_OF_FAILURES = {**STATUSES, Status.UNKNOWN.value: _NAMES[OutcomeStatus.UNCONFIRMED]}

@@ -270,7 +270,7 @@ def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and
 def test_the_line_of_another_incident_has_the_status_of_its_story():
     report = ToldReport(make_document(recording_case("backup-without-acls")))
     others = [other for kind in other_incidents(report) for other in kind.incidents]
-    assert "Planned work" in {other.status for other in others}
+    assert "Requested work" in {other.status for other in others}
     for other in others:
         assert other.status == report.story_of(other.summary.incident).outcome.name
 
