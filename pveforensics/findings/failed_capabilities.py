@@ -122,20 +122,28 @@ def _course_of(finding: Finding, match: FactMatch, last: Observation) -> Iterato
     start = finding.start
     if start is None or start.meaning is Meaning.TASK_START:
         yield last
-    elif match.subject_kind == "outage":
+        return
+    first = replace(last, at=start)
+    if match.subject_kind == "outage":
         # The finding only words an outage, so it must not move the end that was observed.
-        yield replace(last, at=start, until_us=None, is_open=False, is_message=True)
+        yield replace(first, until_us=None, is_open=False, is_message=True)
     elif last.capability.aspect is Aspect.ONLINE:
         yield Observation(last.capability, start, Effect.DOWN, last.evidence)
     elif finding.end and has_logged_recovery(finding) and not finding.jobs:
-        yield replace(last, at=start, until_us=finding.end.us - 1)
-        is_listed = match.fields.get("closed_by") == ClosedBy.DUMP
-        end = finding.end.meant_as(Meaning.OUTPUT) if is_listed else finding.end
-        yield Observation(last.capability, end, None, finding.evidence[-1:], SeenIn.STATE)
+        yield replace(first, until_us=finding.end.us - 1)
+        yield _recovery_of(last.capability, finding.end, finding, match)
     else:
-        yield replace(last, at=start)
-        if last.at != start and finding.ending is not Ending.INTERRUPTED:
+        yield first
+        has_later_sign = last.at != start and finding.ending is not Ending.INTERRUPTED
+        if has_later_sign:
             yield replace(last, evidence=match.evidence[-1:])
+
+
+def _recovery_of(capability: Capability, end: Instant, finding: Finding, match: FactMatch) -> Observation:
+    """Return that a capability worked at the end of a finding. Command output only bounds that time."""
+    is_listed = match.fields.get("closed_by") == ClosedBy.DUMP
+    at = end.meant_as(Meaning.OUTPUT) if is_listed else end
+    return Observation(capability, at, None, finding.evidence[-1:], SeenIn.STATE)
 
 
 def has_logged_recovery(finding: Finding) -> bool:

@@ -309,11 +309,14 @@ def _matters_at_any_age(failure: Finding) -> bool:
 
 
 def _is_inherited(index: CaseIndex, incident: AssessedIncident) -> bool:
-    """Return whether a complete log has a harmless failure throughout. Lines that somebody selected are the complaint."""
-    if incident.long_standing or incident.at is None or incident.at.meaning is Meaning.OUTPUT:
+    """Return whether a failure of unknown age is harmless, and can pass for a known problem."""
+    is_logged = incident.at is not None and incident.at.meaning is not Meaning.OUTPUT
+    if incident.long_standing or not is_logged:
         return False
     nodes = (index.nodes[name] for name in incident.view.head.nodes if name in index.nodes)
-    return any(log.whole for node in nodes for log in node.logs) and is_dispensable(incident)
+    # Somebody who selected lines from a log is complaining about exactly those.
+    has_complete_log = any(log.whole for node in nodes for log in node.logs)
+    return has_complete_log and is_dispensable(incident)
 
 
 def is_dispensable(incident: AssessedIncident) -> bool:

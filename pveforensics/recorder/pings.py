@@ -177,10 +177,17 @@ class TargetHealth:
             self.reading = Reading("answering", since=at)
 
     def _add_small(self, *, is_answered: bool) -> None:
-        tally = self._tally = self._tally or _LossTally(self._lost.since)
+        """Count a small ping that was lost or followed a loss, and update the reading."""
+        if self._tally is None:
+            self._tally = _LossTally(self._lost.since)
+        tally = self._tally
         tally.sent += 1
-        tally.lost += not is_answered
-        tally.gaps += self._answered.pings == 1
+        if not is_answered:
+            tally.lost += 1
+        is_first_reply_after_loss = self._answered.pings == 1
+        if is_first_reply_after_loss:
+            tally.gaps += 1
+        # While small pings are lost too, a lost large one says nothing about the MTU.
         self._large_lost.pings = 0
         self.reading = self._judge(tally) or self.reading
 

@@ -25,6 +25,9 @@ def name_jobs(scan: ScannedLog) -> ScannedLog:
 
 
 def _lacks_job(record: MatchedLine) -> bool:
-    if record.kind != "replication.divergence" or record.program or record.fields.get("sender"):
+    """Return whether a line is a divergence in a task log that does not name its replication job."""
+    if record.kind != "replication.divergence":
         return False
-    return not JOB_PREFIX.search(record.text)
+    is_in_task_log = not record.program
+    is_of_other_tool = bool(record.fields.get("sender"))
+    return is_in_task_log and not is_of_other_tool and not JOB_PREFIX.search(record.text)

@@ -67,23 +67,18 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
             continue
         row = row_of_outage(index, outage)
         if row.start and row.end and row.duration_s is not None:
-            guest = guest_label(row.guest, row.name)
-            duration = describe_downtime(row)
-            lines = row.evidence[:1]
-            may_be_repair = outage.kind_of_stop in ("stop", "reboot") and outage.actor not in AUTOMATIC_ACTORS
-            stops.append(
-                PlannedStop(
-                    guest,
-                    purpose,
-                    row.node_before,
-                    row.start,
-                    row.duration_s,
-                    duration,
-                    lines,
-                    row.guest,
-                    may_be_repair,
-                )
+            stop = PlannedStop(
+                guest=guest_label(row.guest, row.name),
+                purpose=purpose,
+                node=row.node_before,
+                start=row.start,
+                seconds=row.duration_s,
+                duration=describe_downtime(row),
+                evidence=row.evidence[:1],
+                sid=row.guest,
+                may_be_repair=outage.kind_of_stop in ("stop", "reboot") and outage.actor not in AUTOMATIC_ACTORS,
             )
+            stops.append(stop)
     return sorted(stops, key=lambda stop: -stop.seconds)
 
 
@@ -144,6 +139,7 @@ def describe_routine_work(
     if index.end is None or index.case.guest_story is not None:
         return None
     stops = (stop for stop in _without_rows(find_planned_stops(index), in_table) if stop != in_headline)
+    # A migration that stopped its guest is among the stops.
     restarted = {outage.guest for outage in index.case.guest_outages if outage.kind_of_stop == "migration"}
     routes = (route for route in find_migration_routes(index, index.end.us - DAY) if route.guest not in restarted)
     by_nodes = group_by_key((route.nodes, route) for route in routes)

@@ -112,12 +112,9 @@ class OpenFailures:
         """Return whether work was about a failure. It was not if the failure was days old and then stayed for days."""
         if is_power_off(attempt) and is_of_background_service(failure):
             return False  # Nobody powers off a node to restart such a daemon.
-        losses = {(outage.capability.aspect, outage.effect) for outage in self._reported.main_outages_of([failure])}
-        if (
-            attempt.class_ == "network_failure"
-            and failure.is_about("guest")
-            and losses == {(Aspect.RUNNING, Effect.DOWN)}
-        ):
+        effects = {(outage.capability.aspect, outage.effect) for outage in self._reported.main_outages_of([failure])}
+        has_guest_ended = failure.is_about("guest") and effects == {(Aspect.RUNNING, Effect.DOWN)}
+        if has_guest_ended and attempt.class_ == "network_failure":
             return False  # The network can be why a start fails, but not why the process of a guest ended.
         first_us, last_us = self._spans[failure.id]
         at_us = start_us(attempt)
