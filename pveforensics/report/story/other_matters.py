@@ -19,10 +19,12 @@ from pveforensics.report.phrases import as_sentence
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.subject_names import kind_of
+from pveforensics.setup.service_table import ServiceRole, units_with
 from pveforensics.summary.rounding import round_durations
 
 _NOTICEABLE = ("guest", "node", "quorum", "web")
 _WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
+_BACKGROUND_DAEMONS = tuple(f"service:{unit}@" for unit in units_with(ServiceRole.BACKGROUND))
 _OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
 _MOST_HAZARDS = 3
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
@@ -33,7 +35,7 @@ def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequenc
     hazards = [*_tell_hazards(view, own_repairs), *_tell_saving_steps(view)] if view.is_lead else []
     if view.guest:
         return hazards
-    lines = list(_tell_unresolved(view, clock)) or list(_tell_nearby(view, clock))
+    lines = _tell_worst_other(view, clock)
     named = {line.incident for line in lines}
     lines += (line for line in _tell_later(view, clock) if line.incident not in named)
     repairs = {hazard.incident: hazard.repair for hazard in reversed(hazards)}
@@ -47,11 +49,21 @@ def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, 
     return replace(statement, incident=other.incident)
 
 
-def _tell_unresolved(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
-    """Yield the worst of what else is still out or endangers data."""
+def _tell_worst_other(view: Viewpoint, clock: ReportClock) -> list[schema.StoryStatement]:
+    """Return the line on what else is still out or endangers data, or on a nearby outage, or on a background daemon."""
     report = view.report
-    unresolved = (other for other in report.unresolved_incidents.values() if other.incident != view.id)
-    lasting = [other for other in unresolved if _is_still_out(report, other) or _endangers_data(report, other)]
+    unresolved = [other for other in report.unresolved_incidents.values() if other.incident != view.id]
+    serious = [other for other in unresolved if _is_still_out(report, other) or _endangers_data(report, other)]
+    if lines := list(_tell_unresolved(view, clock, serious)) or list(_tell_nearby(view, clock)):
+        return lines
+    in_background = [other for other in unresolved if _has_background_daemon_down(report, other)]
+    return list(_tell_unresolved(view, clock, in_background))
+
+
+def _tell_unresolved(
+    view: Viewpoint, clock: ReportClock, lasting: Sequence[schema.IncidentSummary]
+) -> Iterator[schema.StoryStatement]:
+    """Yield the first of some problems that last, with their number."""
     if not lasting:
         return
     opening = "Another problem has not been resolved"
@@ -166,6 +178,11 @@ def _is_still_out(report: ReportContent, incident: schema.IncidentSummary) -> bo
         return True
     is_of_node = any(failure.class_ in _OF_NODES for failure in _lasting_failures(report, incident))
     return is_of_node and incident.category == IncidentCategory.OUTAGE
+
+
+def _has_background_daemon_down(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    """Return whether a daemon is still down that nobody misses at once, such as the scheduler of all backups."""
+    return any(row.ongoing and row.subject.startswith(_BACKGROUND_DAEMONS) for row in report.rows_of(incident.incident))
 
 
 def _lasting_failures(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.Finding]:

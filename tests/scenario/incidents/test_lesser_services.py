@@ -7,10 +7,19 @@ from support.bundles.busy_nodes import GUESTS, BusyNodes, time_at
 from support.checks.case_facts import leading_incident, leading_rows, missing_from
 from support.shared_cases import shared_case
 
+from pveforensics.case.document import make_document
+from pveforensics.report.story.compose import tell_report
+from pveforensics.report.story.statements import StatementKind
+
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-1"
 KERNEL = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4"
 REBOOT = ("System is rebooting.", "reboot.target - System Reboot.")
 POWER_OFF = ("System is powering down.", "poweroff.target - System Power Off.")
+OOM_KILL = (
+    "kernel: Out of memory: Killed process 4242 (kvm) total-vm:9000000kB, anon-rss:8000000kB, file-rss:0kB",
+    "systemd[1]: 100.scope: A process of this unit has been killed by the OOM killer.",
+    "systemd[1]: 100.scope: Failed with result 'oom-kill'.",
+)
 UNITS = {"pveproxy": "pveproxy.service - PVE API Proxy Server", "pvestatd": "pvestatd.service - PVE Status Daemon"}
 
 
@@ -63,6 +72,18 @@ def test_a_background_service_leads_over_a_reboot(nodes):
 
 def test_a_background_service_that_is_still_down_leads_over_a_power_off(nodes):
     assert leading_kind(fail(shut_down(nodes, POWER_OFF), 3400, "pvescheduler").analyze()) == "daemon-crashed"
+
+
+@pytest.mark.parametrize("is_back", [True, False])
+def test_the_story_of_an_outage_names_a_background_service_that_is_still_down(nodes, is_back):
+    fail(nodes, 2000, "pvestatd").log(3000, *OOM_KILL)
+    nodes.task(3400, "start", 100)
+    if is_back:
+        nodes.log(2100, f"systemd[1]: Started {UNITS['pvestatd']}.")
+    case = nodes.analyze()
+    assert {row.subject for row in leading_rows(case)} == {"vm:100"}
+    kinds = {statement.kind for statement in tell_report(make_document(case)).story.statements}
+    assert (StatementKind.OTHER_PROBLEM not in kinds) is is_back
 
 
 def test_a_power_off_during_an_outage_is_not_called_a_reboot(nodes):
