@@ -19,7 +19,7 @@ from support import shared_cases
 from support.recordings.index import FOLDER, names_with_check, recording_path
 
 SLOW_S = 0.15
-"""A function is slow if all its cases together take this long. Lower it if `make test` outgrows five minutes."""
+"""A function is slow if all its cases together take this long. Lower it if `make test` outlasts the time in the README."""
 
 SLOW_SCENARIO_S = 1.0
 """A scenario may take longer, because it runs the whole analysis, and most fixes have no other test."""
