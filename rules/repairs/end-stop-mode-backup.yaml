@@ -19,7 +19,7 @@ steps:
     expect: "`lock: backup` and `status: stopped`."
     otherwise: Stop, and let any running backup finish.
   - role: change
-    text: Stop the backup job, which unlocks and starts {guest}. Existing backups are kept, but this run creates none of {guest}.
+    text: If {guest} cannot wait, stop the backup job, which unlocks and starts it. Existing backups are kept, but this run creates none of {guest}, and may create none of its remaining guests.
     on: "{node}"
     command: vzdump --stop 1
   - role: verify
@@ -33,7 +33,7 @@ steps:
     text: Raise or remove `bwlimit` in the backup job, in /etc/vzdump.conf or for the target storage, whichever sets {stop.fields.limit}. Its unit is KiB/s.
     on: "{node}"
 afterward:
-  - Repeat the backup of {guest} at a time when its downtime is acceptable.
+  - Repeat the backup of {guest}, and of any guest that the job skipped, at a time when the downtime is acceptable.
 examples:
   - name: the backup is limited to 2 KiB/s
     files:

@@ -106,13 +106,15 @@ def result_of_backup(view: TimelineIndex, node: str, guest: str, at: Instant) ->
     return after if is_running else None
 
 
-def unfinished_stop_backup(view: TimelineIndex, node: str, guest: str, at: Instant) -> Event | None:
-    """Return the start of a container's backup in stop mode that had begun by a time, and whose end is not logged."""
+def is_stop_of_unfinished_backup(view: TimelineIndex, node: str, guest: str, at: Instant) -> bool:
+    """Return whether a backup in stop mode, whose result is not logged, ended the unit of a container at a time."""
     last = _backup_lines(view, node, guest).last_until(FOREVER_US)
     if last is None or last.at is None or last.kind != "backup.guest_start" or not guest.startswith("ct:"):
-        return None
+        return False
     is_in_this_boot = last.at <= at and view.starts_of_boots(node).after(last.at.us) is None
-    return last if is_in_this_boot and mode_of_backup(view, node, guest, at) == "stop" else None
+    # A backup stops its container once. One that was killed logs no result, and does not explain any later end.
+    is_first_end = not has_unit_ended(view, node, guest, last.at, at.plus(-2))
+    return is_in_this_boot and is_first_end and mode_of_backup(view, node, guest, at) == "stop"
 
 
 @remembered

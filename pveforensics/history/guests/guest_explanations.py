@@ -307,16 +307,11 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
     was_meant_to_return = setup.starts_at_boot and down.fields.get("request") == "node_shutdown"
     if reason in ("start_at_boot_failed", "start_failed") and was_meant_to_return:
         down = _with_fields(down, planned="no")
-    if _has_booted_without_quorum(view, down, down.start):
+    node = down.fields["node_before"]
+    has_booted = view.starts_of_boots(node).any_between(down.start.us, FOREVER_US)
+    if has_booted and not down.fields["recovered_to"] and autostart_awaits_quorum(view, node):
         down = _with_fields(down, awaits_quorum="yes")
     return _with_fields(replace(down, evidence=distinct_lines(*down.evidence, *lines)), stays_down=reason)
-
-
-def _has_booted_without_quorum(view: TimelineIndex, down: Interval, since: Instant) -> bool:
-    """Return whether a guest is still on a node that has booted since its stop, and has not begun to start guests."""
-    node = down.fields["node_before"]
-    has_booted = view.starts_of_boots(node).any_between(since.us, FOREVER_US)
-    return has_booted and not down.fields["recovered_to"] and autostart_awaits_quorum(view, node)
 
 
 def _why_not_started(

@@ -13,9 +13,9 @@ from pveforensics.history.episodes import is_stopping
 from pveforensics.history.guests.bridges import first_forwarding
 from pveforensics.history.guests.container_restarts import (
     START_TAKES_US,
+    is_stop_of_unfinished_backup,
     restarts_of,
     task_under_way,
-    unfinished_stop_backup,
 )
 from pveforensics.history.guests.guest_changes import (
     ORDER_HOLDS_US,
@@ -299,7 +299,7 @@ def _has_stopped_on_request(view: TimelineIndex, end: GuestChange) -> bool:
 def _has_stayed_off(view: TimelineIndex, end: GuestChange, proof: GuestChange | None) -> bool:
     """Return whether a guest ran until its unit ended, and was off from then until a start, a listing or a shutdown."""
     if proof is None:
-        return _has_stopped_on_request(view, end) or bool(unfinished_stop_backup(view, end.node, end.guest, end.at))
+        return _has_stopped_on_request(view, end) or is_stop_of_unfinished_backup(view, end.node, end.guest, end.at)
     if proof.node != end.node or proof.at.us <= end.at.us:
         return False
     for request in requests_between(view, end.guest, end.at.us - START_TAKES_US, end.at.us):

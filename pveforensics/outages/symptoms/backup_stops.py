@@ -1,9 +1,9 @@
-"""Finds the guests that a backup in stop mode kept down while somebody needed them, or at a crawl."""
+"""Finds the containers that a backup in stop mode kept down despite a start request, or with a very low bandwidth limit."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.container_restarts import result_of_backup
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.index.evidence import distinct_lines, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, Interval
@@ -17,38 +17,33 @@ _LOW_LIMIT_KIB = 1024
 
 def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
     """Yield `guest:<sid>@<n>` down_for_backup. Without a refused start or a low limit, such a stop is routine."""
-    stops = [down for down in intervals if down.state == "down" and down.fields.get("request") == "backup"]
+    for_backups = (down for down in intervals if down.state == "down" and down.fields.get("request") == "backup")
+    # A VM runs again as soon as its backup has begun, however long that takes.
+    stops = [down for down in for_backups if down.guest.startswith("ct:")]
     if not stops:
         return
-    in_backup = _backup_locks(locked_guests(view, configuration, intervals))
-    refusals = _backup_locks(lock for lock in intervals if lock.qualified_state == "lock.met")
+    locks = (lock.fields for lock in locked_guests(view, configuration, intervals))
+    in_backup = {lock["guest"] for lock in locks if lock["lock"] == "backup" and lock["held"] != "no"}
     for down in stops:
-        if start := _start_if_within_backup(view, down, in_backup[down.guest]):
-            yield from _unusual_stop(view, down, start, refusals[down.guest])
+        if start := _start_if_within_backup(view, down, is_locked=down.guest in in_backup):
+            yield from _unusual_stop(view, down, start)
 
 
-def _start_if_within_backup(view: TimelineIndex, down: Interval, locks: Sequence[Interval]) -> Instant | None:
+def _start_if_within_backup(view: TimelineIndex, down: Interval, *, is_locked: bool) -> Instant | None:
     """Return the start of a downtime, unless its backup died or could not start the guest, which is then the failure."""
     if down.start is None:
         return None
     result = result_of_backup(view, down.fields["node_before"], down.guest, down.start)
     has_returned_with_backup = result and result.at and down.end and down.end <= result.at.plus(1)
-    is_still_running = result is None and down.end is None and locks
+    is_still_running = result is None and down.end is None and is_locked
     return down.start if has_returned_with_backup or is_still_running else None
 
 
-def _backup_locks(locks: Iterable[Interval]) -> Mapping[str, list[Interval]]:
-    """Return the locks of backups by guest, except those that are known to be left over."""
-    of_backups = (lock for lock in locks if lock.fields.get("lock") == "backup" and lock.fields.get("held") != "no")
-    return group_by_key((lock.fields["guest"], lock) for lock in of_backups)
-
-
-def _unusual_stop(
-    view: TimelineIndex, down: Interval, start: Instant, refusals: Sequence[Interval]
-) -> Iterator[Interval]:
+def _unusual_stop(view: TimelineIndex, down: Interval, start: Instant) -> Iterator[Interval]:
     node = down.fields["node_before"]
     until_us = down.end.us if down.end else FOREVER_US
-    was_needed = any(lock.start and start.us <= lock.start.us < until_us for lock in refusals)
+    requests = requests_between(view, down.guest, start.us, until_us)
+    was_needed = any(request.type == "vzstart" and request.has_failed for request in requests)
     limit_kib, lines = _read_limit(view, node, down.guest, start)
     is_crawling = 0 < limit_kib < _LOW_LIMIT_KIB
     if was_needed or is_crawling:
