@@ -23,7 +23,7 @@ steps:
     on: both nodes
     command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-disk-
     expect: "{source} has every disk, and the guest is not missing any data, as it can be after a rollback or restore."
-    otherwise: Stop, because the replica on {target} may be the only copy of that data.
+    otherwise: Stop, and leave the job disabled, because the replica on {target} may be the only copy of that data.
   - {include: rename-replica}
   - role: change
     text: Start the sync.

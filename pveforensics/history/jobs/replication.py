@@ -111,12 +111,15 @@ def _with_proof_of_no_run(view: TimelineIndex, failed: Interval) -> Interval:
     last, end = last_failure_of_job(failed), end_of_logs(view)
     if last is None or end is None or failed.fields["cause"] != "diverged":
         return failed
-    jobs = setup_of(view).replication(name_guest(view, failed.fields["guest"]), last).or_else(())
+    setup, guest = setup_of(view), name_guest(view, failed.fields["guest"])
+    if setup.last_nodes.get(guest) != failed.node:
+        return failed  # The job has moved with its guest, so another node logs in for it.
+    jobs = setup.replication(guest, last).or_else(())
     target = next((job.target for job in jobs if job.id == failed.fields["jobid"]), "")
     if target not in view.nodes or not view.covered(target, last, max(last, end.plus(-PASS_S))):
         return failed
-    # Only an earlier login shows that this log records those of the source.
-    logins = list(_logins_of_root(view, failed.node, target, since_us=0))
+    # Only the login of the failed run shows that runs are logged there, and come from a known address of the source.
+    logins = list(_logins_of_root(view, failed.node, target, last.plus(-RUN_S).us))
     if not logins or logins[-1] > last:
         return failed
     return replace(failed, fields={**failed.fields, "no_run_since": "yes"})

@@ -111,7 +111,7 @@ def test_an_error_that_repeats_until_the_end_is_ongoing():
     assert (report.summary.status, changes_something(report)) == ("ongoing", True)
 
 
-def diverged_job(logins_of_source, target_logs_until=500):
+def diverged_job(logins_of_source, target_logs_until=500, home="alpha"):
     """Return a job that last failed at second 300, after which somebody had a shell on its target."""
     source, target = complete_log(500), complete_log(target_logs_until)
     source.say(300, f"pvescheduler[950]: 100-0: got unexpected replication job error - {DIVERGED}")
@@ -119,7 +119,8 @@ def diverged_job(logins_of_source, target_logs_until=500):
     for second in logins_of_source:
         target.login(second, second + 1, address="192.0.2.11")
     of_target = {"beta/var/log/syslog": target.files()["alpha/var/log/syslog"].replace(" alpha ", " beta ")}
-    return case(source.files() | of_target | tree(vm(scsi0="local-zfs:vm-100-disk-0"), jobs=job()))
+    of_source = {"alpha/var/log/syslog": source.files()["alpha/var/log/syslog"]}
+    return case(of_source | of_target | tree(vm(scsi0="local-zfs:vm-100-disk-0"), jobs=job(), home=home))
 
 
 def test_a_diverged_job_is_ongoing_if_no_run_has_reached_its_target_since():
@@ -130,7 +131,11 @@ def test_a_diverged_job_is_ongoing_if_no_run_has_reached_its_target_since():
     assert not any("destroy" in step.command for step in repair.steps)
 
 
-@pytest.mark.parametrize("doubt", [([297, 400],), ([],), ([297], 300)], ids=["later run", "no logins", "short log"])
+@pytest.mark.parametrize(
+    "doubt",
+    [([297, 400],), ([],), ([10],), ([297], 300), ([297], 500, "gamma")],
+    ids=["later run", "no logins", "no login of the failed run", "short log", "another source"],
+)
 def test_a_diverged_job_that_can_have_been_repaired_is_compared_before_any_change(doubt):
     report = diverged_job(*doubt)
     (repair,) = report.repairs
