@@ -21,6 +21,7 @@ _FULL_PERCENT = 90
 """A failed backup removes its partial archive, so the samples often miss the last percent."""
 _EXHAUSTED_PERCENT = 97
 """A full ext4 file system shows less than 100%, because it keeps up to 2% for its metadata."""
+_FILE_SYSTEMS = ("dir", "nfs", "cifs")
 _NO_SPACE_PERCENT = 99.99
 _LEAST_FREED_PERCENT = 0.5
 _LEAST_RISE_PERCENT = 5
@@ -39,14 +40,16 @@ def cite_storage_usage(store: MetricStore, history: History) -> History:
 def read_full_storages(view: TimelineIndex, node: str) -> Iterator[Report]:
     """Yield the storages that /etc/pve/.rrd shows as full, unless the node has a listing of their free space.
 
-    The file has no available space, so a usage just below 100% counts only if a write of a VM has failed there.
+    The file has no available space. A usage just below 100% counts only for a file system that has the disk of a VM
+    with an I/O error. A pool at that usage still accepts writes.
     """
     now = newest_time(view)
     if now is None or view.snapshots_of(node, "pvesm_status"):
         return
     refusing = _storages_of_paused_writers(view, node, now)
     for storage in setup_of(view).storages_on(node, now):
-        least_percent = _EXHAUSTED_PERCENT if storage.id in refusing else _NO_SPACE_PERCENT
+        may_be_exhausted = storage.id in refusing and storage.type in _FILE_SYSTEMS
+        least_percent = _EXHAUSTED_PERCENT if may_be_exhausted else _NO_SPACE_PERCENT
         for sample in view.timeline.metric_store.latest(MetricSubject("storage", storage.id, node))[-1:]:
             is_current = now.seconds_since(sample.at) <= CACHE_EXPIRES_S
             # It is normal for all space of a volume group or an iSCSI target to be allocated.

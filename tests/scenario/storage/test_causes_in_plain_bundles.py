@@ -41,6 +41,12 @@ def test_an_allocated_volume_group_is_not_full():
     assert FULL not in rules(with_status("running", 100000, storage="lvm: ssd\n\tvgname ssd\n\tcontent images\n"))
 
 
+@pytest.mark.parametrize(("used", "is_full"), [(97500, False), (100000, True)])
+def test_a_thin_pool_accepts_writes_until_it_is_completely_full(used, is_full):
+    pool = "lvmthin: ssd\n\tthinpool data\n\tvgname ssd\n\tcontent images\n"
+    assert (FULL in rules(with_status("io-error", used, storage=pool))) is is_full
+
+
 def episode(name):
     return shared_case(Path(__file__).parents[2] / "drills/episodes/customers-1" / name / "cluster.tgz")
 
