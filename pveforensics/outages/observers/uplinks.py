@@ -101,9 +101,10 @@ def _of_lost_carriers(
 
 
 def _has_cut_off_management(view: TimelineIndex, node: str, loss: CarrierLoss) -> bool:
-    """Return whether a lost link was the only uplink of the bridge that has the address of the node."""
+    """Return whether a lost link was the only uplink of the bridge with the node's address, and no login refutes it."""
     bridges = bridges_without_uplink(view, node, loss.interface, loss.start)
-    return any(management_address_on(view, node, bridge) for bridge in bridges)
+    managed = (bridge for bridge in bridges if management_address_on(view, node, bridge))
+    return any(not _has_client_connected(view, node, bridge, loss.start, loss.end) for bridge in managed)
 
 
 def _without_carrier(
@@ -289,7 +290,8 @@ def _may_be_one_machine(view: TimelineIndex, losses: Sequence[_LostPeer]) -> boo
 
 def _has_carried_traffic(view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]) -> bool:
     start = min(loss.start for loss in losses)
-    return _has_gateway_answered(view, node, uplink, start) or _has_client_connected(view, node, uplink, losses)
+    end = _end_of(losses)
+    return _has_gateway_answered(view, node, uplink, start) or _has_client_connected(view, node, uplink, start, end)
 
 
 def _has_gateway_answered(view: TimelineIndex, node: str, uplink: str, at: Instant) -> bool:
@@ -314,9 +316,7 @@ def _running_peers(view: TimelineIndex, node: str, at: Instant) -> set[str]:
     }
 
 
-def _has_client_connected(view: TimelineIndex, node: str, uplink: str, losses: Sequence[_LostPeer]) -> bool:
-    start = min(loss.start for loss in losses)
-    end = _end_of(losses)
+def _has_client_connected(view: TimelineIndex, node: str, uplink: str, start: Instant, end: Instant | None) -> bool:
     last_us = end.us - _RETRY_US if end else FOREVER_US
     during = (login for login in logins_at(view, node, start.us, last_us) if start.us < login.start.us < last_us)
     return any(_may_have_come_through(view, node, uplink, login.address) for login in during)

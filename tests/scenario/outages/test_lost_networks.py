@@ -404,7 +404,7 @@ def test_the_log_shows_a_firewall_that_was_left_stopped(later, is_left):
     assert ("systemctl start pve-firewall" in commands) is is_left
 
 
-def pulled_cable(nic, bridge):
+def pulled_cable(nic, bridge, *more):
     """A node without a cluster, whose NIC is the only port of a bridge."""
     lines = [
         ("02:01:00", f"pct[9]: {START}"),
@@ -412,6 +412,7 @@ def pulled_cable(nic, bridge):
         ("02:13:08", f"kernel: {bridge}: port 1({nic}) entered disabled state"),
         ("02:16:07", f"kernel: igb 0000:01:00.0 {nic}: igb: {nic} NIC Link is Up 1000 Mbps Full Duplex"),
         ("02:16:08", f"kernel: {bridge}: port 1({nic}) entered forwarding state"),
+        *more,
     ]
     return {name: text for name, text in bundle(lines).items() if not name.endswith("corosync.conf")}
 
@@ -422,3 +423,7 @@ def test_a_node_is_cut_off_with_the_only_port_of_its_bridge():
 
 def test_a_node_is_not_cut_off_with_the_port_of_another_bridge():
     assert cut_off(pulled_cable("eno2", "vmbr1")) == set()
+
+
+def test_a_node_that_accepts_a_remote_login_without_that_link_is_not_cut_off():
+    assert "node:alpha" not in cut_off(pulled_cable("eno1", "vmbr0", REMOTE_LOGIN))
