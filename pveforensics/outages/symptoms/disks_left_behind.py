@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.setup.collected.configuration import Configuration
@@ -22,11 +23,11 @@ def find_disks_left_behind(
     starts = {index: task for index, task in enumerate(intervals) if task.fields.get("lacks") == "disk"}
     if not starts:
         return
-    of_guests = group_by_key((state.guest, state) for state in intervals if state.state in ("down", "hosted"))
+    downtimes = group_by_key((state.guest, state) for state in intervals if state.qualified_state == "guest.down")
     for index, task in starts.items():
         if task.end is None:
             continue
-        down = _downtime_since_migration(of_guests[task.fields["guest"]], task.node, task.end)
+        down = _downtime_since_migration(view, downtimes[task.fields["guest"]], task.node, task.end)
         storages = setup_of(view).storages(task.end).value or {}
         storage = storages.get(task.fields["volume"].partition(":")[0])
         if down is None or storage is None or storage.type in ALWAYS_SHARED:
@@ -37,10 +38,16 @@ def find_disks_left_behind(
             yield index, {"lacks": "left_disk", "left_on": source, "left_storage": storage.id, "left_why": why}
 
 
-def _downtime_since_migration(states: Sequence[Interval], node: str, at: Instant) -> Interval | None:
+def _downtime_since_migration(
+    view: TimelineIndex, downtimes: Sequence[Interval], node: str, at: Instant
+) -> Interval | None:
     """Return the downtime of a guest at a time, if it has not run since it was migrated to a node."""
-    current = {each.state: each for each in states if each.start and each.start <= at <= (each.end or at)}
-    down, stay = current.get("down"), current.get("hosted")
-    if down is None or stay is None or (stay.fields["node"], stay.fields.get("arrived_by")) != (node, "migration"):
-        return None
-    return down if down.fields["node_before"] and down.fields["node_before"] == stay.fields.get("came_from") else None
+    for down in downtimes:
+        source = down.fields["node_before"]
+        if down.start is None or not down.start <= at <= (down.end or at) or source in ("", node):
+            continue
+        # The task of an offline migration does not name its target.
+        migrations = moves_of(view, down.guest).between(MoveKind.MIGRATION, down.start.us, at.us)
+        if any(move.source == source and move.target in ("", node) for move in migrations):
+            return down
+    return None
