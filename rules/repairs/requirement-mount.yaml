@@ -79,7 +79,7 @@ steps:
     expect: No file is listed.
     otherwise: Shut down the guests that use these files, and move the files elsewhere, because the mount would hide them. Check first that these guests can start again. Then repeat this check.
   - role: change
-    text: Remove the `#` before the entry of {need.fields.mount} in /etc/fstab. First check why it was disabled, and that the entry still names the right disk or share.
+    text: Check why the entry of {need.fields.mount} in /etc/fstab was disabled. If it still names the right disk or share, remove the `#` before it.
     when: need.fields.problem=commented_out
     on: "{node}"
   - role: change

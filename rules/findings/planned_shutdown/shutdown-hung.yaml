@@ -1,7 +1,7 @@
 id: shutdown-hung
 class: planned_shutdown
 title: "{node} hung during a requested shutdown"
-summary: "A planned {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The last record of that boot is from {hung.start}[[, and {hung.fields.unit} had not stopped in time]]. {hung.fields.reset_by} at {hung.end}."
+summary: "A requested {hung.fields.by} of {node}[[ began at {asked.start} and]] did not finish. The last record of that boot is from {hung.start}[[, and {hung.fields.unit} had not stopped in time]]. {hung.fields.reset_by} at {hung.end}."
 headline:
   says: "hung during a requested {hung.fields.by}"
   consequence: "[[The unit {hung.fields.unit} did not stop in time.]]"

@@ -201,6 +201,18 @@ def test_mounts_as_they_are_planned_and_as_they_are():
     assert [(row["device"], row["mount"], row["type"]) for row in rows(MOUNT)] == [("/dev/sdb1", "/mnt/disk2", "ext4")]
 
 
+def test_commented_entries_of_fstab_are_kept_apart_from_active_ones_and_from_remarks():
+    comments = (
+        "# /etc/fstab: static file system information.\n"
+        "# /boot was on /dev/sda2 during installation\n"
+        "#UUID=0000-0002 /mnt/ssd ext4 defaults 0 2\n"
+        "## nas:/export /mnt/nas nfs _netdev\n"
+    )
+    text, path = FSTAB + comments, "alpha/etc/fstab"
+    assert [row["mount"] for row in rows(text, path, "disabled_mounts")] == ["/mnt/ssd", "/mnt/nas"]
+    assert [row["mount"] for row in rows(text, path, "mounts")] == [row["mount"] for row in rows(FSTAB)]
+
+
 def test_guests_and_a_lock():
     assert [(row["vmid"], row["guest"], row["status"]) for row in rows(QM)] == [
         ("100", "web", "running"),
