@@ -304,11 +304,11 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
     if is_node_down and not down.fields["recovered_to"] and down.fields["state"] != "error":
         return _with_fields(down, stays_down="node_down")
     reason, lines = _why_not_started(view, down, setup, down.start)
+    node = down.fields["node_before"]
+    has_booted = view.starts_of_boots(node).any_between(down.start.us, FOREVER_US)
     was_meant_to_return = setup.starts_at_boot and down.fields.get("request") == "node_shutdown"
     if reason in ("start_at_boot_failed", "start_failed") and was_meant_to_return:
         down = _with_fields(down, planned="no")
-    node = down.fields["node_before"]
-    has_booted = view.starts_of_boots(node).any_between(down.start.us, FOREVER_US)
     if has_booted and not down.fields["recovered_to"] and autostart_awaits_quorum(view, node):
         down = _with_fields(down, awaits_quorum="yes")
     return _with_fields(replace(down, evidence=distinct_lines(*down.evidence, *lines)), stays_down=reason)
