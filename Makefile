@@ -84,9 +84,9 @@ BASE ?= main
 quick: lint types contracts
 	@PYTHONPATH=$(CURDIR) $(BIN)/python .ci/quick.py $(BASE)
 
-# Measure the tests, and list those that are too slow for `make test` in .ci/slow-tests.txt.
+# Measure the tests, and list those that `make test` leaves out in .ci/slow-tests.tsv.
 timings: system $(DEV)
-	@PYTHONPATH=$(CURDIR) $(PYTEST) -q -p timings
+	@PYTHONPATH=$(CURDIR) $(PYTEST) -q --suite=short --with-slow -p timings
 
 lint: $(DEV)
 	$(BIN)/ruff check .

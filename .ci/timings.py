@@ -1,123 +1,156 @@
-"""A pytest plugin that measures which tests are too slow for `make test`, and lists them in `slow-tests.txt`.
+"""A pytest plugin that measures the tests for `make timings`, and lists those that `make test` leaves out.
 
-It counts CPU time, so the machine need not be idle. Shared work makes the first test that needs it look slow, and the
-others fast. A fixture of a module therefore counts for each function that uses it. So does the analysis of a recording,
-unless the short suite has that recording anyway.
+It counts CPU time, so the machine need not be idle. Shared work would make the first test that needs it look slow, and
+the others fast. A shared case or fixture is therefore a piece of work of its own, which each of its users needs.
 """
 
+import contextlib
 import functools
-import math
 import os
 import time
+import zlib
 from collections import defaultdict
-from collections.abc import Callable, Generator
-from pathlib import Path
+from collections.abc import Callable, Generator, Iterator
 
+import coverage
+import numpy
 import pytest
+from suite_choice import Work, choose_tests, is_scenario
 from suites import SLOW_TESTS, fixed_choice, function_of, parameters_of
 from support import shared_cases
-from support.recordings.index import FOLDER, names_with_check, recording_path
 
-SLOW_S = 0.15
-"""A function is slow if all its cases together take this long. Lower it if `make test` outlasts the time in the README."""
-
-SLOW_SCENARIO_S = 1.0
-"""A scenario may take longer, because it runs the whole analysis, and most fixes have no other test."""
-
-_SHORT_RECORDINGS = {recording_path(name) for name in names_with_check("short")}
+_REQUIRED = "required"
+"""The tests that the short suite has at any cost count as one piece of work with this name."""
 
 
-class CostMeter:
-    """Measures the CPU time of the tests in one process, and tells shared work from their own."""
+class WorkMeter:
+    """Measures the CPU time of each piece of work in one process, and the branches that scenarios take."""
 
     def __init__(self) -> None:
-        self._shared_s = 0.0
-        self._other_recordings = 0
-        self._fixtures_s: dict[pytest.FixtureDef, float] = {}
-        self._test_start = self._reading()
+        self._tracer = coverage.Coverage(data_file=None, branch=True, source_pkgs=["pveforensics"], config_file=False)
+        self._tracer.set_option("run:disable_warnings", ["no-data-collected", "module-not-measured"])
+        self._is_tracing = False
+        self._shared_fixtures: set[pytest.FixtureDef] = set()
+        self._running: list[str] = []
+        self._works: dict[str, Work] = defaultdict(Work)
+        self._settled_at_s = _cpu_seconds()
 
-    def _reading(self) -> tuple[float, int]:
-        times = os.times()
-        own_s = time.process_time() + times.children_user + times.children_system - self._shared_s
-        return own_s, self._other_recordings
+    @contextlib.contextmanager
+    def _measuring(self, name: str) -> Iterator[None]:
+        self._settle()
+        if self._running:
+            self._works[self._running[-1]].needs.add(name)
+        self._running.append(name)
+        try:
+            yield
+        finally:
+            self._settle()
+            self._running.pop()
 
-    def _cost_since(self, start: tuple[float, int]) -> float:
-        start_s, recordings_before = start
-        now_s, recordings = self._reading()
-        return math.inf if recordings > recordings_before else now_s - start_s
+    def _settle(self) -> None:
+        """Give the time and the branches since the last call to the innermost piece of work."""
+        if self._running:
+            work = self._works[self._running[-1]]
+            work.seconds += _cpu_seconds() - self._settled_at_s
+            if self._is_tracing:
+                work.add_branches(self._take_branches())
+        self._settled_at_s = _cpu_seconds()
 
-    def _count_as_shared(self, start: tuple[float, int]) -> None:
-        self._shared_s += self._reading()[0] - start[0]
+    def _take_branches(self) -> numpy.ndarray:
+        """Return a hash of each step from one line to another since the last call."""
+        self._tracer.stop()
+        data = self._tracer.get_data()
+        hashes = []
+        for file in data.measured_files():
+            file_hash = zlib.crc32(file.encode())
+            hashes += (hash((file_hash, arc)) for arc in data.arcs(file))
+        data.erase()
+        self._tracer.start()
+        return numpy.array(hashes).astype(numpy.uint32)
 
-    def shared_case(self, analyze: Callable, bundle: Path, *others: Path, **options: object) -> object:
-        """Return a shared case, and note if it is of a recording that the short suite lacks."""
-        start = self._reading()
-        case = analyze(bundle, *others, **options)
-        self._count_as_shared(start)
-        if Path(bundle).is_relative_to(FOLDER) and Path(bundle) not in _SHORT_RECORDINGS:
-            self._other_recordings += 1
-        return case
+    def shared_case(self, analyze: Callable, *bundles: object, **options: object) -> object:
+        """Return a shared case, and measure its analysis apart from the test."""
+        with self._measuring(f"case of {bundles} with {options}"):
+            return analyze(*bundles, **options)
 
     @pytest.hookimpl(wrapper=True)
     def pytest_fixture_setup(self, fixturedef: pytest.FixtureDef) -> Generator:
-        """Keep the cost of a shared fixture apart from the test that happens to be its first user."""
-        start = self._reading()
-        value = yield
-        if fixturedef.scope == "module":
-            self._fixtures_s[fixturedef] = self._fixtures_s.get(fixturedef, 0) + self._cost_since(start)
-        if fixturedef.scope != "function":
-            self._count_as_shared(start)
-        return value
+        """Measure a shared fixture apart from the test that happens to be its first user."""
+        if fixturedef.scope == "function":
+            return (yield)
+        self._shared_fixtures.add(fixturedef)
+        with self._measuring(_name_of(fixturedef)):
+            return (yield)
 
-    @pytest.hookimpl(trylast=True)
-    def pytest_runtest_logstart(self) -> None:
-        """Begin to measure a test, after the garbage of the earlier ones is freed."""
-        self._test_start = self._reading()
+    @pytest.hookimpl(wrapper=True)
+    def pytest_runtest_setup(self, item: pytest.Function) -> Generator:
+        """Measure the fixtures of a test."""
+        with self._measuring_test(item):
+            return (yield)
+
+    @pytest.hookimpl(wrapper=True)
+    def pytest_runtest_call(self, item: pytest.Function) -> Generator:
+        """Measure the body of a test."""
+        with self._measuring_test(item):
+            return (yield)
+
+    @contextlib.contextmanager
+    def _measuring_test(self, item: pytest.Function) -> Iterator[None]:
+        is_required = fixed_choice(item.nodeid, parameters_of(item))
+        name = _REQUIRED if is_required else function_of(item.nodeid)
+        for fixture in self._shared_fixtures:
+            if fixture.argname in item.fixturenames and item.nodeid.startswith(fixture.baseid):
+                self._works[name].needs.add(_name_of(fixture))
+        self._is_tracing = is_scenario(name)
+        tracing = self._tracer.collect() if self._is_tracing else contextlib.nullcontext()
+        with tracing, self._measuring(name):
+            yield
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_teardown(self, item: pytest.Function) -> None:
-        """Attach the costs to the test's report, which a worker sends to the main process."""
-        if fixed_choice(item.nodeid, parameters_of(item)) is not None:
-            return
-        fixtures_s = sum(
-            seconds
-            for fixture, seconds in self._fixtures_s.items()
-            if fixture.argname in item.fixturenames and item.nodeid.startswith(fixture.baseid)
-        )
-        item.user_properties.append(("costs_s", (self._cost_since(self._test_start), fixtures_s)))
+        """Attach the measurements to the test's report, which a worker sends to the main process."""
+        rows = [(name, work.seconds, work.needs, work.branches.tobytes()) for name, work in self._works.items()]
+        item.user_properties.append(("works", rows))
+        self._works.clear()
 
 
-_costs_s: dict[str, tuple[float, float]] = {}
+def _cpu_seconds() -> float:
+    times = os.times()
+    return time.process_time() + times.children_user + times.children_system
+
+
+def _name_of(fixture: pytest.FixtureDef) -> str:
+    return f"fixture {fixture.baseid}::{fixture.argname}"
+
+
+_works: dict[str, Work] = defaultdict(Work)
 
 
 def pytest_configure(config: pytest.Config) -> None:
     """Start the meter before any test imports `shared_case`."""
-    meter = CostMeter()
+    meter = WorkMeter()
     config.pluginmanager.register(meter)
     shared_cases.shared_case = functools.partial(meter.shared_case, shared_cases.shared_case)
 
 
 def pytest_runtest_logreport(report: pytest.TestReport) -> None:
-    """Collect the costs of each test."""
-    if costs_s := dict(report.user_properties).get("costs_s"):
-        _costs_s[report.nodeid] = costs_s
+    """Add up the measurements of all workers."""
+    if "PYTEST_XDIST_WORKER" in os.environ:
+        return
+    for name, seconds, needs, branches in dict(report.user_properties).get("works", ()):
+        work = _works[name]
+        work.seconds += seconds
+        work.needs |= needs
+        work.add_branches(numpy.frombuffer(branches, numpy.uint32))
+    report.user_properties.clear()
 
 
-def pytest_terminal_summary(config: pytest.Config) -> None:
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, config: pytest.Config) -> None:
     """Store the list at the end of a run, in the process that has the results of all workers."""
-    if not hasattr(config, "workerinput"):
-        SLOW_TESTS.write_text("".join(f"{name}\n" for name in find_slow_functions(_costs_s)), "utf-8")
-
-
-def find_slow_functions(costs_s: dict[str, tuple[float, float]]) -> list[str]:
-    """Return the slow test functions, given the time of each case and that of its shared fixtures."""
-    own_s, shared_s = defaultdict(float), defaultdict(float)
-    for test, (case_s, fixtures_s) in costs_s.items():
-        function = function_of(test)
-        own_s[function] += case_s
-        shared_s[function] = max(shared_s[function], fixtures_s)
-    return sorted(function for function in own_s if own_s[function] + shared_s[function] >= _limit_s(function))
-
-
-def _limit_s(function: str) -> float:
-    return SLOW_SCENARIO_S if function.startswith("tests/scenario/") else SLOW_S
+    if hasattr(config, "workerinput"):
+        return
+    functions = sorted(name for name in _works if name.startswith("tests/"))
+    chosen = choose_tests(functions, _works, _REQUIRED)
+    rows = [f"{function}\t{_works[function].seconds:.2f}\n" for function in functions if function not in chosen]
+    SLOW_TESTS.write_text("".join(rows), "utf-8")
+    terminalreporter.write_line(f"The short suite has {len(chosen)} of these {len(functions)} test functions.")

@@ -4,9 +4,10 @@ import subprocess
 import sys
 from pathlib import Path
 
+import numpy
 import pytest
 import suites
-import timings
+from suite_choice import SHARE, Work, choose_tests
 from support.recordings.index import RECORDINGS, names_with_check
 from support.shared_cases import recording_case
 
@@ -59,18 +60,42 @@ def test_a_new_test_is_short_until_it_is_listed_as_slow():
     assert not suites.is_short(suites.SLOW_TESTS.read_text().split()[0])
 
 
-def test_a_function_is_slow_by_the_sum_of_its_cases_and_its_shared_fixtures():
-    part_s = 0.4 * timings.SLOW_S
-    costs_s = {f"a.py::many[{number}]": (part_s, 0) for number in range(3)}
-    costs_s |= {f"a.py::cheap_fixture[{number}]": (0, part_s) for number in range(3)}
-    costs_s |= {"a.py::costly_fixture": (0, timings.SLOW_S), "a.py::one": (part_s, 0)}
-    assert timings.find_slow_functions(costs_s) == ["a.py::costly_fixture", "a.py::many"]
+def work(seconds, branches=(), needs=()):
+    return Work(seconds, set(needs), numpy.array(branches, numpy.uint32))
 
 
-def test_a_scenario_may_take_longer_than_a_unit_test():
-    costs_s = {"tests/unit/a.py::test": (timings.SLOW_S, 0), "tests/scenario/a.py::test": (timings.SLOW_S, 0)}
-    costs_s["tests/scenario/a.py::costly"] = (timings.SLOW_SCENARIO_S, 0)
-    assert timings.find_slow_functions(costs_s) == ["tests/scenario/a.py::costly", "tests/unit/a.py::test"]
+def chosen_of(works):
+    functions = sorted(name for name in works if name.startswith("tests/"))
+    return choose_tests(functions, {"required": work(0)} | works, "required")
+
+
+def test_shared_work_counts_for_a_test_unless_the_suite_does_it_anyway():
+    works = {
+        "required": work(9, needs=["short recording"]),
+        "short recording": work(2),
+        "other recording": work(2),
+        "fixture": work(0, needs=["other recording"]),
+        "tests/unit/a.py::of_short": work(0.01, needs=["short recording"]),
+        "tests/unit/a.py::of_other": work(0.01, needs=["fixture"]),
+        "tests/unit/a.py::slow": work(1),
+    }
+    assert chosen_of(works) == {"tests/unit/a.py::of_short"}
+
+
+def test_a_scenario_with_new_branches_is_preferred_to_a_cheaper_repetition():
+    works = {
+        "tests/scenario/a.py::first": work(3, [1, 2, 3]),
+        "tests/scenario/a.py::repetition": work(4, [1, 2, 3]),
+        "tests/scenario/a.py::other": work(5, [4, 5, 6]),
+        "tests/scenario/a.py::beyond_the_budget_of_10": work(10 / SHARE - 12, [7]),
+    }
+    assert chosen_of(works) == {"tests/scenario/a.py::first", "tests/scenario/a.py::other"}
+
+
+def test_scenarios_pay_once_for_a_case_that_they_share():
+    users = {f"tests/scenario/a.py::{name}": work(0.1, needs=["case"]) for name in ("one", "two")}
+    others = {"case": work(9, [1]), "tests/scenario/a.py::beyond_the_budget_of_10": work(10 / SHARE - 9, [2])}
+    assert chosen_of(users | others) == users.keys()
 
 
 def collect(*options):

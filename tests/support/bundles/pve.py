@@ -11,8 +11,9 @@ from pveforensics.pipeline import analyze, make_case
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import read_sources
-from support.checks.invariants import find_contradictions
+from support.checks.invariants import find_contradictions, find_false_statements
 from support.simulations.cluster_simulation import write_tree
+from support.variations import renders_outputs
 
 NODES = ("alpha", "beta", "gamma")
 EPOCH = 1_773_450_000
@@ -136,7 +137,7 @@ def case_on_disk(folder, files, **options):
     """
     write_tree({path: text.encode() for path, text in files.items()}, folder / "bundle")
     result = analyze([str(folder / "bundle")], pack(), Options(year=2026, **options))
-    contradictions = find_contradictions(result)
+    contradictions = find_contradictions(result) if renders_outputs(files) else find_false_statements(result)
     assert not contradictions, contradictions
     return result
 
