@@ -1,12 +1,11 @@
 id: end-stop-mode-backup
 rules: guest-down-for-backup
+# A backup at normal speed starts its guest when it ends, and stopping it would cost this run's archives.
+when: stop.fields.crawls
 answers: [guest-start-failed]
 stage: guests
 starts: included
-goal: Wait for the backup of {label}, or stop it if the guest is needed now.
-goal_when:
-  - text: Stop the backup that keeps {label} down, and raise its bandwidth limit.
-    when: stop.fields.crawls
+goal: Stop the backup that keeps {label} down, and raise its bandwidth limit.
 cautions:
   - Do not unlock {guest} while its backup is running.
 tested:
@@ -23,13 +22,12 @@ steps:
     on: "{node}"
     command: vzdump --stop 1
   - role: verify
-    text: Verify that {guest} is running.
+    text: Verify that the stopped backup has started {guest} again.
     on: "{node}"
     command: "{tool} status {vmid}"
     expect: "`status: running`."
     otherwise: If `pvenode task list --source active` shows no backup, collect again for the steps that remove its lock.
   - role: change
-    when: stop.fields.crawls
     text: Raise or remove `bwlimit` in the backup job, in /etc/vzdump.conf or for the target storage, whichever sets {stop.fields.limit}. Its unit is KiB/s.
     on: "{node}"
 afterward:

@@ -161,8 +161,10 @@ def awaits_backup(context: StateContext, guest: str) -> bool:
     down = context.index.record_of(guest).open_downtime
     if down is None or down.fields.get("request") != "backup":
         return False
-    locks = context.index.intervals(f"lock:{guest}@{context.node_of(guest)}", "set")
-    return any(lock.fields["held"] == "yes" for lock in locks)
+    node = context.node_of(guest)
+    is_kept_down = any(stop.end is None for stop in context.index.intervals(f"guest:{guest}@{node}", "down_for_backup"))
+    locks = context.index.intervals(f"lock:{guest}@{node}", "set")
+    return is_kept_down or any(lock.fields["held"] == "yes" for lock in locks)
 
 
 def _facts(context: StateContext, guest: str) -> dict[str, Fact]:

@@ -31,7 +31,13 @@ def test_a_running_backup_is_routine_unless_it_refuses_a_start(meanwhile, is_fai
     lines = *task(100, "vzstart", 200), *backup(5900, 200, "lxc"), (5905, UNIT_ENDED), *meanwhile
     report = analyzed(*lines, files=LOCKED)
     assert (RULE in rules(report)) is is_failure
-    assert ("end-stop-mode-backup" in procedures(report)) is is_failure
+    assert "end-stop-mode-backup" not in procedures(report)
+
+
+def test_a_guest_whose_start_its_backup_refused_is_neither_started_nor_unlocked():
+    lines = *task(100, "vzstart", 200), *backup(5900, 200, "lxc"), (5905, UNIT_ENDED), *refused(5950, "vzstart")
+    report = analyzed(*lines, files=LOCKED)
+    assert [step.role for repair in report.repairs for step in repair.steps] == ["verify"]
 
 
 def test_a_backup_without_a_result_does_not_make_an_outage_of_a_later_reboot_from_inside():
