@@ -1,6 +1,7 @@
 """Finds the successful runs of a replication job in the logs."""
 
 from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -8,6 +9,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
+from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.timebase import SECOND, Instant
 
 _RUN_EVENTS = (
@@ -20,6 +22,16 @@ _EARLIER_RUN = LazyPattern(
     r"-base __replicate_(?P<base_of>[^\s_]+)_(?P<base>\d{9,11})"
     r"|prepare-local-job (?P<job>\S+) (?=.*--last_sync (?P<last_sync>\d{9,11}))"
 )
+_CLEANUP = LazyPattern(r"pvesr finalize-local-job (?P<job>\d+-\d+) .*--last_sync (?P<start>\d{9,11})")
+
+
+class FinishedTransfer(NamedTuple):
+    """A run that had copied all disks to `target` by `ended`."""
+
+    job: str
+    target: str
+    started: Instant
+    ended: Instant
 
 
 def instants_of_epochs(epochs: Iterable[int]) -> list[Instant]:
@@ -29,7 +41,24 @@ def instants_of_epochs(epochs: Iterable[int]) -> list[Instant]:
 
 def logged_runs(view: TimelineIndex, node: str, job_id: str) -> list[Instant]:
     """Return the start of each run that the node's logs show to have succeeded."""
-    return instants_of_epochs(_epochs_by_job(view, node).get(job_id, ())) if job_id else []
+    runs = instants_of_epochs(_epochs_by_job(view, node).get(job_id, ())) if job_id else []
+    return runs + [transfer.started for transfer in finished_transfers(view, node) if transfer.job == job_id]
+
+
+@remembered
+def finished_transfers(view: TimelineIndex, node: str) -> list[FinishedTransfer]:
+    """Return the runs of a node whose cleanup on the target failed, which leaves a line in the journal.
+
+    The cleanup follows the last transfer, and its failure does not fail the run
+    (pve-guest-common:src/PVE/Replication.pm).
+    """
+    transfers = []
+    for event in view.events_of(node, "command.failed"):
+        command = event.fields.get("command", "")
+        if event.at and (cleanup := _CLEANUP.search(command)):
+            (started,) = instants_of_epochs([int(cleanup["start"])])
+            transfers.append(FinishedTransfer(cleanup["job"], ssh_target(command), started, event.at))
+    return transfers
 
 
 @remembered

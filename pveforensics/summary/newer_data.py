@@ -39,8 +39,9 @@ def _describe_starts(recoveries: Sequence[Mapping[str, str]], *, is_assumed: boo
     nodes = list_nodes(recovery["node_after"] for recovery in recoveries)
     is_one = len(guests) == 1
     verb, their, replica = ("was", "its", "its replica") if is_one else ("were", "their", "their replicas")
-    origin = f"an older copy of {their} disks, {hedge(SentenceBasis.LIKELY)}{replica}" if is_assumed else replica
-    return f"{list_guests(guests)} {verb} started on {nodes} from {origin}, and lost the writes since the last sync."
+    origin = f"a local copy of {their} disks, {hedge(SentenceBasis.LIKELY)}{replica}" if is_assumed else replica
+    start = f"{list_guests(guests)} {verb} started on {nodes} from {origin}"
+    return f"{start}, so any writes after the last sync are missing."
 
 
 def _name_data(recoveries: Sequence[Mapping[str, str]]) -> str:

@@ -14,7 +14,7 @@ from pveforensics.history.guests.lost_nodes import (
 )
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
 from pveforensics.history.nodes.states import unproven_fence
-from pveforensics.index.logged_runs import logged_runs
+from pveforensics.index.logged_runs import finished_transfers, logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval
 from pveforensics.setup.basis import Basis
@@ -180,7 +180,8 @@ def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
         is_by_hand=move.kind is MoveKind.BY_HAND,
     )
     found = _with_times(view, found, replica, down)
-    return None if _was_synced_while_down(view, found, move) else found
+    is_current = _was_synced_while_down(view, found, move) or _was_transferred_after_boot(view, found, down)
+    return None if is_current else found
 
 
 def _was_synced_while_down(view: TimelineIndex, found: RecoveredGuest, move: Move) -> bool:
@@ -208,6 +209,18 @@ def _was_synced_while_down(view: TimelineIndex, found: RecoveredGuest, move: Mov
     has_snapshot = any(found.lost < run < move.at for run in logged_runs(view, node, job))
     # Only an unbroken log shows that the guest did not run there again.
     return has_snapshot and view.covered(node, ended, move.at)
+
+
+def _was_transferred_after_boot(view: TimelineIndex, found: RecoveredGuest, down: Interval) -> bool:
+    """Return whether the old node booted and then copied the disks to the new one, all while the guest was down."""
+    booted = view.starts_of_boots(found.before).after(found.lost.us) if found.lost else None
+    # A guest that was merely seen on the new node can have started there before the transfer.
+    if booted is None or down.end is None or down.fields["end_basis"] != "start_logged":
+        return False
+    transfers = (each for each in finished_transfers(view, found.before) if each.target == found.after)
+    is_copied = any(each.job == found.job.id and booted < each.started and each.ended < down.end for each in transfers)
+    # Only an unbroken log shows that the guest did not run there again.
+    return is_copied and view.covered(found.before, booted, down.end)
 
 
 def _is_job_certain(view: TimelineIndex, found: RecoveredGuest) -> bool:

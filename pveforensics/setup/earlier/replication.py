@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.logged_runs import instants_of_epochs, logged_runs
+from pveforensics.index.logged_runs import finished_transfers, instants_of_epochs, logged_runs
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
@@ -98,9 +98,9 @@ def _logged(view: TimelineIndex, node: str) -> Iterator[_Trace]:
     """Yield the lines about jobs, and the runs that they show to have succeeded. Only an error names the target."""
     events = (event for event in view.events_of(node) if event.kind.startswith("replication."))
     by_job: Mapping[str, list[Event]] = group_by_key((event.fields.get("jobid", ""), event) for event in events)
-    for job, own in by_job.items():
+    for job in sorted({*by_job, *(transfer.job for transfer in finished_transfers(view, node))}):
         yield from (_Trace(job, run, node, has_succeeded=True) for run in logged_runs(view, node, job))
-        for event in own:
+        for event in by_job.get(job, ()):
             target = ssh_target(event.fields.get("error", ""))
             yield _Trace(job, event.at, node, target, line=next(iter(event.evidence), None))
 

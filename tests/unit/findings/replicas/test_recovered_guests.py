@@ -281,3 +281,34 @@ def test_no_data_is_lost_if_the_old_node_replicated_the_stopped_guest_before_the
     files |= {"alpha/var/log/syslog": rebooted, "beta/var/log/syslog": CAME_BACK, **run_on_old_node(**run)}
     states = {state.state for state in case(files, rules=False).history.intervals}
     assert ("restored" in states) == has_lost_data
+
+
+@pytest.mark.parametrize(
+    ("minute", "target", "step", "has_lost_data"),
+    [
+        (11, "beta", "finalize", False),
+        (11, "beta", "prepare", True),
+        (11, "gamma", "finalize", True),
+        (5, "beta", "finalize", True),
+        (13, "beta", "finalize", True),
+    ],
+)
+def test_a_failed_cleanup_dates_the_transfer_before_it(minute, target, step, has_lost_data):
+    command = (
+        f"/usr/bin/ssh -e none -o 'HostKeyAlias={target}' root@192.0.2.12 -- pvesr {step}-local-job 100-0 "
+        f"local-zfs:vm-100-disk-0 --last_sync {EPOCH + 60 * minute}"
+    )
+    lines = (
+        "Mar 14 01:00:00 alpha CRON[2101]: (root) CMD (true)\n",
+        "Mar 14 01:09:50 alpha CRON[2102]: (root) CMD (true)\n",
+        "Mar 14 01:10:30 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox)\n",
+        "Mar 14 01:10:40 alpha systemd[1]: Started x.service.\n",
+        "Mar 14 01:10:50 alpha pvestatd[1501]: starting server\n",
+        f"Mar 14 01:{minute:02}:03 alpha pvescheduler[311]: command '{command}' failed: exit code 255\n",
+        "Mar 14 01:14:00 alpha CRON[901]: (root) CMD (true)\n",
+    )
+    files = tree(vm(scsi0=ZFS), home="beta", jobs=job())
+    files |= {"alpha/var/log/syslog": "".join(sorted(lines)), "beta/var/log/syslog": CAME_BACK}
+    restored = [state for state in case(files, rules=False).history.intervals if state.state == "restored"]
+    assert bool(restored) == has_lost_data
+    assert any(state.fields["last"] for state in restored) == (minute == 5)
