@@ -11,6 +11,7 @@ _HARMS = {
     AddedHarm.OLD_REPLICA: "The replica of {guest} was outdated because {deed}.",
     AddedHarm.NO_REPLICA: "{deed}, although {guest} had no replica on {node}.",
     AddedHarm.REMOVED_REPLICA: "{deed}. That was the last replication job of {guest}.",
+    AddedHarm.REMOVED_OTHER_JOB: "{deed}.",
     AddedHarm.WRONG_NODE: "{deed}. Afterward, HA could place {guest} on {node}, which lacked its disk.",
     AddedHarm.NO_NODE: "{deed}. Afterward, HA had no node on which it could recover {guest}.",
     AddedHarm.SECOND_COPY: "{deed}, while the first instance was still running.",

@@ -26,6 +26,8 @@ class AddedHarm(Enum):
     """It let HA move a guest whose disks are on one node only."""
     REMOVED_REPLICA = auto()
     """It ended the replication of a guest that HA later moved."""
+    REMOVED_OTHER_JOB = auto()
+    """It removed an earlier one of those jobs, which can be the one to the node that HA chose."""
     WRONG_NODE = auto()
     """It let HA choose a node without the disks."""
     NO_NODE = auto()
@@ -49,14 +51,22 @@ class Aggravation(NamedTuple):
 
 
 def find_aggravations(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> list[Aggravation]:
-    """Return the first such action for each guest. One without an account says no more than the failure does."""
+    """Return the first such action for each guest, and the removals of its other jobs.
+
+    An action without an account says no more than the failure does.
+    """
     found = [aggravation for row in impact if row.data_age_s for aggravation in _stopped_replication(index, row)]
     for finding in (finding for finding in view.findings if finding.start and finding.guests and finding.nodes):
         found += _removed_replication(index, finding)
         found += _misplacement(index, finding)
         found += _second_start(index, finding)
-    by_guest = {each.guest: each for each in reversed(found) if each.action.author}
-    return sorted(by_guest.values(), key=lambda aggravation: aggravation.action.at.us)
+    by_subject = {_subject_of(each): each for each in reversed(found) if each.action.author}
+    return sorted(by_subject.values(), key=lambda aggravation: aggravation.action.at.us)
+
+
+def _subject_of(aggravation: Aggravation) -> str:
+    is_other_job = aggravation.harm is AddedHarm.REMOVED_OTHER_JOB
+    return str(aggravation.action.resource) if is_other_job else aggravation.guest
 
 
 def _stopped_replication(index: CaseIndex, row: ImpactRow) -> Iterator[Aggravation]:
@@ -73,15 +83,23 @@ def _stopped_replication(index: CaseIndex, row: ImpactRow) -> Iterator[Aggravati
 
 
 def _removed_replication(index: CaseIndex, failure: Finding) -> Iterator[Aggravation]:
-    """Yield the removal of a guest's last replication job, if HA then started it on a node without its disk."""
+    """Yield the removals of all replication jobs of a guest, if HA then started it on a node without its disk.
+
+    The target of a removed job is unknown, so the last removal need not be the one that deleted the missing disk.
+    """
     if failure.start is None or failure.rule not in _RULES_OF_MISSING_DISKS:
         return
     guest = failure.guests[0]
     earlier = index.actions.on_resource(None, failure.start.us - _LONGEST_DELAY_US, failure.start.us)
     of_jobs = [action for action in earlier if _is_job_of(guest, action.resource)]
     has_no_job_left = bool(index.record_of(guest).configured_on) and not _is_replicated(index, guest)
-    if of_jobs and of_jobs[-1].verb is Verb.REMOVE and has_no_job_left:
-        yield Aggravation(of_jobs[-1], AddedHarm.REMOVED_REPLICA, guest, failure.nodes[0])
+    if not (of_jobs and of_jobs[-1].verb is Verb.REMOVE and has_no_job_left):
+        return
+    last = of_jobs[-1]
+    yield Aggravation(last, AddedHarm.REMOVED_REPLICA, guest, failure.nodes[0])
+    for action in reversed(of_jobs):
+        if action.verb is Verb.REMOVE and str(action.resource) != str(last.resource):
+            yield Aggravation(action, AddedHarm.REMOVED_OTHER_JOB, guest, failure.nodes[0])
 
 
 def _misplacement(index: CaseIndex, failure: Finding) -> Iterator[Aggravation]:

@@ -59,7 +59,8 @@ def test_taking_away_the_snapshot_that_a_task_then_misses_is_the_trigger(command
     ("commands", "jobs", "count"),
     [
         (["pvesr delete 100-0"], None, 1),
-        (["pvesr delete 100-0", "pvesr delete 100-1 --force"], None, 1),
+        (["pvesr delete 100-0", "pvesr delete 100-1 --force"], None, 2),
+        (["pvesr delete 100-0", "pvesr delete 100-0 --force"], None, 1),
         (["pvesr delete 101-0"], None, 0),
         (["pvesr delete 100-0"], job("gamma", 1), 0),
     ],
