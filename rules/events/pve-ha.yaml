@@ -1126,7 +1126,7 @@
   kind: ha_service_start_failed
   says: HA failed to start a guest on any of the available nodes.
   program: [pve-ha-crm]
-  match: 'Start Error Recovery: Tried all available nodes for service ''(?P<sid>[^'']+)'''
+  match: 'Start Error Recovery: Tried all available nodes for service ''(?P<sid>[^'']+)''(?:.* Tried nodes: (?P<tried>.+))?'
   versions: all
   source: 'proxmox/pve-ha-manager:src/PVE/HA/Manager.pm'
   severity: warning
@@ -1134,6 +1134,7 @@
     - line: 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: Start Error Recovery: Tried all available nodes for service ''vm:310'', retry start on current node. Tried nodes: alpha, beta'
       fields:
         sid: 'vm:310'
+        tried: 'alpha, beta'
   not:
     - 'Mar 14 02:14:06 alpha pve-ha-crm[1950]: service ''vm:310'': state changed from ''started'' to ''freeze'''
 - id: crm.group_migration_aborted

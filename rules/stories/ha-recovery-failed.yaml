@@ -9,9 +9,13 @@ sentences:
   - text: "A recovery moves only the configuration, and {target} lacked a disk of {guests}[[ on storage {local_storage}]]."
     when: [rule=started-without-its-disk, moved]
     cite: [moved, start_failed]
-  - text: "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
+  - text:
+      - "The replica is on {replica_nodes}, but HA logged that no node other than {only_tried} was available for the guest. An HA rule or group can limit the nodes in this way."
+      - "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
-  - text: "{guests} is replicated only to {replicated_to}, but HA does not consider disks when it chooses a node."
+  - text:
+      - "{guests} is replicated only to {replicated_to}, but HA logged that no node other than {only_tried} was available for it. An HA rule or group can limit the nodes in this way."
+      - "{guests} is replicated only to {replicated_to}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
     unless: replica_nodes
   - role: effect
@@ -53,7 +57,20 @@ examples:
     files:
       beta/etc/pve/nodes/beta/lxc/107.conf: "hostname: wiki\nrootfs: tank:subvol-107-disk-0,size=8G\n"
       beta/etc/pve/replication.cfg: "local: 107-0\n\ttarget gamma\n\tsource alpha\n"
-    expect: {says: [replicated only to gamma]}
+    expect: {says: [replicated only to gamma], never: [was available]}
+  - name: HA may not use the node with the replica
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'ct:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:vzstart:107:root@pam: no such logical volume pve/vm-107-disk-0
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service ct:107
+        Mar 14 02:13:25 beta pve-ha-crm[2061]: Start Error Recovery: Tried all available nodes for service 'ct:107', retry start on current node. Tried nodes: beta
+        Mar 14 02:13:45 beta pve-ha-crm[2061]: service 'ct:107': state changed from 'started' to 'error'
+    files:
+      beta/etc/pve/nodes/beta/lxc/107.conf: "hostname: wiki\nrootfs: tank:subvol-107-disk-0,size=8G\n"
+      beta/etc/pve/replication.cfg: "local: 107-0\n\ttarget gamma\n\tsource alpha\n"
+    expect: {says: [no node other than beta was available], never: [does not consider disks]}
   - name: the job has since been reversed
     lines:
       beta: |

@@ -16,6 +16,7 @@ FACTS = {
     "local_storage": "The storage of a disk that the configuration shows to be unavailable on other nodes.",
     "replica_nodes": "The other nodes that have a replica of the guest's disks.",
     "replicated_to": "The targets of the guest's replication jobs, if HA moved it to another node.",
+    "only_tried": "All nodes that HA logged as available for the guest, if they omit its replication targets.",
     "gave_up": "The time at which HA put the guest into the error state.",
     "restriction": "Why the HA configuration allows no other node, as a clause.",
 }
@@ -37,6 +38,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
         **_find_obstacles(context, guest),
         "replica_nodes": _find_replicas(context, guest),
         "replicated_to": _find_other_targets(context, guest, move),
+        "only_tried": _find_available_nodes(context, guest, start),
         "gave_up": _find_error_state(context, guest, start),
     }
 
@@ -106,6 +108,16 @@ def _find_other_targets(context: StoryContext, sid: str, move: StoryFacts) -> st
     if not (move and jobs) or has_chosen_end or is_reversed:
         return None
     return join_names(sorted({job.target for job in jobs}))
+
+
+def _find_available_nodes(context: StoryContext, sid: str, start: Instant) -> StoryFact | None:
+    """Return the nodes after which HA had none left to try, unless the guest is replicated to one of them."""
+    targets = {job.target for job in context.configuration.jobs_of(sid.partition(":")[2])}
+    for at, failure in context.view.events_of_all_with("sid", sid, "ha_service_start_failed"):
+        tried = set(failure.fields.get("tried", "").replace(",", " ").split())
+        if tried and targets.isdisjoint(tried) and -MINUTE <= at.us - start.us <= HOUR:
+            return StoryFact(join_names(sorted(tried)), failure.evidence, at)
+    return None
 
 
 def _find_replicas(context: StoryContext, sid: str) -> StoryFact | None:
