@@ -20,7 +20,7 @@ from pveforensics.incidents.circumstances.final_state import (
     is_likely_down,
 )
 from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
-from pveforensics.incidents.endings.unconfirmed_jobs import find_unrepaired_divergences
+from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
@@ -439,8 +439,14 @@ def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> 
             continue
         clause = write_clause(group, "present", index)
         yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
+        yield from _describe_pending_retry(index, group)
     if len(others) > 1:
         yield f"{count_words(len(others), 'other problem')} are still unresolved."
+
+
+def _describe_pending_retry(index: CaseIndex, group: Sequence[Finding]) -> Iterator[str]:
+    if len(group) == 1 and (target := find_returned_target(index, group[0])):
+        yield f"Its last run failed before {target} was back, and no retry has completed yet."
 
 
 def _is_member(index: CaseIndex, node: NodeAtEnd) -> bool:

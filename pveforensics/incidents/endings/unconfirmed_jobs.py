@@ -32,6 +32,25 @@ def find_unrepaired_divergences(index: CaseIndex, findings: Iterable[Finding]) -
             yield job
 
 
+def find_returned_target(index: CaseIndex, finding: Finding) -> str:
+    """Return the node that has come back since the last failure of a finding's only job, if no retry has followed."""
+    if finding.class_ != "replication_failure" or len(finding.jobs) != 1:
+        return ""
+    series = (index.intervals(f"job:{finding.jobs[0]}@{node}", "failed") for node in finding.nodes)
+    for failed in (failures[-1] for failures in series if failures):
+        last = last_failure_of_job(failed)
+        if last and failed.fields.get("awaits_retry") and (target := _target_back_since(index, failed, last)):
+            return target
+    return ""
+
+
+def _target_back_since(index: CaseIndex, failed: Interval, last: Instant) -> str:
+    if failed.fields["cause"] not in TARGET_MAY_BE_DOWN:
+        return ""
+    target = failed.fields["peer"]
+    return target if index.returns_of(target).any_between(last.us, FOREVER_US) else ""
+
+
 def _last_series(index: CaseIndex, job: str) -> Interval | None:
     """Return the last failures of a job, unless something shows whether they are over."""
     outage = index.outages.unrecovered(Capability(Aspect.JOB, job))
@@ -55,7 +74,7 @@ def _may_work_again(index: CaseIndex, job: str) -> bool:
 def _is_persistent(index: CaseIndex, failed: Interval, last: Instant) -> bool:
     """Return whether an error has outlasted the early retries, or needs a repair that no run can have followed."""
     cause = failed.fields["cause"]
-    if cause in TARGET_MAY_BE_DOWN and index.returns_of(failed.fields["peer"]).any_between(last.us, FOREVER_US):
+    if _target_back_since(index, failed, last):
         return False
     if int(failed.fields["count"]) > EARLY_RETRIES or "no_run_since" in failed.fields:
         return True
