@@ -25,7 +25,7 @@ from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.actions import Verb
 from pveforensics.model.outages import PREPARATION_US, Aspect
 from pveforensics.sources.task_types import REPLACING_TASKS
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 EARLY_S = 5.0
 """An effect may be logged this long before the first line about its cause."""
@@ -208,7 +208,11 @@ def _prevents_start_at_boot(failure: Finding) -> bool:
 def _split_at(blocker: Finding, stop: GuestOutage, shutdown: Finding | None) -> GuestOutage:
     """Return a downtime that is unplanned from a failure on, or as a whole if that failure has no exact time."""
     since = failure_time(blocker)
-    if since is None or since.meaning.is_latest or not _is_within(stop, since.us):
+    if since is None or not _is_within(stop, since.us):
+        return stop
+    # The services of a halted boot have been down since the shutdown, but only the halt made that unplanned.
+    is_halt = blocker.rule == "services-blocked" and since.meaning is Meaning.DETECTED
+    if since.meaning.is_latest and not is_halt:
         return stop
     # A node that is rebooted is meant to be right back, however long it takes to shut down and boot.
     due = shutdown.end if shutdown and shutdown.end and is_reboot(shutdown) else stop.down_from

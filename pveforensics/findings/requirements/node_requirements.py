@@ -31,7 +31,7 @@ from pveforensics.setup.parts import Guest, is_set, name_guests
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.service_table import AUTOSTART, OPTIONAL_UNITS, SERVICES
 from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _MOST_NAMED = 4
 _STATE_OF_FUNCTION = {
@@ -219,7 +219,7 @@ def _would_run_without(view: TimelineIndex, unit: str, part: Resource) -> bool:
 
 def _first_failure(view: TimelineIndex, node: str, units: Sequence[str], logged: Sequence[Interval]) -> Instant | None:
     """Return when the first of these units went down. One that has not run at all has been down since the boot."""
-    booted = _first_halted_boot(view, node) or last_boot_start(view, node)
+    booted = _lasting_halt(view, node) or last_boot_start(view, node)
     times = [outage.start for outage in logged]
     for unit in units:
         # systemd forgets when a masked or disabled unit stopped.
@@ -247,8 +247,7 @@ def _unstarted_guests(view: TimelineIndex, node: str, guests: Sequence[Guest]) -
     return unstarted
 
 
-def _first_halted_boot(view: TimelineIndex, node: str) -> Instant | None:
-    """Return the boot since which a node has been in emergency mode, if it still is."""
+def _lasting_halt(view: TimelineIndex, node: str) -> Instant | None:
+    """Return since when a node has been in emergency mode, if it still is. Its services have been down for longer."""
     since = next((period.start for period in halted_periods(view, node) if period.end is None), None)
-    boot = view.boot_at(node, since) if since else None
-    return boot.start if boot else None
+    return since.meant_as(Meaning.DETECTED) if since else None

@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
-from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.model import ClosedBy, History, Interval, NodePeriod, NodeState
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
 from pveforensics.outages.observers.states import failed, of_lost_contact, of_state, worked
@@ -15,8 +14,6 @@ from pveforensics.timebase import MINUTE, Instant
 
 _STARTUP_US = MINUTE
 """A node that has just started corosync may wait this long for quorum."""
-_HALTS_WITHIN_US = 5 * MINUTE
-"""A boot waits 90 seconds for a missing device, and about as long for udev, before it gives up."""
 _SHUTDOWN_US = 2 * MINUTE
 """In the shutdown of a whole cluster, the last nodes lose quorum up to this long before they stop."""
 
@@ -37,26 +34,17 @@ def observe_nodes(history: History) -> Iterator[Observation]:
 
 
 def _of_boots(history: History) -> Iterator[Observation]:
-    """Yield the return of a node at each boot. After one that halts in emergency mode, it is down until that ends."""
+    """Yield the return of a node at each boot. In emergency mode it is down, and a further boot does not end that."""
     halts = group_by_key(
         (state.node, state) for state in history.intervals if state.qualified_state == "node.emergency"
     )
     boots = group_by_key((boot.node, boot.start) for boot in history.boots if boot.start)
     for node in sorted({*halts, *boots}):
         present = Capability(Aspect.PRESENT, node=node)
-        starts = TimeSequence(boots[node], lambda start: start)
-        times_down = [_from_its_boot(halt, starts) for halt in halts[node]]
-        for down in times_down:
-            yield from of_state(present, Effect.DOWN, down)
-        halted = index_intervals(times_down)
+        for halt in halts[node]:
+            yield from of_state(present, Effect.DOWN, halt)
+        halted = index_intervals(halts[node])
         yield from (worked(present, start) for start in boots[node] if not halted.around(start))
-
-
-def _from_its_boot(halt: Interval, boots: TimeSequence[Instant]) -> Interval:
-    """Return a time in emergency mode from the boot that led there, unless the node had come up in between."""
-    booted = boots.last_until(halt.start.us) if halt.start else None
-    is_of_boot = booted is not None and halt.start is not None and halt.start.us - booted.us <= _HALTS_WITHIN_US
-    return replace(halt, start=booted) if is_of_boot else halt
 
 
 def _of_quorum_windows(history: History) -> Iterator[Observation]:

@@ -47,8 +47,8 @@ def checked(*lines, files=()):
         ("ordering-cycle", "service:pve-guests@vega", ("16:42:18", "16:47:00")),
         ("too-few-nodes", "service:pve-guests@pve-b", ("16:09:15", "16:15:27")),
         ("tag-on-portless-bridge", "vm:305", ("16:37:14", "16:44:18")),
-        ("emergency-mode", "node:kauri", ("10:31:10", "18:17:34")),
-        ("emergency-mode-during", "node:kauri", ("10:31:08", None)),
+        ("emergency-mode", "node:kauri", ("10:32:49", "18:17:34")),
+        ("emergency-mode-during", "node:kauri", ("10:32:49", None)),
     ],
 )
 def test_a_recorded_outage_ends_when_it_was_measured_to(name, subject, expected):
@@ -251,7 +251,7 @@ def test_a_node_in_emergency_mode_is_not_back(lines, end):
     report = checked(*reboot(1010), (1190, HALT), *lines)
     (row,) = (row for row in leading_rows(report) if row.subject == "node:alpha" and not row.planned)
     assert (row.effect, row.condition) == ("down", "emergency_mode")
-    assert (row.start, row.end) == (START.plus(1110), end and START.plus(end))
+    assert (row.start, row.end) == (START.plus(1190), end and START.plus(end))
     assert leading_incident(report).kind == "emergency-mode"
     assert report.summary.status == ("recovered" if end else "ongoing")
 
@@ -259,7 +259,7 @@ def test_a_node_in_emergency_mode_is_not_back(lines, end):
 def test_a_crash_after_the_end_of_emergency_mode_is_another_outage():
     repair = [(2100, BOOT), (2130, "pvedaemon[80]: starting server")]
     report = checked(*reboot(1010), (1190, HALT), *repair, (5100, BOOT), (5110, BASIC_TARGET))
-    assert periods(report, "node:alpha")[-2:] == [(1110, 2130), (5000, 5100)]
+    assert periods(report, "node:alpha")[-2:] == [(1190, 2130), (5000, 5100)]
 
 
 MISSED_BOOT = (*RUNNING, *reboot(1010, 100, 101), *task(1130, "startall", ""), *start(2000, 100))
