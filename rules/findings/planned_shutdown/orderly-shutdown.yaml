@@ -52,7 +52,7 @@ diagnose:
     command: "journalctl --since {end.start} --no-pager | head -n 100"
     where: {outcome: services_stopped}
   - text: "Check who requested the shutdown of {node}"
-    where: {outcome: {not: services_stopped}, who: ""}
+    where: {outcome: {not: services_stopped}, who: "", markers: {lacks: journal_stopped}}
     on: "{node}"
     command: "journalctl --until {end.start} -n 300 --no-pager | grep -iE 'logind|shutdown|reboot|power'"
 avoid: []
