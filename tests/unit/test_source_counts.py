@@ -11,7 +11,7 @@ from support.package_sources import syntax_trees
 LIMITS = {
     "predicates": 878,
     "named_durations": 505,
-    "rule_ids": 332,
+    "rule_ids": 335,
 }
 """Lower a limit when its count falls. Never hide a condition to stay below one."""
 

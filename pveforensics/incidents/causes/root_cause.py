@@ -370,6 +370,9 @@ def _confidence_of_link(head: Finding, cause: Finding, weighed: Cause | None) ->
         if _was_stopped_on_request(cause):
             return head.confidence
         return min(weighed.confidence, certainty_as_cause(cause))
+    if head.rule == "guest-paused-on-io-error" and cause.rule == "share-full" and cause.start is None:
+        # By default, QEMU pauses only for lack of space (werror=enospc), so the two collected states need no times.
+        return _limit_of_link(head, cause)
     failed = failure_time(head)
     if cause.start is None or failed is None or certainty_as_cause(cause) < LIKELY:
         return ONLY_POSSIBLE
