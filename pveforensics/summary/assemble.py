@@ -391,7 +391,7 @@ def _key_facts(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedI
         yield key_facts.describe_configuration_risk(index)
         in_table = opening.planned_work.planned_downtimes if opening.planned_work else ()
         yield describe_routine_work(index, opening.planned_stop, in_table)
-        yield describe_last_changes(index)
+        yield describe_last_changes(index, opening.guests_in_doubt)
     elif lead.is_only_reported:
         yield describe_nearest_outages(index, lead, index.case.outages)
         return

@@ -29,6 +29,8 @@ class Opening(Struct, frozen=True):
     """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
     planned_stop: PlannedStop | None = None
     """The stop of a guest that the headline gives."""
+    guests_in_doubt: Sequence[str] = ()
+    """The guests that may have been out, according to a headline that rests on no finding."""
 
     @classmethod
     def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":

@@ -61,13 +61,23 @@ def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> Key
     return _as_fact(logs, shown, " ".join(_describe_relevance(logs, incident)))
 
 
-def describe_last_changes(index: CaseIndex) -> KeyFact | None:
-    """Return the newest changes that could matter although nothing has failed."""
+def describe_last_changes(index: CaseIndex, guests: Sequence[str] = ()) -> KeyFact | None:
+    """Return the newest changes that could matter although nothing has failed, or that could matter to some guests."""
     recent = find_untried_changes(index)
+    if guests:
+        recent = list(_without_other_guests(recent, guests))
     shown = _group_equal(recent)[:_MOST_SHOWN]
     if not shown:
         return None
     return _as_fact(index, shown, _PENDING if recent[0][1].is_pending else "")
+
+
+def _without_other_guests(changes: Sequence[_Dated], guests: Sequence[str]) -> Iterator[_Dated]:
+    """Yield the changes that can bear on some guests. Another guest may be their router, so its NICs count."""
+    for at, change in changes:
+        is_local = bool(change.guest and change.key) and not change.key.startswith("net")
+        if change.guest in guests or not is_local:
+            yield at, change
 
 
 def _as_fact(logs: LogContext, shown: Sequence[Sequence[_Dated]], remark: str) -> KeyFact:
