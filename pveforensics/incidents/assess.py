@@ -49,6 +49,7 @@ from pveforensics.incidents.impact.reboot_rows import mark_rows_of_steps
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
+    find_final_stops,
     find_guest_stops_of_round,
     sum_downtimes_of_round,
     view_irregular_rounds,
@@ -170,7 +171,9 @@ def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence
 def _stops_in(index: CaseIndex, work: AssessedIncident) -> Sequence[ImpactRow]:
     if work.is_undone_stop:
         return work.planned_downtimes
-    return [row_of_outage(index, down) for down in find_guest_stops_of_round(index, work.view.group)]
+    stops = list(find_guest_stops_of_round(index, work.view.group))
+    final = [down for of_guest in find_final_stops(index, stops) for down in of_guest if not down.incident]
+    return [row_of_outage(index, down) for down in (*stops, *final)]
 
 
 def _mark_planned(table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:

@@ -1,6 +1,6 @@
 """What can lead a report although it is no failure: a requested stop, planned work, a risk, or an error without a time."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import filterfalse
 from operator import attrgetter
 from typing import NamedTuple
@@ -19,6 +19,7 @@ from pveforensics.incidents.totals import sum_impact
 from pveforensics.index.by_node import group_neighbours
 from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, ImpactRow, Status
 from pveforensics.model.actions import Action, Verb
+from pveforensics.model.outages import NEARBY_US
 from pveforensics.setup.service_table import PROXY, SERVICES
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, HOUR, WEEK
@@ -176,6 +177,17 @@ def find_guest_stops_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) ->
         is_chore = has_chores and is_unclaimed and is_near and down.guest not in bystanders
         if down.planned and (is_chore or not ids.isdisjoint(down.ended_by)):
             yield down
+
+
+def find_final_stops(index: CaseIndex, stops: Iterable[GuestOutage]) -> Iterator[list[GuestOutage]]:
+    """Yield the later stops of each guest that came back from some stops, but was soon stopped for good."""
+    returns = {stop.guest: stop.down_to for stop in stops if stop.down_to}
+    for guest, back in returns.items():
+        outages = index.outages_of(guest)
+        last = outages[-1]
+        is_left_stopped = last.planned and last.down_to is None and last.kind_of_stop == "stop" and not last.removed
+        if is_left_stopped and last.down_from and 0 < last.down_from.us - back.us <= NEARBY_US:
+            yield [down for down in outages if down.planned and down.down_from and down.down_from > back]
 
 
 def _find_bystanders(index: CaseIndex, shutdowns: set[str]) -> set[str]:

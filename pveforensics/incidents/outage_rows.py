@@ -287,7 +287,8 @@ def _with_times(index: CaseIndex, row: OutageRow, start: Instant, end: Instant |
     """Return a row with its edges and its duration. That of an ongoing one counts up to the end of the logs."""
     row = replace(row, start=start, start_bound=bound_of(start.meaning), end=end, ongoing=end is None)
     if end is None:
-        so_far_s = index.end.seconds_since(start) if index.end else 0
+        # The time since a command output would only measure the rest of the collection.
+        so_far_s = index.end.seconds_since(start) if index.end and start.meaning is not Meaning.OUTPUT else 0
         return replace(row, duration_s=so_far_s, bound=bound_so_far(row.start_bound)) if so_far_s > 0 else row
     row = replace(row, end_bound=bound_of(end.meaning))
     seconds = end.seconds_since(start)
@@ -363,7 +364,18 @@ def _planned_rows(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[Outag
             is_own_work = run[0].state is NodeState.SHUT_DOWN or not has_gone_down
             if run[0].planned and run[0].state in _PLANNED_SUBJECTS and is_own_work:
                 rows = _planned_row(index, node.name, run, owners)
-                yield from (row for row in rows if row.ongoing or (row.duration_s or 0) >= _RESTART_S)
+                noticeable = (row for row in rows if row.ongoing or (row.duration_s or 0) >= _RESTART_S)
+                yield from (_until_quorum(index, node.name, row) for row in noticeable)
+
+
+def _until_quorum(index: CaseIndex, node: str, stop: OutageRow) -> OutageRow:
+    """Return a stop of corosync with the wait for quorum after it. A wait that has a row of its own is cut off later."""
+    if stop.kind != "quorum" or stop.start is None or stop.end is None:
+        return stop
+    for wait in index.intervals(f"node:{node}", "inquorate"):
+        if wait.start and wait.end and wait.start.us <= stop.end.us < wait.end.us:
+            return _with_times(index, stop, stop.start, wait.end)
+    return stop
 
 
 def _with_shared_losses(planned: Iterable[OutageRow], failures: Sequence[OutageRow]) -> list[OutageRow]:

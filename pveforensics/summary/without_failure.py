@@ -7,6 +7,7 @@ from itertools import pairwise
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
@@ -328,7 +329,8 @@ def _silent_network(index: CaseIndex, times: TimePhrases) -> Opening | None:
     silence = find_silent_network(index)
     if silence is None or silence.start is None:
         return None
-    guests, network = list_guests(silence.fields["guests"].split(), _MOST_NAMED_GUESTS), silence.fields["network"]
+    silent = silence.fields["guests"].split()
+    guests, network = list_guests(silent, _MOST_NAMED_GUESTS), silence.fields["network"]
     doubt = Phrase(f"It is unknown whether {guests} {'were' if silence.end else 'have been'} reachable", strong=True)
     period = times.between(silence.start, silence.end) if silence.end else times.since(silence.start)
     reason = Phrase(f". They received almost nothing from {network}, unlike other guests.")
@@ -338,7 +340,7 @@ def _silent_network(index: CaseIndex, times: TimePhrases) -> Opening | None:
     rows = tuple(replace(row, at=at, text=f"{text}{timeline_time(at)}.") for at, text in edges if at)
     goal = f"Check the logs of the router of {network}, and of the switch to which {silence.node} is connected"
     step = _check_now(Remedy(goal, "look"))
-    return Opening((doubt, *period, reason), Status.UNKNOWN, timeline=rows, steps=(step,))
+    return Opening((doubt, *period, reason), Status.UNKNOWN, timeline=rows, steps=(step,), guests_in_doubt=silent)
 
 
 def _check_now(check: Remedy) -> AdvisedStep:
@@ -623,6 +625,17 @@ def _work_beside_known_problem(
     return Opening(headline.sentence, Status.NO_FAILURE, findings=stops, planned_work=work)
 
 
+def _word_downtime(work: AssessedIncident, duration: str) -> Iterator[Phrase]:
+    """Yield the forms of that sentence. After a power-off, no all-clear sets the downtime apart from an outage."""
+    has_other_trigger = any(end.fields.get("trigger") for end in matches_of(work.view.group, "end"))
+    is_requested = work.has_powered_off_guests and not has_other_trigger
+    guests = [row.guest for row in work.planned_downtimes]
+    verb = "was" if len(guests) == 1 else "were"
+    state = "down on request" if is_requested else "down"
+    yield Phrase(f" {list_guests(guests, 1)} {verb} {state} for {duration}.")
+    yield Phrase(f" {'Requested guest' if is_requested else 'Guest'} downtime was {duration}.")
+
+
 def _uneventful_work(
     index: CaseIndex, statement: Sentence, stops: Sequence[Finding], work: AssessedIncident | None
 ) -> Opening | None:
@@ -652,10 +665,8 @@ def _planned_downtime(work: AssessedIncident | None) -> Iterator[Phrase]:
     """Yield a sentence on how long the guests, or else quorum, were out for work that is over, and a shorter one."""
     rows = work.planned_downtimes if work else ()
     duration = joint_duration(rows) if all(row.end for row in rows) else ""
-    if duration:
-        verb = "was" if len(rows) == 1 else "were"
-        yield Phrase(f" {list_guests((row.guest for row in rows), 1)} {verb} down for {duration}.")
-        yield Phrase(f" Guest downtime was {duration}.")
+    if work and duration:
+        yield from _word_downtime(work, duration)
     losses = [row for row in work.rows if row.kind == "quorum"] if work and not rows else []
     if losses and all(row.end for row in losses) and (length := describe_length(sum_by_subject(losses))):
         yield Phrase(f" Quorum was lost for {length}.")

@@ -6,10 +6,9 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
-from pveforensics.incidents.notable import find_guest_stops_of_round
+from pveforensics.incidents.notable import find_final_stops, find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, GuestOutage
-from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
@@ -40,15 +39,12 @@ def tell_chores(index: CaseIndex, incident: AssessedIncident) -> Iterator[Statem
 
 
 def _tell_final_stops(index: CaseIndex, stops: Sequence[GuestOutage]) -> Iterator[Statement]:
-    """Yield the guests that the table shows as back, but that were soon stopped for good."""
-    returns = {stop.guest: stop.down_to for stop in stops if stop.down_to}
-    for guest, back in returns.items():
-        last = index.outages_of(guest)[-1]
-        is_left_stopped = last.planned and last.down_to is None and last.kind_of_stop == "stop" and not last.removed
-        if is_left_stopped and last.down_from and 0 < last.down_from.us - back.us <= NEARBY_US:
+    """Yield the guests that came back, but were soon stopped for good."""
+    for *_, last in find_final_stops(index, stops):
+        if last.down_from:
             owner = last.interval.fields.get("hook_of")
             agent = f" by a hook script of {list_guests([owner])}" if owner else ""
-            text = f"{opening_time(last.down_from)}, {list_guests([guest])} was stopped again{agent}, and no later start is logged."
+            text = f"{opening_time(last.down_from)}, {list_guests([last.guest])} was stopped again{agent}, and no later start is logged."
             yield Statement(kinds.STOP, text, last.interval.evidence[:1], at=last.down_from)
 
 

@@ -218,3 +218,26 @@ def test_only_the_guest_that_a_boot_skipped_has_that_condition():
     rows = [row for row in recording_case("start-at-boot-disabled").outages if row.kind == "guest"]
     assert len(rows) > 1
     assert [row.subject for row in rows if row.condition == "skipped_at_boot"] == ["vm:801"]
+
+
+def test_a_halted_boot_is_only_the_latest_start_of_the_outage_of_the_web_interface():
+    rows = {row.subject: row for row in recording_case("emergency-mode-during").outages if row.ongoing}
+    assert (rows["web:kauri"].start_us, rows["web:kauri"].start_bound) == (rows["node:kauri"].start_us, "latest")
+
+
+def test_a_requested_loss_of_quorum_lasts_until_quorum_returns():
+    case = recording_case("corosync-stopped-without-ha")
+    (row,) = (row for row in case.outages if row.kind == "quorum")
+    (wait,) = (state for state in case.history.intervals if state.state == "inquorate" and state.node == "vh1")
+    assert (row.planned, row.end) == (True, wait.end)
+
+
+def test_a_guest_that_is_soon_stopped_again_does_not_appear_as_back():
+    rows = [row for row in recording_case("scripted-guests").outages if row.subject == "vm:101"]
+    assert rows[-1].condition == "still_stopped"
+    assert {row.incident for row in rows} == {rows[0].incident}
+
+
+def test_a_failure_that_only_the_collection_shows_has_no_duration():
+    (row,) = (row for row in recording_case("zfs-pool-fills").outages if row.subject == "ct:1003")
+    assert (row.ongoing, row.duration_s) == (True, None)
