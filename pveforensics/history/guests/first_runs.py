@@ -11,6 +11,7 @@ from pveforensics.history.guests.guest_listings import listed_processes
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.guest_witnesses import last_report
 from pveforensics.history.operations.record import GuestRequest
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import Evidence, Interval
@@ -42,10 +43,12 @@ def find_first_runs(
             sign = operation or listings.get(guest) or _last_sighting(view, guest, homes.get(guest, ""))
         else:
             sign = _sign_before(down, operation)
-        run = _run_until(view, sign, changes_by_guest[guest]) if sign else None
+        if sign is None or is_after_window(view, _start_by_uptime(view, sign)):
+            continue
+        run = _run_until(view, sign, changes_by_guest[guest])
         if run is not None:
             yield replace(run, end=down.start) if down else run
-        elif sign is not None and down is None and not changes_by_guest[guest]:
+        elif down is None and not changes_by_guest[guest]:
             yield from _run_by_uptime(view, sign)
 
 

@@ -13,6 +13,7 @@ from pveforensics.history.guests.moves import (
 )
 from pveforensics.history.nodes.states import may_have_gone_down
 from pveforensics.index.command_outputs import listed_guests
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.setup.dated import setup_of
@@ -67,7 +68,7 @@ def _sampled_guests(view: TimelineIndex, changes: Mapping[str, Sequence[GuestCha
     listed = {guest for guest, _, _ in listed_guests(view)}
     for guest, node in setup_of(view).last_nodes.items():
         report = None if guest in listed else last_report(view, guest)
-        if report is None or not (report.is_measured and report.is_running):
+        if report is None or not (report.is_measured and report.is_running) or is_after_window(view, report.at):
             continue
         is_latest = all(change.at < report.at for change in changes.get(guest, ()))
         if is_latest and not may_have_gone_down(view, node, report.at):

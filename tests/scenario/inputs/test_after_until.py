@@ -42,6 +42,14 @@ def test_a_later_task_is_not_unfinished_yet(tmp_path, second, is_reported):
     assert bool(fields_of(found, "unfinished")) is is_reported
 
 
+@pytest.mark.parametrize(("time", "is_running"), [("15:02:02", False), ("15:30:00", True)])
+def test_a_later_sample_does_not_show_a_guest_running_on_a_fenced_node(time, is_running):
+    options = Options(until=f"2027-01-04T{time}Z", logs=False)
+    case = analyze([str(recording_path("switch-fences-armed-nodes"))], pack(), options)
+    states = {guest.guest: guest.state for guest in case.at_end.guests}
+    assert (states["vm:101"] == "running") is is_running
+
+
 def test_a_failed_unit_is_not_reported_merely_because_the_log_begins_later():
     assert "unit-in-bad-state" not in rules_until("pveproxy-ignores-stop", "2027-01-02T16:26:29Z")
 
