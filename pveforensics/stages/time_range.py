@@ -11,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.findings.checks import recount_checks
 from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_risk
 from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.model import Case, Event, Evidence, Finding, GuestOutage, NodeInfo
 from pveforensics.timebase import FOREVER_US, Instant
@@ -21,7 +22,8 @@ def drop_earlier_matters(case: Case, since: Instant | None) -> Case:
     if since is None:
         return case
     current = _find_current(case, since)
-    incidents = tuple(incident for incident in case.incidents if not current.isdisjoint(incident.findings))
+    active = current - _risks_behind_incidents(case)
+    incidents = tuple(incident for incident in case.incidents if not active.isdisjoint(incident.findings))
     current.update(key for incident in incidents for key in incident.findings)
     case = _with_only(replace(case, incidents=incidents), current)
     owners = {incident.id for incident in incidents}
@@ -53,6 +55,13 @@ def _find_current(case: Case, since: Instant) -> set[str]:
         current.update(case.at_end.ongoing)
     downtimes = (down for down in case.guest_outages if _end_us(down.down_to) >= since.us)
     return current.union(*map(_findings_behind, downtimes))
+
+
+def _risks_behind_incidents(case: Case) -> set[str]:
+    """Return the IDs of the collected risks that only help to explain a dated incident, and so do not prolong it."""
+    risks = {finding.id for finding in case.all_findings if finding.start is None and is_risk(finding)}
+    members = (key for incident in case.incidents if incident.start for key in incident.findings)
+    return risks.intersection(members).difference(case.at_end.ongoing)
 
 
 def _findings_behind(down: GuestOutage) -> Iterable[str]:

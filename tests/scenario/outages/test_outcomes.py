@@ -56,6 +56,14 @@ def test_since_does_not_make_a_forgotten_guest_the_news(name, since):
     assert case.summary.incident == recording_case(name).summary.incident
 
 
+@pytest.mark.parametrize(("since", "is_reported"), [("01:25", True), ("01:35", False)])
+def test_a_remaining_risk_does_not_carry_a_past_outage_into_the_range(since, is_reported):
+    case = analyze_bundle(recording_path("network-edit-during"), since=f"2026-12-29T{since}Z")
+    rules = {finding.rule for finding in case.findings}
+    assert ("self-fence" in rules) is is_reported
+    assert "device-in-the-way" in rules
+
+
 @pytest.mark.parametrize(("since", "starts"), [(500, [1000, 3000]), (1100, [1000, 3000]), (2000, [3000]), (4000, [])])
 def test_since_leaves_out_what_was_over_and_keeps_the_start_of_what_was_not(tmp_path, since, starts):
     lines = [(second, "CRON[70]: (root) CMD (true)") for second in range(0, 6000, 100)]
