@@ -53,7 +53,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         elif symptom.kind is not SymptomKind.WENT_DOWN and (cause or symptom.kind is not SymptomKind.STOPPED):
             cleared = "" if cause else _why_cleared(view, configuration, symptom, last_errors_us)
             yield from _missing_start(view, symptom, cause, cleared, is_managed=finder.is_managed(sid))
-        yield from (_requirement(view, configuration.guests[sid], obstacle) for obstacle in obstacles)
+        yield from (_requirement(view, finder, configuration.guests[sid], obstacle) for obstacle in obstacles)
     for sid, guest in configuration.guests.items():
         if sid not in symptoms:
             yield from _without_symptom(view, finder, guest)
@@ -84,7 +84,7 @@ def _without_symptom(view: TimelineIndex, finder: SymptomFinder, guest: Guest) -
     # The volumes of a guest that is being created, moved or removed are not where its configuration says.
     if guest.lock not in ("create", "clone", "migrate", "destroyed"):
         for unmet in own_unmet(dependencies, user):
-            yield _requirement(view, guest, _test_against_starts(view, finder, Obstacle(unmet, role)))
+            yield _requirement(view, finder, guest, _test_against_starts(view, finder, Obstacle(unmet, role)))
 
 
 def _test_against_starts(view: TimelineIndex, finder: SymptomFinder, obstacle: Obstacle) -> Obstacle:
@@ -99,7 +99,7 @@ def _test_against_starts(view: TimelineIndex, finder: SymptomFinder, obstacle: O
     guests = [user.name for user in users]
     start = _last_telling_start(view, obstacle, guests)
     if start is None:
-        has_worked = is_kvm and obstacle.role is not ObstacleRole.CAUSE and any(map(finder.is_running, guests))
+        has_worked = _do_vms_run_without_kvm(view, finder, obstacle)
     else:
         setup = setup_of(view)
         # A size may have been raised with an editor, which leaves no request in the logs.
@@ -122,11 +122,21 @@ def _last_telling_start(view: TimelineIndex, obstacle: Obstacle, guests: Sequenc
     return max(telling, key=lambda task: task.at.us, default=None)
 
 
-def _requirement(view: TimelineIndex, guest: Guest, obstacle: Obstacle) -> Interval:
+def _do_vms_run_without_kvm(view: TimelineIndex, finder: SymptomFinder, obstacle: Obstacle) -> bool:
+    """Return whether KVM has stopped no start, and a VM that needs it runs."""
+    if obstacle.unmet.key != "kvm" or obstacle.role is ObstacleRole.CAUSE:
+        return False
+    users = dependencies_of_view(view).users_of(obstacle.unmet.resource)
+    return any(finder.is_running(user.name) for user in users if user.kind is ResourceKind.GUEST)
+
+
+def _requirement(view: TimelineIndex, finder: SymptomFinder, guest: Guest, obstacle: Obstacle) -> Interval:
     unmet = obstacle.unmet
     is_unapplied = _is_unapplied_bridge(view, unmet.resource)
     correction = Correction() if is_unapplied else obstacle.correction or find_correction(guest, unmet)
     details = {"guest": guest.sid, "candidate": correction.candidate, "new_value": correction.new_value}
+    if _do_vms_run_without_kvm(view, finder, obstacle):
+        details["vms_run"] = "yes"
     if is_unapplied:
         details["unapplied"] = "yes"
     details["server"] = _server_of(view, unmet.resource)

@@ -50,6 +50,14 @@ def test_running_vms_refute_the_lack_of_kvm(examine):
     assert (case.summary.incident, case.repairs) == (None, ())
 
 
+@pytest.mark.parametrize(("stopped", "vms_run"), [((), "yes"), (VMIDS, None)])
+def test_custom_rules_can_read_whether_vms_run_without_kvm(node, examine, stopped, vms_run):
+    for vmid in stopped:
+        stop(node, vmid)
+    unmet = (finding for finding in examine("/dev/kvm").findings if finding.rule == REQUIREMENT_RULE)
+    assert {finding.facts[0].first.fields.get("vms_run") for finding in unmet} == {vms_run}
+
+
 def test_a_start_in_this_boot_refutes_it_after_all_vms_are_stopped(node, examine):
     for vmid in VMIDS:
         stop(node, vmid)
