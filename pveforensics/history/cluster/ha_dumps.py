@@ -22,6 +22,7 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.setup.service_table import START_TIMEOUT_S
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
+_LRM_UNIT = "pve-ha-lrm.service"
 DEAD_AFTER_S = 60.0
 """An LRM writes its status every 5 to 10 s. `ha-manager status` flags it after 30 s (src/PVE/API2/HA/Status.pm)."""
 
@@ -283,7 +284,10 @@ def _unless_booting(view: TimelineIndex, stale: Interval, read_at: Instant | Non
     """Yield an outdated status with its end, unless it was read before the LRM of a booting node had its turn."""
     if read_at and not stale.fields["startup"]:
         boots = view.starts_of_boots(stale.node)
-        if boots.any_between(read_at.plus(-START_TIMEOUT_S).us, read_at.us):
+        is_booting = boots.any_between(read_at.plus(-START_TIMEOUT_S).us, read_at.us)
+        failures = view.events_with(stale.node, "unit", _LRM_UNIT, "service.start_failed")
+        has_failed_in_this_boot = any(not boots.any_between(at.us, read_at.us) for at, _ in failures)
+        if is_booting and not has_failed_in_this_boot:
             return
     yield _ended_by_newer_status(view, stale)
 
@@ -370,7 +374,7 @@ def _disabled_lrm_unit(view: TimelineIndex, node: str) -> tuple[str, tuple[Evide
     """Return `disabled` or `masked` and the line that shows it, if the LRM's unit is stopped and in that state."""
     for dump in view.snapshots_of(node, "unit_status"):
         for row in dump.rows:
-            is_stopped_lrm = row["unit"] == "pve-ha-lrm.service" and row["active"] != "active"
+            is_stopped_lrm = row["unit"] == _LRM_UNIT and row["active"] != "active"
             if is_stopped_lrm and row.get("startup") in ("disabled", "masked"):
                 return row["startup"], lines_of_rows(dump, row)
     return "", ()

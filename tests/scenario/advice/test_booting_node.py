@@ -5,6 +5,7 @@ from datetime import timedelta
 
 import pytest
 from support.bundles.pve import case
+from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import Simulation
 
 CRASH, BOOT = 1800, 1900
@@ -41,3 +42,8 @@ def test_an_lrm_needs_a_repair_unless_its_own_node_has_just_booted(show_status, 
 
     assert [repair.procedure for repair in report.repairs] == ["services-down"] * repairs
     assert sum(finding.class_ == "ha_failure" for finding in report.findings) == repairs
+
+
+def test_an_lrm_whose_start_failed_is_dead_although_its_node_has_just_booted():
+    findings = recording_case("hosts-entry-half-repaired").findings
+    assert [finding.subject for finding in findings if finding.rule == "lrm-dead"] == ["node:hv01"]
