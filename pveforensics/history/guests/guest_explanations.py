@@ -108,7 +108,8 @@ def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since
     lines = distinct_lines(*down.evidence[:1], *request.evidence, *bulk_lines, *down.evidence[1:])
     down = _with_fields(down, bulk="yes") if is_bulk else down
     down = _with_fields(down, hook_of=task.hook_of) if task.hook_of else down
-    if task.account and task.requester not in ("", task.account):
+    is_for_somebody = bool(task.requester) or task.channel is Channel.HA
+    if task.account and is_for_somebody and task.requester != task.account:
         down = _with_fields(down, account=task.account)
     return _with_fields(
         replace(down, evidence=lines),

@@ -146,3 +146,9 @@ def test_a_guest_that_exits_in_the_first_minute_of_a_log_is_missed(tmp_path, rec
     log = tmp_path / "alpha/syslog"
     log.write_text(log.read_text().replace(":00+00:00 alpha qmeventd", ":40+00:00 alpha qmeventd"))
     assert records_of(tmp_path)["vm:120"].open_downtime.fields.get("unrequested") == "yes"
+
+
+def test_a_move_that_nobody_known_asked_of_ha_keeps_the_account_of_its_task():
+    downtimes = (state.fields for state in recording_case("link-flaps-then-stays-down").history.intervals)
+    moves = (fields for fields in downtimes if fields.get("request") == "migration")
+    assert {(fields["actor"], fields["account"]) for fields in moves} == {("", "root@pam")}
