@@ -1,5 +1,5 @@
 id: bond-lost-all-links
-split_from: nic-trouble
+split_from: [card-lost-link, nic-trouble]
 class: network_failure
 check: "Bonds that lost all of their links"
 component: bond
