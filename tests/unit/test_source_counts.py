@@ -9,7 +9,7 @@ from support.checks.source_counts import count_conditions, count_named_durations
 from support.package_sources import syntax_trees
 
 LIMITS = {
-    "predicates": 878,
+    "predicates": 879,
     "named_durations": 505,
     "rule_ids": 335,
 }

@@ -130,6 +130,7 @@ class _Linker:
         pairs = [(link.cause, link.effect) for link in self._links]
         pairs += (pair for pair in self._reported.pair_findings(background.has) if background.allows_link(*pair))
         pairs += (pair for pair in related if background.allows_pair(*pair))
+        pairs += (pair for pair in related if background.is_partly_over(pair, self._ages, self._collected_us))
         continuations = {pair for pair in self._resumed.continuations() if background.allows_pair(*pair)}
         return merge_groups(join_findings(findings, pairs, periods.outages, continuations), background.pair_unbroken())
 

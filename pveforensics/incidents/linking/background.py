@@ -5,8 +5,9 @@ from itertools import pairwise
 
 from pveforensics.incidents.failures import is_failure, is_risk
 from pveforensics.model import Criticality, FailureHarm, Finding, Link
-from pveforensics.outages.ages import is_undated_state
+from pveforensics.outages.ages import FailureAges, is_undated_state, start_us
 from pveforensics.outages.known_problems import KnownFailures, is_never_known
+from pveforensics.timebase import DAY, MINUTE
 
 
 class Background:
@@ -19,6 +20,7 @@ class Background:
         self._problems = [_with_explained_errors(problem, explained) for problem in problems]
         self._ids = {failure.id for problem in self._problems for failure in problem.failures}
         self._unbroken = {failure.id for problem in problems if problem.is_unbroken for failure in problem.failures}
+        self._beginnings = {first.id for problem in problems if problem.is_unbroken for first in problem.failures[:1]}
         self._causes_of_news = {link.cause for link in links if link.effect not in self._ids}
 
     def has(self, finding: Finding) -> bool:
@@ -40,6 +42,19 @@ class Background:
             return True
         one, other = (self._by_id[key] for key in ids)
         return (is_undated_state(one) or is_undated_state(other)) and _share_a_thing(one, other)
+
+    def is_partly_over(self, ids: tuple[str, str], ages: FailureAges, collected_us: int | None) -> bool:
+        """Return whether two storages were lost together days ago, and the errors of one ended on the last day.
+
+        The other one is then what remains of that outage, and not a problem of its own.
+        """
+        ended, remaining = sorted((self._by_id[key] for key in ids), key=lambda finding: finding.end is None)
+        are_of_storages = ended.class_ == "storage_failure" and ended.rule == remaining.rule
+        if not are_of_storages or remaining.id not in self._beginnings or ended.end is None or collected_us is None:
+            return False
+        began_together = abs(start_us(ended) - start_us(remaining)) <= MINUTE
+        has_just_ended = start_us(ended) < collected_us - DAY <= ended.end.us
+        return began_together and has_just_ended and ages.was_seen_working(remaining)
 
     def pair_unbroken(self) -> Iterator[tuple[str, str]]:
         """Yield pairs of IDs that chain the findings of each problem that never recovered."""

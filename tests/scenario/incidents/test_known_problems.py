@@ -252,6 +252,26 @@ def test_a_spare_storage_stays_a_known_problem_only_if_it_was_unmounted_after_it
     assert bool(problems.known) == has_worked
 
 
+@pytest.mark.parametrize(
+    ("lost_hours_ago", "back_hours_ago", "is_one_incident"),
+    [(72, 1, True), (72, 60, False), (48, 1, False)],
+    ids=["back today", "back days ago", "lost later"],
+)
+def test_a_share_that_stays_offline_belongs_to_the_outage_of_its_server_while_that_is_news(
+    lost_hours_ago, back_hours_ago, is_one_incident
+):
+    hours_offline = {"vault": (0, 72), "nas": (back_hours_ago, lost_hours_ago)}
+    polls = (
+        (minutes / 60, f"pvestatd[90]: storage '{name}' is not online")
+        for name, (last, first) in hours_offline.items()
+        for minutes in range(last * 60, first * 60)
+    )
+    shares = "".join(f"nfs: {name}\n\tserver 192.0.2.20\n\tcontent backup\n\n" for name in hours_offline)
+    files = files_with(*polls) | {"alpha/etc/pve/storage.cfg": shares}
+    case = case_of_example(Example(name="shares", fires=True, files=files), shipped_pack())
+    assert len(case.incidents) == (1 if is_one_incident else 2)
+
+
 def test_each_spare_storage_that_is_offline_is_named_once():
     headline = recording_case("ordinary-night-with-clients").summary.headline
     assert [headline.count(storage) for storage in ("rdx", "ds218")] == [1, 1]
