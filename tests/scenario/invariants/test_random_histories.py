@@ -23,6 +23,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
+from pveforensics.summary.rounding import round_durations
 from pveforensics.unattended import boot_analysis
 from pveforensics.unattended.store import ARCHIVE
 
@@ -89,9 +90,10 @@ def words(text):
 def assert_tells(text, incident):
     """Check that a text has an incident's main failure and its cause. A long headline leaves the cause for later."""
     main_failure = re.split(r"\. | because ", incident.headline)[0]
-    assert words(main_failure) in words(text)
+    told = words(text)
+    assert words(main_failure) in told or words(round_durations(main_failure)) in told
     if incident.cause.basis != "unknown":
-        assert words(incident.cause.text.split(". ")[0]) in words(text) or words(incident.cause.brief) in words(text)
+        assert words(incident.cause.text.split(". ")[0]) in told or words(incident.cause.brief) in told
 
 
 def test_each_fault_that_is_an_outage_is_listed_once(past):
