@@ -124,7 +124,7 @@ class StepWriter:
         if len(filled) > MOST_NAMED and len(template.commands) == 1:
             filled = _join_commands(filled)
         skip = Skip(next(self._skip_numbers), _scope_of_skip(filled)) if template.skip_past else None
-        self._append(_with_conditions(step, template, of_step)._replace(skip=skip) for step, of_step in filled.items())
+        self._append((_with_conditions(step, template, of_step) for step, of_step in filled.items()), skip)
         for need, obstacle in obstacles.items():
             subject = f" for {name_guests(need.subject)}" if self._has_several_subjects else ""
             self._append([PlannedStep(RepairStep(StepRole.PROTECT, f"Stop here{subject}. {obstacle}"))])
@@ -171,9 +171,10 @@ class StepWriter:
         acts = (fill_shell(act, use.facts) or "" for act in (*template.commands, *template.acts, *implied))
         return self._prohibitions.reason_against(acts, {use.need, *(finding.id for finding in use.need.findings)})
 
-    def _append(self, steps: Iterable[PlannedStep]) -> None:
+    def _append(self, steps: Iterable[PlannedStep], skip: Skip | None = None) -> None:
         """Append the steps of one template, without those that were already taken since the last change."""
         previous_text = ""
+        checks = self._find_last_checks(skip)
         for planned in steps:
             step = planned.step
             action = (step.node, step.command or step.text, step.expect)
@@ -182,21 +183,31 @@ class StepWriter:
             if step.role in (StepRole.PROTECT, StepRole.CHANGE):
                 self._since_last_change.clear()
             self._since_last_change.add(action)
-            if not self._extend_check(step, planned.skip):
+            same_command = checks.setdefault((step.node, step.command), [])
+            if not self._extend_check(step, same_command):
+                same_command.insert(0, len(self.steps))
                 numbered = replace(step, continues=step.text == previous_text)
-                self.steps.append(planned._replace(step=numbered, skipped_by=frozenset(self._open_skips)))
+                self.steps.append(planned._replace(step=numbered, skip=skip, skipped_by=frozenset(self._open_skips)))
             previous_text = step.text
 
-    def _extend_check(self, step: RepairStep, skip: Skip | None) -> bool:
-        """Add a check to an earlier one with the same output and the same consequence, and return whether there is one."""
-        if step.command is None or step.role in (StepRole.PROTECT, StepRole.CHANGE):
-            return False
+    def _find_last_checks(self, skip: Skip | None) -> dict[tuple[str, str | None], list[int]]:
+        """Return the positions of the checks with this skip that end the list, by node and command, the latest first."""
+        checks: dict[tuple[str, str | None], list[int]] = {}
         for position in reversed(range(len(self.steps))):
             earlier = self.steps[position].step
             if earlier.role in (StepRole.PROTECT, StepRole.CHANGE) or self.steps[position].skip != skip:
                 break
+            checks.setdefault((earlier.node, earlier.command), []).append(position)
+        return checks
+
+    def _extend_check(self, step: RepairStep, same_command: Iterable[int]) -> bool:
+        """Add a check to an earlier one with the same output and the same consequence, and return whether there is one."""
+        if step.command is None or step.role in (StepRole.PROTECT, StepRole.CHANGE):
+            return False
+        for position in same_command:
+            earlier = self.steps[position].step
             has_other_consequence = earlier.otherwise and step.otherwise not in ("", earlier.otherwise)
-            if (earlier.node, earlier.command) == (step.node, step.command) and not has_other_consequence:
+            if not has_other_consequence:
                 extended = replace(
                     earlier,
                     text=_add_sentence(earlier.text, step.text),

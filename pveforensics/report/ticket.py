@@ -80,6 +80,7 @@ class _TicketText(MarkupWriter):
     def __init__(self, reading: TextReading, markup: TextMarkup) -> None:
         super().__init__(markup, reading.report.clock)
         self.reading = reading
+        self._last_plan: tuple[RepairSelection, list[str]] | None = None
 
     def blocks(self, layout: _Layout) -> Iterator[str]:
         """Yield the blocks in order. Some are empty."""
@@ -140,7 +141,7 @@ class _TicketText(MarkupWriter):
     def _repair(self, layout: _Layout) -> list[str]:
         """Return the blocks of the section. The cautions come first, so that no step can outlast them."""
         reading, repairs = self.reading, layout.repairs
-        blocks = [*(self._caution(caution.text) for caution in reading.cautions), *self._plan(repairs)]
+        blocks = [*(self._caution(caution.text) for caution in reading.cautions), *self._shared_plan(repairs)]
         if layout.has_further_steps:
             blocks.append(self._numbered(reading.further_steps, repairs.next_number))
         blocks += self._after_plan(repairs)
@@ -148,6 +149,12 @@ class _TicketText(MarkupWriter):
             blocks.append("The report lists more steps.")
         first, *rest = list(filter(None, blocks)) or [""]
         return [self._section("What to do", first), *rest]
+
+    def _shared_plan(self, repairs: RepairSelection) -> list[str]:
+        """Return the numbered list. It can be long, so it is written once for successive layouts that share it."""
+        if self._last_plan is None or self._last_plan[0] is not repairs:
+            self._last_plan = (repairs, list(self._plan(repairs)))
+        return self._last_plan[1]
 
     def _follow_up(self) -> str:
         reading = self.reading

@@ -23,6 +23,7 @@ from pveforensics.setup.earlier.guests import (
     guest_at,
     guests_by_address,
     known_guests,
+    last_nodes,
     option_at,
     possible_users,
 )
@@ -59,9 +60,9 @@ class Setup:
         return configuration_of_view(self._view).whole
 
     @property
-    def last_nodes(self) -> dict[str, str]:
+    def last_nodes(self) -> Mapping[str, str]:
         """The node that has each guest in the end, from which its moves are traced back. It is empty after a removal."""
-        return {sid: "" if guest.node == "unknown" else guest.node for sid, guest in known_guests(self._view).items()}
+        return last_nodes(self._view)
 
     @property
     def container_numbers(self) -> set[str]:

@@ -26,6 +26,12 @@ RESTORES = ("qmrestore", "vzrestore")
 
 
 @remembered
+def last_nodes(view: TimelineIndex) -> Mapping[str, str]:
+    """Return the configured node of each known guest, or an empty string if it has none."""
+    return {sid: "" if guest.node == "unknown" else guest.node for sid, guest in known_guests(view).items()}
+
+
+@remembered
 def known_guests(view: TimelineIndex) -> Mapping[str, Guest]:
     """Return the collected guests, and an empty one for each that only an earlier copy of its file shows."""
     guests = dict(configuration_of_view(view).guests)
