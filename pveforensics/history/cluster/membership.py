@@ -326,13 +326,22 @@ def _end_of_loss(view: TimelineIndex, reports: Sequence[Interval]) -> Instant | 
 
     An observer whose log ends before the node rejoined says nothing about that return.
     """
-    end = last_end([report.end for report in reports if report.end is not None])
+    ends = [report.end for report in reports if report.end is not None]
+    end = last_end(ends) if ends else _return_in_own_log(view, reports)
     still_missing = [report.fields["seen_by"] for report in reports if report.end is None]
     if end is None or not still_missing:
         return end
     has_rejoined = _what_ended_loss(view, reports[0].node, end) == ClosedBy.JOINED
     last_lines = filter(None, map(view.last_sign, still_missing))
     return end if has_rejoined and all(last_line.us < end.us for last_line in last_lines) else None
+
+
+def _return_in_own_log(view: TimelineIndex, reports: Sequence[Interval]) -> Instant | None:
+    """Return when a lost node itself logged the next membership with one of the observers that had lost it."""
+    observers = {report.fields["seen_by"] for report in reports}
+    lost_us = max((report.start.us for report in reports if report.start), default=FOREVER_US)
+    later = (ring for ring in ring_memberships(view, reports[0].node) if ring.at.us > lost_us)
+    return next((ring.at for ring in later if observers.intersection(ring.present)), None)
 
 
 def return_after_log_end(view: TimelineIndex, observer: str, lost: str) -> Instant | None:

@@ -83,3 +83,16 @@ def test_the_fence_state_alone_does_not_show_that_a_guest_is_down():
     rule = next(each for each in PACK.rules if each.id == "stuck-in-fence")
     case = case_of_example(rule.examples[0], PACK)
     assert [each.impact.effect for each in case.findings if each.rule == rule.id] == ["unknown"]
+
+
+@pytest.mark.parametrize("is_return_logged", [True, False])
+def test_a_node_proves_its_own_return_if_the_log_of_its_peer_ends_before_it(is_return_logged, tmp_path):
+    files = compose.SCENARIOS["corosync-crash-restarted"]().files
+    for node in ("beta", "gamma"):
+        lines = files[f"{node}/var/log/syslog"].splitlines(keepends=True)
+        if node == "beta" or not is_return_logged:
+            lines = [line for line in lines if line < b"2026-03-14T02:15:24"]
+        (tmp_path / node / "var/log").mkdir(parents=True)
+        (tmp_path / node / "var/log/syslog").write_bytes(b"".join(lines))
+    case = analyze([str(tmp_path)], PACK)
+    assert (case.summary.status == "recovered") == is_return_logged
