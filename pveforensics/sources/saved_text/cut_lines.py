@@ -90,12 +90,17 @@ def are_records_cut(lines: list[str], *, of_export: bool = False, of_wrapped: bo
     ends = [line for line, after in longest if of_export or not after or _begins_record(after)]
     at_width, *just_before = (_count_kinds_of_messages(ends, width - offset) for offset in range(4))
     required = _required_kinds(width, of_export=of_export, of_wrapped=of_wrapped)
-    if at_width < required or at_width <= 2 * max(just_before):
-        return False
     cut = [line for line in ends if len(line) == width]
+    if _count_kinds_of_messages(_without_closed_lines(cut), width) < required or at_width <= 2 * max(just_before):
+        return False
     if sum(map(bool, map(_WITHIN_WORDS.search, cut))) < 2:
         return False
     return not of_wrapped or len(cut) * 5 >= _count_continuation_lines(lines)
+
+
+def _without_closed_lines(lines: list[str]) -> list[str]:
+    """Omit lines that end with a closing parenthesis, such as the kernel's version, because they look complete."""
+    return [line for line in lines if not line.endswith(")")]
 
 
 def _count_kinds_of_messages(lines: list[str], length: int) -> int:

@@ -331,6 +331,19 @@ def test_lines_truncated_without_a_marker_are_reported():
     assert "exactly 70 characters" in member.problems[0]
 
 
+@pytest.mark.parametrize(("width", "is_cut"), [(101, False), (97, True)])
+def test_three_long_lines_of_equal_length_are_truncated_only_if_none_is_visibly_complete(width, is_cut):
+    longest = [
+        "Feb  3 04:14:02 kestrel kernel: Linux version 6.8.12-19-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC ()",
+        "Feb  3 04:15:02 kestrel qm[1688]: command 'ha-manager set vm:121 --state started' failed: exit code 2",
+        "Feb  3 04:16:02 kestrel sudo[1839]: ann : USER=root ; COMMAND=/usr/bin/cat /etc/pve/qemu-server/1.cfg",
+    ]
+    assert {len(line) for line in longest} == {101}
+    text = "".join(f"{line[:width]}\n" for line in longest)
+    member = restore_member(MadeMember("log.txt", text.encode(), None, ""))
+    assert (isinstance(member, RestoredMember) and member.is_cut) == is_cut
+
+
 @pytest.mark.parametrize(("overhang", "is_cut"), [(0, False), (2, True)])
 def test_a_table_that_is_as_wide_as_a_terminal_is_truncated_only_if_its_heading_is(overhang, is_cut):
     rows = [("NAME", "REFER"), ("pond/vm-310-disk-0", "8192000"), ("pond/subvol-311-disk-0", "65536"), ("pond", "4096")]
