@@ -178,5 +178,5 @@ def _describe_migrations(routes: Sequence[MigrationRoute]) -> _RoutineWork:
         way = f"{len(later) + 1} times"
     guests = list_guests((route.guest for route in routes), _MOST_NAMED_GUESTS)
     verb = "was" if len(routes) == 1 else "were"
-    when = ", starting at" if later or len(routes) > 1 else " at"
+    when = f", with the first arrival on {target} at" if later or len(routes) > 1 else " at"
     return _RoutineWork(first.start, f"{guests} {verb} migrated {way}{when} {first.start.utc_words()}.", first.evidence)

@@ -31,7 +31,7 @@ class NetworkEdit(NamedTuple):
 
 
 class MigrationRoute(NamedTuple):
-    """The nodes on which a guest was in turn, and the time and lines of the first of these migrations."""
+    """The nodes on which a guest was in turn, and the time and lines of its first arrival."""
 
     guest: str
     nodes: tuple[str, ...]

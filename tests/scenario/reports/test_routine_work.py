@@ -27,5 +27,10 @@ def test_the_work_that_the_headline_lacks_is_stated_once(episode, named, in_head
     assert missing_from(text, *named, in_headline) == [in_headline]
 
 
+def test_the_arrival_of_a_guest_is_not_stated_as_the_start_of_its_migration():
+    text = routine_work("../customers-2/11-node-rebooted-in-maintenance-mode")
+    assert missing_from(text, "arrival on bne-pve2", ":13:30", "starting") == ["starting"]
+
+
 def test_a_quiet_day_has_no_work():
     assert routine_work("22-container-gets-foreign-address") == ""
