@@ -37,7 +37,7 @@ fix:
     acts: ["reconnect nodes"]
     while: lasting
 prevent:
-  - text: "Connect each bond to two switches"
+  - text: "Connect each node to two switches, so that corosync and other traffic have a redundant path"
 why: |
   A switch failure interrupts all storage, Ceph and corosync traffic that passes through the switch. Each of these
   services then reports its own errors.
