@@ -119,9 +119,14 @@ def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, e
 
 
 def _was_collected_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bool:
-    """Return whether the collection script started later in the same boot, so that the node kept running."""
-    manifests = view.snapshots_of(life.node, "collect_manifest")
-    return life.next is None and any(manifest.at and manifest.at.us > at.us for manifest in manifests)
+    """Return whether the collection script or `pvecm status` ran later in the same boot, so that the node kept running."""
+    if life.next is not None or life.end is None:
+        return False
+    # A status from long after the end of the log can belong to another boot.
+    statuses = view.snapshots_of(life.node, "quorum_status")
+    of_boot = (status for status in statuses if status.at and status.at.us <= life.end.us + MINUTE)
+    outputs = (*view.snapshots_of(life.node, "collect_manifest"), *of_boot)
+    return any(output.at and output.at.us > at.us for output in outputs)
 
 
 def _stays_stopped(view: TimelineIndex, life: NodeLife, at: Instant, event: Event) -> bool:
