@@ -218,8 +218,11 @@ def _after_boot(
         return
     relapses = (outage.start for outage in outages if outage.start and outage.start >= boot)
     relapse = min(relapses, default=Instant(FOREVER_US))
-    signs = list(islice(_samples(view, storage, boot), 1)) or list(_first_backup(view, storage, boot))
-    signs = signs or list(first_silent_poll(view, storage, boot.plus(1), relapse.us))
+    signs = list(islice(_samples(view, storage, boot), 1))
+    # The usage at the time of the collection does not show since when the storage had worked.
+    collected_us = {report.at.us for report in last_report(view, storage)}
+    if all(sign.at.us in collected_us for sign in signs):
+        signs += list(_first_backup(view, storage, boot)) or first_silent_poll(view, storage, boot.plus(1), relapse.us)
     if all(sign.at < relapse for sign in signs):
         yield from signs
 

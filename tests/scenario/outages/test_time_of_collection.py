@@ -1,0 +1,43 @@
+"""What was collected shows the state at that time. It dates neither a shutdown nor a recovery."""
+
+import tarfile
+from pathlib import Path
+
+import pytest
+from support.checks.case_facts import time_of_day
+from support.shared_cases import shared_case
+
+EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
+
+
+def edited_case(folder, episode, path, old, new):
+    with tarfile.open(EPISODES / episode / "cluster.tgz") as archive:
+        for member in filter(tarfile.TarInfo.isfile, archive):
+            target = folder / member.name
+            target.parent.mkdir(parents=True, exist_ok=True)
+            target.write_bytes(archive.extractfile(member).read())
+    content = (folder / path).read_bytes()
+    assert old.encode() in content
+    (folder / path).write_bytes(content.replace(old.encode(), new.encode()))
+    return shared_case(folder)
+
+
+@pytest.mark.parametrize(("collected", "has_kept_running"), [("19:25:56", True), ("19:23:56", False)])
+def test_stopped_daemons_are_no_shutdown_if_the_node_answered_afterward(tmp_path, collected, has_kept_running):
+    episode = "15-patch-script-leaves-daemons-stopped"
+    case = edited_case(tmp_path, episode, "maas/pvecm-status.txt", "19:25:56", collected)
+    assert any(row.subject == "service:pveproxy@maas" and row.end is None for row in case.outages) == has_kept_running
+    has_shutdown = any(finding.rule == "orderly-shutdown" and "maas" in finding.nodes for finding in case.findings)
+    assert has_shutdown != has_kept_running
+
+
+@pytest.mark.parametrize(
+    ("added", "is_over_at_first_poll"),
+    [("", True), ("Jan 05 02:09:51 pve01 pvestatd[342]: storage 'backup' is not online\n", False)],
+    ids=["silent polls", "another error"],
+)
+def test_a_storage_is_back_with_the_first_silent_poll_of_the_next_boot(tmp_path, added, is_over_at_first_poll):
+    line = "Jan 05 02:09:51 pve01 pvescheduler[660]: starting server\n"
+    case = edited_case(tmp_path, "02-bridge-port-wrong", "pve01/syslog", line, added + line)
+    ends = [time_of_day(row.end) for row in case.outages if row.subject == "storage:backup@pve01" and row.end]
+    assert (ends == ["18:09:50"]) == is_over_at_first_poll
