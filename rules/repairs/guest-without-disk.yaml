@@ -7,6 +7,7 @@ goal_when:
 table: {Guest: guest, Configuration on: node, Disks on: home}
 cautions:
   - "Do not create a new disk for {guest} or restore a backup over it until you have checked for its data[[ on {home}]]."
+  - {text: "Do not delete the replication job of {guest}, because that can destroy its disks on {home}.", when: has_job_with_home}
 forbids: ["ha-manager set {guest} --state started", "retry start of {vmid}"]
 tested:
   extent: repair
@@ -74,6 +75,28 @@ examples:
     expect:
       commands: [qm status 100, "ha-manager remove vm:100", mv /etc/pve/nodes/beta/qemu-server/100.conf /etc/pve/nodes/alpha/qemu-server/, qm start 100]
       says: [out of HA, back from beta to alpha]
+  - name: the reversed job points to the original disks
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:100:root@pam: volume 'ssd:100/vm-100-disk-0.raw' does not exist
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:100
+    files:
+      beta/etc/pve/nodes/beta/qemu-server/100.conf: "scsi0: tank:vm-100-disk-0\nscsi1: ssd:100/vm-100-disk-0.raw,replicate=0\n"
+      beta/etc/pve/replication.cfg: "local: 100-0\n\ttarget alpha\n\tsource beta\n"
+    expect: {says: [can destroy its disks on alpha], never: [has a replica]}
+  - name: a third node has a replica
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'fence' to 'recovery'
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:100:root@pam: volume 'ssd:100/vm-100-disk-0.raw' does not exist
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:100
+    files:
+      beta/etc/pve/nodes/beta/qemu-server/100.conf: "scsi0: tank:vm-100-disk-0\nscsi1: ssd:100/vm-100-disk-0.raw,replicate=0\n"
+      beta/etc/pve/replication.cfg: "local: 100-0\n\ttarget gamma\n\tsource beta\n"
+    expect: {says: [has a replica on gamma], never: [can destroy its disks]}
   - name: the node with the disk is unknown
     lines:
       beta: |

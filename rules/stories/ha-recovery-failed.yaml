@@ -83,6 +83,32 @@ examples:
       beta/etc/pve/nodes/beta/lxc/107.conf: "hostname: wiki\nrootfs: tank:subvol-107-disk-0,size=8G\n"
       beta/etc/pve/replication.cfg: "local: 107-0\n\ttarget alpha\n\tsource gamma\n"
     expect: {says: [lacked a disk], never: [replicated only]}
+  - name: the error names the first of two local storages
+    base: three-nodes
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'vm:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:107:root@pam: volume 'hdd:107/vm-107-disk-0.raw' does not exist
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:107
+    files:
+      alpha/etc/pve/ha/resources.cfg: "vm: 107\n\tstate started\n"
+      alpha/etc/pve/storage.cfg: "dir: hdd\n\tpath /hdd\n\tcontent images\n\ndir: ssd\n\tpath /ssd\n\tcontent images\n"
+      alpha/etc/pve/nodes/beta/qemu-server/107.conf: "scsi0: hdd:107/vm-107-disk-0.raw\nscsi1: ssd:107/vm-107-disk-0.raw\n"
+    expect: {says: [on storage hdd]}
+  - name: the error names the second of two local storages
+    base: three-nodes
+    lines:
+      beta: |
+        Mar 14 02:13:05 beta pve-ha-crm[2061]: recover service 'vm:107' from fenced node 'alpha' to node 'beta'
+        Mar 14 02:13:15 beta pve-ha-lrm[2301]: <root@pam> starting task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:107:root@pam:
+        Mar 14 02:13:16 beta pve-ha-lrm[2301]: <root@pam> end task UPID:beta:000008FE:01EB9DE4:69B4C43B:qmstart:107:root@pam: volume 'ssd:107/vm-107-disk-0.raw' does not exist
+        Mar 14 02:13:16 beta pve-ha-lrm[2300]: unable to start service vm:107
+    files:
+      alpha/etc/pve/ha/resources.cfg: "vm: 107\n\tstate started\n"
+      alpha/etc/pve/storage.cfg: "dir: hdd\n\tpath /hdd\n\tcontent images\n\ndir: ssd\n\tpath /ssd\n\tcontent images\n"
+      alpha/etc/pve/nodes/beta/qemu-server/107.conf: "scsi0: hdd:107/vm-107-disk-0.raw\nscsi1: ssd:107/vm-107-disk-0.raw\n"
+    expect: {says: [on storage ssd]}
   - name: a missing bridge is not a missing disk
     lines:
       beta: |

@@ -128,12 +128,17 @@ class StateContext:
     def _replication_facts(self, guest: str) -> dict[str, Fact]:
         """Return the jobs of a guest, and the other nodes that they connect. A failover reverses a job."""
         jobs = self.configuration.jobs_of(guest.partition(":")[2])
-        ends = {node for job in jobs for node in (job.source, job.target) if node}
-        sources = {self.node_of(guest)} if self.node_of(guest) else {job.source for job in jobs}
         return {
-            "replica_nodes": sort_names(ends - sources),
+            "replica_nodes": self.replica_nodes(guest),
             "active_jobs": [job.id for job in jobs if not job.disabled],
         }
+
+    def replica_nodes(self, guest: str) -> list[str]:
+        """Return the nodes that the jobs of a guest connect with its current node."""
+        jobs = self.configuration.jobs_of(guest.partition(":")[2])
+        ends = {node for job in jobs for node in (job.source, job.target) if node}
+        sources = {self.node_of(guest)} if self.node_of(guest) else {job.source for job in jobs}
+        return sort_names(ends - sources)
 
     def facts_of_guests(self, guests: Iterable[str]) -> dict[str, Fact]:
         """Return the facts for a procedure that treats several guests together."""

@@ -109,6 +109,7 @@ class _HaGuests:
             "storages": sorted(storages),
             "volumes": [disk.name for disk in disks],
             "jobs": jobs,
+            **self._replicas_beside(guest, home),
         }
         if home and jobs:
             yield Need("stranded-guest-replication", guest, facts, findings, guests=(guest,))
@@ -171,6 +172,11 @@ class _HaGuests:
         restarts = filter(None, (outage.down_to for outage in self._context.index.outages_of(guest)))
         changes = since_last_run(self._changes[guest], restarts)
         return next((change.was for change in changes if change.what == GuestChangeKind.RECOVERED), "")
+
+    def _replicas_beside(self, guest: str, home: str) -> RepairFacts:
+        """Return the nodes with a replica, and whether a job involves `home`, which has the original disks."""
+        nodes = self._context.replica_nodes(guest)
+        return {"replica_nodes": [node for node in nodes if node != home], "has_job_with_home": home in nodes}
 
     def _local_disks(self, guest: str) -> list[Disk]:
         """Return the data disks that are not known to be available on all nodes."""

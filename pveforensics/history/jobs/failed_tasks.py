@@ -404,7 +404,9 @@ def find_unreplicated_disks(view: TimelineIndex, intervals: Sequence[Interval]) 
         if not named or not setup.replication(guest, task.start).value:
             continue
         # Disks on different storages can have the same name.
-        disks = [disk for disk in setup.disks(guest, task.start).or_else(()) if disk.name in named]
+        configured = setup.disks(guest, task.start).or_else(())
+        disks = [disk for disk in configured if f"{disk.storage}:{disk.volume}" == task.fields["volume"]]
+        disks = disks or [disk for disk in configured if disk.name in named]
         if len(disks) == 1 and not disks[0].replicated:
             yield position, {"unreplicated_disk": disks[0].key}
 

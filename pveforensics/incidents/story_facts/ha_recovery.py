@@ -35,7 +35,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     return {
         **move,
         **_find_first_start(context, guest, start),
-        **_find_obstacles(context, guest),
+        **_find_obstacles(context, guest, start),
         "replica_nodes": _find_replicas(context, guest),
         "replicated_to": _find_other_targets(context, guest, move),
         "only_tried": _find_available_nodes(context, guest, start),
@@ -85,8 +85,8 @@ def _failed_starts(context: StoryContext, guest: str, start: Instant) -> Sequenc
     return [failure for failure in failures if failure.fields.get("started_by") == "ha"]
 
 
-def _find_obstacles(context: StoryContext, guest: str) -> StoryFacts:
-    facts = {}
+def _find_obstacles(context: StoryContext, guest: str, start: Instant) -> StoryFacts:
+    facts: dict[str, StoryFact | None] = {}
     risks = [risk for risk in _about(context, guest, "no-disk-on-candidate") if not risk.accepted]
     for node in context.index.nodes:
         for placement in context.index.intervals(f"guest:{guest}@{node}", "placement"):
@@ -94,8 +94,22 @@ def _find_obstacles(context: StoryContext, guest: str) -> StoryFacts:
             if fields.get("about") == "nodes":
                 facts["restriction"] = StoryFact(fields.get("why", ""), placement.evidence)
             elif fields.get("about") == "disk" and risks:
-                facts["local_storage"] = StoryFact(fields.get("storage", ""), placement.evidence, findings=risks)
+                storage = _storage_in_error(context, guest, start) or _only_storage(context, guest)
+                facts["local_storage"] = StoryFact(storage, placement.evidence, findings=risks) if storage else None
     return facts
+
+
+def _storage_in_error(context: StoryContext, guest: str, start: Instant) -> str:
+    """Return the storage that a failed start names. The configuration can show obstacles on other storages too."""
+    volumes = (failure.fields.get("volume", "") for failure in _failed_starts(context, guest, start))
+    return next((volume.partition(":")[0] for volume in volumes if ":" in volume), "")
+
+
+def _only_storage(context: StoryContext, sid: str) -> str:
+    """Return the storage that has all data disks of a guest, or an empty string."""
+    guest = context.configuration.guests.get(sid)
+    storages = {disk.storage for disk in guest.disks if disk.holds_data} if guest else set()
+    return storages.pop() if len(storages) == 1 else ""
 
 
 def _find_other_targets(context: StoryContext, sid: str, move: StoryFacts) -> str | None:
