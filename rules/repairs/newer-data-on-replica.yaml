@@ -9,11 +9,13 @@ goal_when:
     when: [enabled_jobs, ran_back_by]
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and then save the data of {every_guest} that exists only on {every_target}."
     when: enabled_jobs
-    unless: is_possibly_overwritten
+    unless: [is_possibly_overwritten, maybe_copied_at]
   # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
   - text: "Save any newer data that is left of {subjects}."
     when: is_possibly_overwritten
+  - text: "Save any newer data that is left of {subjects}."
+    when: maybe_copied_at
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}

@@ -166,6 +166,7 @@ class _ReplicaStates:
         recovery = restart.fields if restart else {}
         facts["was_due"] = recovery.get("was_due", "")
         facts["ran_back_by"] = recovery.get("ran_back_by", "")
+        facts["maybe_copied_at"] = recovery.get("maybe_copied_at", "")
         facts["is_possibly_overwritten"] = recovery.get("overwritten") == "possibly"
         if restart and restart.start:
             # A reader who wrongly takes `LastSync` for later would skip the step that saves the data.

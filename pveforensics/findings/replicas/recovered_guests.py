@@ -14,7 +14,7 @@ from pveforensics.findings.replicas.data_on_old_node import (
     may_have_run_unseen,
     was_replicated_back,
 )
-from pveforensics.findings.replicas.reversed_runs import due_from
+from pveforensics.findings.replicas.reversed_runs import due_from, find_login_before_recovery
 from pveforensics.history.guests.data_ages import (
     RecoveredGuest,
     Recovery,
@@ -50,6 +50,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
     `ran_back_by` is set if logins make that run likely. They are no proof, so `overwritten` stays `possibly`.
+    `maybe_copied_at` is set if logins suggest that the old node ran the job once more before the recovery.
     The state is `ran_on_replica` instead if the guest is proven to have returned to its intact disks.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
@@ -73,6 +74,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             fields |= {"overwritten": "possibly", "ran_back_by": run.last.utc_words(), "was_due": ""}
         is_intact = fields["overwritten"] == "no"
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
+        fields["outlook"] = _outlook(fields)
         if fields["overwritten"] == "possibly" and end is None:
             end = found.back_at or max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
@@ -82,6 +84,13 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             fields["migrated_at"] = migrated_at.utc_words()
             lines += event.evidence[:1]
         yield Interval(subject, "restored", down.end, end, fields, lines)
+
+
+def _outlook(fields: dict[str, str]) -> str:
+    """Return the value of `blocked`, or a weaker one if the replica may have received the newest data."""
+    if not fields["maybe_copied_at"] or fields["blocked"] == "yes":
+        return fields["blocked"]
+    return "may_lose" if fields["blocked"] == "no" else "may_lack"
 
 
 def _lines_of_job(configuration: Configuration, found: RecoveredGuest) -> Sequence[Evidence]:
@@ -184,7 +193,9 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
     due = due_from(view, found) if overwritten == "possibly" and not found.back_at else None
     next_pass = due.plus(PASS_S) if due else None
     has_passed = next_pass is not None and next_pass <= (end_of_logs(view) or next_pass)
+    login = find_login_before_recovery(view, found)
     return {
+        "maybe_copied_at": login.utc_words() if login else "",
         "was_due": next_pass.utc_words() if next_pass and has_passed else "",
         "ran_back_by": "",
         "returned": "no" if found.returned is None else "yes",

@@ -87,6 +87,24 @@ def find_login_series(
     return None
 
 
+def find_login_before_recovery(view: TimelineIndex, found: RecoveredGuest) -> Instant | None:
+    """Return when the old node, which had booted again but still had the guest, logged in to the new one as for a run.
+
+    Such a run copies the newest data to the replica. The snapshots of the replica or a logged error rule it out.
+    """
+    moved = found.moved_at or found.left_by
+    booted = view.starts_of_boots(found.before).after(found.lost.us) if found.lost else None
+    if booted is None or moved is None or found.disks:
+        return None
+    sessions = view.events_between(found.after, booted.us, moved.us, "session.opened")
+    logins = [at for at, login in sessions if _is_login_of_node(view, login, found.before)]
+    if len(logins) < _LOGINS_OF_RUN:
+        return None
+    errors = view.events_with(found.before, "jobid", found.job.id, FAILED, *REFUSED)
+    has_failed = any(booted < at < moved for at, _ in errors)
+    return None if has_failed else logins[0]
+
+
 def _is_login_of_node(view: TimelineIndex, login: Event, node: str) -> bool:
     return login.fields.get("user") == "root" and nodes_by_address(view).get(login.fields.get("address", "")) == node
 

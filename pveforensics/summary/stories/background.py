@@ -85,9 +85,20 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
             if match.first.fields.get("diverged_at"):
                 text = _describe_diverged_replica(failover, match.first.fields)
                 yield Statement(kinds.OLD_DATA, text, lines_of([failover]))
+            elif match.first.fields.get("maybe_copied_at"):
+                text = _describe_possible_copy(match.first.fields)
+                yield Statement(kinds.OLD_DATA, text, lines_of([failover]), at=failover.start)
             elif failover.impact.effect == "data_lost" and match.first.fields.get("interval"):
                 text = _describe_schedule(match.first.fields)
                 yield Statement(kinds.OLD_DATA, text, lines_of([failover]), at=failover.start)
+
+
+def _describe_possible_copy(recovery: Mapping[str, str]) -> str:
+    return (
+        f"Before the recovery, {recovery['node_before']} had booted and logged in to {recovery['node_after']} "
+        f"at {recovery['maybe_copied_at']}, as a replication run does. "
+        f"Such a run may have copied the newest data of {list_guests([recovery['guest']])}, but the logs do not prove it."
+    )
 
 
 def _describe_schedule(recovery: Mapping[str, str]) -> str:

@@ -1,12 +1,12 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because the job was due, {back.fields.node_before} logged the logins of a run, and no error followed.]] {back.fields.overwritten}"
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ A sync may have copied the newest data at {back.fields.maybe_copied_at}, when {back.fields.node_before} had booted again and logged in to {back.fields.node_after}.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because the job was due, {back.fields.node_before} logged the logins of a run, and no error followed.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
-  since: "has been missing its newest data"
-  now: "{newest.fields.blocked}"
+  since: "{newest.fields.maybe_copied_at} missing its newest data"
+  now: "{newest.fields.outlook}"
   because: "{newest.fields.by} recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
 phrases:
   back.fields.by: {ha: "HA", hand: "An administrator"}
@@ -14,10 +14,13 @@ phrases:
   back.fields.blocked:
     "yes": ". The job fails for lack of a common snapshot, but deleting or recreating it destroys that data"
     "*": ", and the first replication in the reverse direction overwrites it"
-  newest.fields.blocked:
+  newest.fields.outlook:
     "yes": "has newer data on {back.fields.node_before}, and its two copies have no common snapshot"
     "no": "will lose its newest data if replication runs"
+    may_lose: "may lose its newest data if replication runs"
+    may_lack: "may be missing its newest data"
     "*": "is missing its newest data"
+  newest.fields.maybe_copied_at: {"": "has been", "*": "may have been"}
   back.fields.job_basis:
     own_disks: "using its original disks on {back.fields.node_after}"
     shown: "using its replica on {back.fields.node_after}"

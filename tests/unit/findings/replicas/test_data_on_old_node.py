@@ -329,3 +329,46 @@ def test_the_story_has_the_warning_of_a_precaution_as_an_alert(name, has_warning
 def test_logins_give_a_replica_no_age_and_only_an_enabled_job_has_a_schedule(name, interval):
     recovery = restored((LIKELY_RUNS | UNLIKELY_RUNS)[name])
     assert (recovery["age"], recovery["interval"]) == ("", interval)
+
+
+def before_recovery(on_new_node, on_old_node=""):
+    """Return a bundle in which alpha booted again before HA recovered VM 100."""
+    files = after_return("", until="01:20:10")
+    boot = "Mar 14 01:11:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP\n"
+    files["alpha/var/log/syslog"] = boot + on_old_node + files["alpha/var/log/syslog"]
+    lines = files["beta/var/log/syslog"] + on_new_node.replace(" alpha ", " beta ")
+    files["beta/var/log/syslog"] = "".join(sorted(lines.splitlines(keepends=True)))
+    return files
+
+
+FROM_OLD_NODE = logins("01:11", (40, 42, 44), "root from 192.0.2.1")
+FAILED_ON_OLD_NODE = failed_run("01:11:46", "100-0", "beta").replace(" beta ", " alpha ")
+
+
+@pytest.mark.parametrize(
+    ("on_new_node", "on_old_node", "is_open"),
+    [
+        (FROM_OLD_NODE, "", True),
+        (FROM_OLD_NODE, FAILED_ON_OLD_NODE, False),
+        (logins("01:11", (40, 42, 44), "root from 192.0.2.90"), "", False),
+        (logins("01:05", (40, 42, 44), "root from 192.0.2.1"), "", False),
+    ],
+)
+def test_logins_of_the_old_node_before_the_recovery_leave_the_loss_open(on_new_node, on_old_node, is_open):
+    report = case(before_recovery(on_new_node, on_old_node))
+    (recovery,) = (state.fields for state in report.history.intervals if state.state == "restored")
+    assert recovery["outlook"] == ("may_lose" if is_open else "no")
+    assert ("exists only on" in report.repairs[0].goal) is not is_open
+    assert report.repairs[0].steps[0].command == "pvesr disable 100-0"
+
+
+@pytest.mark.parametrize(
+    ("volume", "excluded"), [("ssd:100/vm-100-disk-0.raw", "scsi1"), ("local-zfs:vm-100-disk-0", "")]
+)
+def test_a_failed_start_tells_disks_of_the_same_name_apart(volume, excluded):
+    guest = vm(scsi0="local-zfs:vm-100-disk-0", scsi1="ssd:100/vm-100-disk-0.raw,replicate=0")
+    log = RECOVERED.rpartition("Mar 14 01:12:12")[0]
+    log += guest_task("01:12:12", "beta", "qmstart").replace(" OK", f" volume '{volume}' does not exist")
+    report = case({**tree(guest, home="beta", jobs=job()), "beta/var/log/syslog": log}, rules=False)
+    (start,) = (state for state in report.history.intervals if state.qualified_state == "task.failed")
+    assert start.fields.get("unreplicated_disk", "") == excluded
