@@ -22,7 +22,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, match_ticket
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
-from pveforensics.model.incidents import AFTERWARD
+from pveforensics.model.incidents import AFTERWARD, STILL_STOPPED
 from pveforensics.model.tickets import LATE_US, Ticket, TicketOutcome
 from pveforensics.timebase import FOREVER_US
 
@@ -79,9 +79,12 @@ class _Answers:
         if incident is None or incident.view.head.rule != "corosync-stopped":
             return
         if any(row.ongoing for row in match.measured):
-            self.own_ongoing.append(incident.view.head.id)
-            case = self._index.case
-            self._index = CaseIndex(replace(case, at_end=_with_ongoing(case.at_end, self.own_ongoing)))
+            self._count_as_ongoing(incident)
+
+    def _count_as_ongoing(self, incident: AssessedIncident) -> None:
+        self.own_ongoing.append(incident.view.head.id)
+        case = self._index.case
+        self._index = CaseIndex(replace(case, at_end=_with_ongoing(case.at_end, self.own_ongoing)))
 
     def _find_incident(self, ticket: Ticket) -> tuple[TicketMatch, str]:
         """Return a ticket with its rows, and the ID of its incident unless the bundle shows nothing about it."""
@@ -93,6 +96,9 @@ class _Answers:
         related = list(find_related_incidents(self._index, match, list(self._incidents.values()), self._table.rows))
         if news := [each for each in related if not each.incident.is_old]:
             return _answer_with(match, news[0])
+        if stops := self._find_meant_shutdown(match, own):
+            match = replace(match, verdict=TicketVerdict.CONFIRMED, measured=stops, reported=())
+            return match, self._find_owner(match)
         if _is_late(match) and self._was_just_skipped(match):
             match = replace(match, verdict=TicketVerdict.CONFIRMED, measured=match.earlier, reported=())
             return match, self._find_owner(match)
@@ -101,6 +107,19 @@ class _Answers:
             match = replace(match, verdict=TicketVerdict.EARLIER_OUTAGE, measured=match.earlier, reported=later)
             return match, self._find_owner(match)
         return _answer_with(match, related[0]) if related else (match, "")
+
+    def _find_meant_shutdown(self, match: TicketMatch, own: Sequence[OutageRow]) -> list[OutageRow]:
+        """Return the requested stop of a node if its ticket fits the downtime of the guests, which is what people see."""
+        index = self._index
+        stops = (row for row in own if row.kind == "node" and row.planned and row.end_us >= match.start_us - LATE_US)
+        for stop in stops:
+            shutdown = _find_shutdown(index, stop)
+            # A guest that the boot left out says nothing about its node.
+            returned = (row for row in self._table.rows if row.kind == "guest" and row.end and not row.condition)
+            guests = [row for row in returned if shutdown and _find_shutdown(index, row) is shutdown]
+            if match_ticket(match.ticket, guests, index.end).verdict is TicketVerdict.CONFIRMED:
+                return [stop]
+        return []
 
     def _was_just_skipped(self, match: TicketMatch) -> bool:
         """Return whether a boot had just left its guest out. Nobody asked for that, so it is reported like a failure."""
@@ -112,7 +131,20 @@ class _Answers:
     def _find_owner(self, match: TicketMatch) -> str:
         """Return the ID of the incident of the measured rows of a ticket, and add one if they have none."""
         owner = next((row.incident for row in match.measured if self._is_known(row.incident)), None)
-        return owner or self._add_shutdown(match) or self._add_own_incident([match])
+        return self._take_left_off(match) or owner or self._add_shutdown(match) or self._add_own_incident([match])
+
+    def _take_left_off(self, match: TicketMatch) -> str:
+        """Move the row of a guest that stayed off from the reboot to the incident that says why, and return its ID."""
+        with_node = (row for row in match.measured if row.kind == "guest" and _find_shutdown(self._index, row))
+        stopped = {row.subject for row in with_node if row.condition == STILL_STOPPED}
+        left_off = (each for each in self._incidents.values() if each.is_requested_stop)
+        incident = next((each for each in left_off if stopped.intersection(each.view.head.guests)), None)
+        if incident is None:
+            return ""
+        lasting = (row for row in self._table.rows if row.condition == STILL_STOPPED)
+        self._move([row for row in lasting if row.subject in incident.view.head.guests], incident.id)
+        self._count_as_ongoing(incident)
+        return incident.id
 
     def _is_known(self, incident: str | None) -> bool:
         return incident in self._incidents or incident in self._shutdowns or incident in self.own_views
@@ -146,7 +178,11 @@ class _Answers:
 
     def _claim(self, rows: Sequence[OutageRow], incident: str) -> None:
         """Give an incident those of these rows that belong to none."""
-        starts = {(row.subject, row.start) for row in rows if not self._is_known(row.incident)}
+        self._move([row for row in rows if not self._is_known(row.incident)], incident)
+
+    def _move(self, rows: Sequence[OutageRow], incident: str) -> None:
+        """Give an incident these rows and their downtimes."""
+        starts = {(row.subject, row.start) for row in rows}
         downtimes = (
             replace(row, incident=incident) if (row.guest, row.start) in starts else row
             for row in self._table.downtimes

@@ -38,7 +38,8 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
         return opening + remark("The logs do not cover that time." if logs.end else "The bundle has no dated log.")
     if len(matches) == 1 and first.stops and (length := describe_length(sum_by_subject(first.stops)[:1])):
         then = " at that time" if first.earlier else ""
-        return opening + remark(f"The only logged downtime{then} is a requested stop of {length}.", strong=False)
+        whose = " of the node itself" if first.ticket.kind == "node" else ""
+        return opening + remark(f"The only logged downtime{whose}{then} is a requested stop of {length}.", strong=False)
     return opening + remark("The logs neither confirm nor rule out this outage.", strong=False)
 
 

@@ -208,7 +208,7 @@ def _tell_other(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSente
     label = label_ticket(index, match.ticket)
     is_node = match.ticket.kind == "node"
     if is_node and (boot := signs.find_unbroken_boot(index, match)) and boot.evidence:
-        yield _fact(f"{start_with_label(label)} kept running and logging.", boot.evidence)
+        yield _fact(f"{start_with_label(label)} kept running and logging in the reported period.", boot.evidence)
     elif not is_node and (sign := signs.find_sign_of_work(index, match)):
         is_web = match.ticket.kind == "web"
         verb = "responded to a request" if is_web else "was seen working"

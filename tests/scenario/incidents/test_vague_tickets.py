@@ -295,6 +295,37 @@ def test_a_guest_that_a_boot_skipped_may_be_reported_as_late_as_a_failure(tmp_pa
     assert (case.reported[0].confirmed, "Start at boot" in case.summary.headline) == (is_confirmed, is_confirmed)
 
 
+def with_quick_reboot(node):
+    """Reboot the node, which is off for half a minute. The VM goes down with it."""
+    upid = f"UPID:alpha:0000138F:000BE618:{second_of(30.2):X}:qmshutdown:103:root@pam:"
+    node.log(30.1, "systemd-logind[90]: System is rebooting.")
+    node.log(30.1, "systemd[1]: Stopping pve-guests.service - PVE guests...")
+    node.log(30.2, f"pve-guests[507]: <root@pam> starting task {upid}")
+    node.log(30.3, f"pve-guests[507]: <root@pam> end task {upid} OK")
+    node.log(31.3, "systemd-journald[58]: Journal stopped")
+    node.log(31.8, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP")
+    return node.log(32.1, "systemd[1]: Startup finished in 4.1s (kernel) + 14.0s (userspace) = 18.1s.")
+
+
+@pytest.mark.parametrize(
+    ("at", "ended", "is_meant"), [(32, 33, True), (30, None, True), (10, 60, False), (40, 41, False)], ids=str
+)
+def test_the_reboot_of_a_node_lasts_as_long_as_its_guests_are_down(tmp_path, at, ended, is_meant):
+    node = with_quick_reboot(quiet_node(2)).task(32.5, VM, "qmstart")
+    case = node.analyze(tmp_path, outages=("alpha",), at=clock(at), ended=ended and clock(ended))
+    assert (case.reported[0].confirmed, VM in measured_subjects(case)) == (is_meant, is_meant)
+
+
+@pytest.mark.parametrize(("subject", "is_cause_told"), [("erp", True), ("alpha", False)])
+def test_a_reboot_does_not_displace_the_reported_guest_that_stayed_off(tmp_path, subject, is_cause_told):
+    node = with_quick_reboot(quiet_node(1).update(20, VM, "-onboot 0"))
+    node.file("etc/pve/nodes/alpha/qemu-server/103.conf", "name: erp\nonboot: 0\n")
+    node.file("commands/qm-list.txt", "VMID NAME STATUS MEM(MB) BOOTDISK(GB) PID\n103 erp stopped 2048 32.00 0\n")
+    case = answer(node, tmp_path, subject, at=50)
+    is_told = "Start at boot" in case.summary.headline
+    assert (case.reported[0].confirmed and is_told) is is_cause_told
+
+
 @pytest.mark.parametrize(("at", "is_told"), [(31, True), (50, False)], ids=["at that time", "later"])
 def test_an_unexplained_ticket_does_not_hide_the_outage_of_a_storage_at_its_time(tmp_path, at, is_told):
     node = quiet_node(2).file("etc/pve/storage.cfg", "nfs: nas\n\texport /nas\n\tserver 192.0.2.20\n\tcontent images\n")
