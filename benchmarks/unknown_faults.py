@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics import pipeline
 from pveforensics.case.document import make_document
-from pveforensics.model import Case, Status
+from pveforensics.model import Case, Options, Status
 from pveforensics.model.dependencies import Dependencies
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import RulePack, errors, load_pack
@@ -44,8 +44,8 @@ def is_listed(name: str, patterns: Iterable[str]) -> bool:
 def analyze_without(fault: Fault, pack: RulePack) -> Case:
     """Return the case without the knowledge of the fault, the table of errors and the unmet requirements."""
 
-    def observe_without_checks(reconstruction: Reconstruction) -> Observed:
-        whole = observe(reconstruction)
+    def observe_without_checks(reconstruction: Reconstruction, options: Options) -> Observed:
+        whole = observe(reconstruction, options)
         left_out = ("unmet", *fault.states)
         intervals = tuple(interval for interval in whole.history.intervals if not is_listed(interval.state, left_out))
         return replace(whole, history=replace(whole.history, intervals=intervals, dependencies=Dependencies()))
