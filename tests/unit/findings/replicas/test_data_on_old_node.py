@@ -313,7 +313,7 @@ def test_the_repair_is_a_precaution_only_after_a_likely_run(name, is_precaution)
 
 
 def test_a_precaution_is_folded_below_the_story_only_if_the_outage_is_over():
-    recovered, in_doubt = recording_case("fenced-after-corosync-stop-plain"), case(LIKELY_RUNS["due"])
+    recovered, in_doubt = recording_case("both-copies-run"), case(LIKELY_RUNS["due"])
     readings = [TeamReading(tell_report(make_document(each))) for each in (recovered, in_doubt)]
     assert [(reading.has_repair, reading.is_repair_urgent) for reading in readings] == [(True, False), (True, True)]
 
