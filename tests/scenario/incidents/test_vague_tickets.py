@@ -377,7 +377,7 @@ def test_a_stop_of_corosync_answers_a_ticket_about_management_if_it_fits(tmp_pat
 
 def test_a_stop_of_corosync_does_not_give_its_length_to_the_web_interface(tmp_path):
     case = answer(with_stopped_corosync(quiet_node(1), 30, 35), tmp_path, "web", at=32)
-    assert "Quorum on alpha was unavailable for 5 min." in case.summary.headline
+    assert "Quorum on alpha was unavailable for 5 min 6 s." in case.summary.headline
 
 
 @pytest.mark.parametrize(("subject", "is_ongoing"), [("web", True), ("quorum:alpha", True), ("wiki", False)])
