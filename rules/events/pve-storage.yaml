@@ -295,6 +295,20 @@
         server: '192.0.2.5'
   not:
     - 'Mar  4 02:14:31 alpha kernel: nfs: server 192.0.2.5 not responding, timed out'
+- id: nfs-mounted
+  kind: storage.share_mounted
+  says: An NFS share was mounted. udev then runs nfsrahead, which sets its read-ahead.
+  program: [nfsrahead]
+  match: '^setting (?P<path>/\S+) readahead to \d+$'
+  versions: PVE 8-9
+  source: 'nfs-utils:tools/nfsrahead/main.c'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha nfsrahead[472]: setting /mnt/pve/nas readahead to 128'
+      fields:
+        path: '/mnt/pve/nas'
+  not:
+    - 'Mar  4 02:14:31 alpha nfsrahead[472]: unable to find device 0:52'
 - id: nfs-stale
   kind: storage.nfs_stale
   says: A file handle on a network storage is stale, for example because the export was recreated or moved.

@@ -83,5 +83,5 @@
 - kinds: [storage.device_without_room]
   verdict: trouble
   diagnose: [kernel-log, disks]
-- kinds: [filesystem.mounted, filesystem_clean, storage.copies_rejoined, storage.device_resized, storage.disk_attached, storage.disk_query, storage.mount_changed, storage.thin_active, storage.thin_unmonitored]
+- kinds: [filesystem.mounted, filesystem_clean, storage.copies_rejoined, storage.device_resized, storage.disk_attached, storage.disk_query, storage.mount_changed, storage.share_mounted, storage.thin_active, storage.thin_unmonitored]
   verdict: harmless

@@ -52,7 +52,7 @@ def storages_mounted_by(view: TimelineIndex, event: Event) -> list[str]:
 
 
 def storages_of_mount(view: TimelineIndex, event: Event) -> list[str]:
-    """Return the IDs of the storages whose directory a `storage.mount_changed` line names."""
+    """Return the IDs of the storages whose directory a line about a mount names."""
     path = path_of_mount(event)
     storages = setup_of(view).storages_on(event.node, event.at)
     return [storage.id for storage in storages if path in (storage.required_mount_point, storage.directory)]

@@ -1,4 +1,4 @@
-"""What shows that a storage worked again, or was never mounted. Nothing logs either."""
+"""What shows that a storage worked again, or was never mounted. Proxmox VE logs neither."""
 
 from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
@@ -223,8 +223,16 @@ def _after_boot(
     collected_us = {report.at.us for report in last_report(view, storage)}
     if all(sign.at.us in collected_us for sign in signs):
         signs += list(_first_backup(view, storage, boot)) or first_silent_poll(view, storage, boot.plus(1), relapse.us)
+    signs += (mount for mount in _mounts_of_share(view, storage, boot) if mount.at < relapse)
     if all(sign.at < relapse for sign in signs):
         yield from signs
+
+
+def _mounts_of_share(view: TimelineIndex, storage: Capability, boot: Instant) -> Iterator[Observation]:
+    """Yield the mounts of an NFS share soon after a boot. Its server must have answered for each."""
+    for at, event in view.events_between(storage.node, boot.us, boot.plus(_STARTUP_S).us, "storage.share_mounted"):
+        if storage.name in storages_of_mount(view, event):
+            yield Observation(storage, at, None, event.evidence[:1])
 
 
 def _starts_from(view: TimelineIndex, storage: Capability, outage: Interval) -> Iterator[Observation]:

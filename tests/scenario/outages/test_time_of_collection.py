@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 from support.checks.case_facts import time_of_day
-from support.shared_cases import shared_case
+from support.shared_cases import recording_case, shared_case
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
 
@@ -41,3 +41,9 @@ def test_a_storage_is_back_with_the_first_silent_poll_of_the_next_boot(tmp_path,
     case = edited_case(tmp_path, "02-bridge-port-wrong", "pve01/syslog", line, added + line)
     ends = [time_of_day(row.end) for row in case.outages if row.subject == "storage:backup@pve01" and row.end]
     assert (ends == ["18:09:50"]) == is_over_at_first_poll
+
+
+def test_a_share_works_again_when_the_next_boot_mounts_it():
+    rows = recording_case("switch-fences-armed-nodes").outages
+    ends = {row.subject: time_of_day(row.end) for row in rows if row.kind == "storage"}
+    assert (ends["storage:nas@pve1"], ends["storage:nas@pve2"]) == ("15:03:54", "15:04:09")
