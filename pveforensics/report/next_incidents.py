@@ -1,16 +1,18 @@
 """The other incidents in the terminal. No order is always right, so the reader gets the next few to choose from."""
 
+from collections.abc import Sequence
 from operator import attrgetter
 
 from pveforensics.case import schema
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.totals import sum_most_noticeable
+from pveforensics.incidents.totals import SubjectTotal, sum_most_noticeable
 from pveforensics.model import ImpactLevel, IncidentCategory, Status
 from pveforensics.model.wording import list_guests
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.overview import when_words
 from pveforensics.summary.rounding import round_durations
+from pveforensics.timebase import SECOND
 
 MOST_PROBLEMS = 5
 _MOST_NEXT = 3
@@ -75,8 +77,23 @@ def describe_duration(report: ReportContent, incident: schema.IncidentSummary) -
         length = round_durations(length)
     if any(total.last.ongoing for total in totals):
         length += " so far"
+    return _name_length(report, incident, totals, length)
+
+
+def _name_length(
+    report: ReportContent, incident: schema.IncidentSummary, totals: Sequence[SubjectTotal], length: str
+) -> str:
+    """Return a length with what it measures, unless the title of the incident says that."""
     if totals[0].first.subject.startswith(_PROXY):
         return f"web interface unavailable for {length}"
+    # A split-brain begins when quorum is forced, so the time without quorum is not its duration.
+    began_us = report.near([incident.head])
+    if (
+        totals[0].first.kind == "quorum"
+        and began_us
+        and all(total.last.end_us <= began_us + SECOND for total in totals)
+    ):
+        return f"after {length} without quorum"
     were_guests_out = totals[0].first.kind == "guest" and totals[0].first.effect != "failing"
     # The title of a stop already names its guests.
     if not were_guests_out or report.may_be_mistake(incident.incident):
