@@ -77,7 +77,7 @@ def _find_shutdown_marks(view: TimelineIndex, life: NodeLife, end: Instant) -> S
     if life.opening.last is not None and life.opening.last.us < end.us:
         first = max(first, life.opening.last.us)
     near = view.events_between(life.node, max(first, end.us - REQUEST_US), end.us + SECOND, *CLEAN)
-    near = [(at, event) for at, event in near if event.kind != DAEMON_STOP or not _was_collected_after(view, life, at)]
+    near = [(at, event) for at, event in near if event.kind != DAEMON_STOP or not _was_used_after(view, life, at)]
     timely = ((at, event) for at, event in near if event.kind in _REQUESTS or end.us - at.us <= 10 * MINUTE)
     marks = [(at, event) for at, event in timely if _indicates_node_shutdown(view, life, at, event)]
     return [] if life.next is not None and _have_expired(marks, end) else marks
@@ -118,10 +118,12 @@ def _indicates_node_shutdown(view: TimelineIndex, life: NodeLife, at: Instant, e
     return event.kind not in _UNDONE_BY or _stays_stopped(view, life, at, event)
 
 
-def _was_collected_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bool:
-    """Return whether the collection script or `pvecm status` ran later in the same boot, so that the node kept running."""
+def _was_used_after(view: TimelineIndex, life: NodeLife, at: Instant) -> bool:
+    """Return whether a login, the collection script or `pvecm status` followed in the last boot, which thus went on."""
     if life.next is not None or life.end is None:
         return False
+    if view.events_between(life.node, at.us + 1, life.end.us + SECOND, "session.opened"):
+        return True
     # A status from long after the end of the log can belong to another boot.
     statuses = view.snapshots_of(life.node, "quorum_status")
     of_boot = (status for status in statuses if status.at and status.at.us <= life.end.us + MINUTE)

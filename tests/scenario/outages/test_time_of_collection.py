@@ -10,22 +10,30 @@ from support.shared_cases import recording_case, shared_case
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
 
 
-def edited_case(folder, episode, path, old, new):
+def edited_case(folder, episode, *edits):
     with tarfile.open(EPISODES / episode / "cluster.tgz") as archive:
         for member in filter(tarfile.TarInfo.isfile, archive):
             target = folder / member.name
             target.parent.mkdir(parents=True, exist_ok=True)
             target.write_bytes(archive.extractfile(member).read())
-    content = (folder / path).read_bytes()
-    assert old.encode() in content
-    (folder / path).write_bytes(content.replace(old.encode(), new.encode()))
+    for path, old, new in edits:
+        content = (folder / path).read_bytes()
+        assert old.encode() in content
+        (folder / path).write_bytes(content.replace(old.encode(), new.encode()))
     return shared_case(folder)
 
 
-@pytest.mark.parametrize(("collected", "has_kept_running"), [("19:25:56", True), ("19:23:56", False)])
-def test_stopped_daemons_are_no_shutdown_if_the_node_answered_afterward(tmp_path, collected, has_kept_running):
-    episode = "15-patch-script-leaves-daemons-stopped"
-    case = edited_case(tmp_path, episode, "maas/pvecm-status.txt", "19:25:56", collected)
+EARLIER_STATUS = [("maas/pvecm-status.txt", "19:25:56", "19:23:56")]
+NO_LOGINS = [("maas/syslog", "Accepted publickey", "Offered"), ("maas/syslog", "session opened", "noted")]
+
+
+@pytest.mark.parametrize(
+    ("edits", "has_kept_running"),
+    [(NO_LOGINS, True), (EARLIER_STATUS, True), (NO_LOGINS + EARLIER_STATUS, False)],
+    ids=["later status", "later logins", "neither"],
+)
+def test_stopped_daemons_are_no_shutdown_if_the_node_answered_afterward(tmp_path, edits, has_kept_running):
+    case = edited_case(tmp_path, "15-patch-script-leaves-daemons-stopped", *edits)
     assert any(row.subject == "service:pveproxy@maas" and row.end is None for row in case.outages) == has_kept_running
     has_shutdown = any(finding.rule == "orderly-shutdown" and "maas" in finding.nodes for finding in case.findings)
     assert has_shutdown != has_kept_running
@@ -38,7 +46,7 @@ def test_stopped_daemons_are_no_shutdown_if_the_node_answered_afterward(tmp_path
 )
 def test_a_storage_is_back_with_the_first_silent_poll_of_the_next_boot(tmp_path, added, is_over_at_first_poll):
     line = "Jan 05 02:09:51 pve01 pvescheduler[660]: starting server\n"
-    case = edited_case(tmp_path, "02-bridge-port-wrong", "pve01/syslog", line, added + line)
+    case = edited_case(tmp_path, "02-bridge-port-wrong", ("pve01/syslog", line, added + line))
     ends = [time_of_day(row.end) for row in case.outages if row.subject == "storage:backup@pve01" and row.end]
     assert (ends == ["18:09:50"]) == is_over_at_first_poll
 
