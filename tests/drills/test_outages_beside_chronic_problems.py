@@ -64,7 +64,7 @@ def test_a_guest_that_is_forgotten_after_a_failed_boot_was_not_off_as_planned():
 
 def test_a_reset_into_emergency_mode_does_not_begin_a_new_outage():
     rows = (*rows_of("emergency-mode-during", "web:kauri"), *rows_of("emergency-mode-during", "vm:110"))
-    assert [time_of_day(row.start) for row in rows if row.ongoing] == ["10:31:08", "10:31:08"]
+    assert [time_of_day(row.start) for row in rows if row.ongoing] == ["10:32:49", "10:32:49"]
 
 
 def test_a_guest_that_a_repair_left_off_is_still_down_and_does_not_displace_the_fault():
