@@ -3,10 +3,12 @@
 import pytest
 from support.checks.case_facts import fields_of, leading_incident, leading_rows, likeliest_cause, rules_of, time_of_day
 from support.checks.invariants import find_contradictions
-from support.recordings.index import names_with_check
+from support.recordings.index import names_with_check, recording_bundles
 from support.shared_cases import recording_case
 
-from pveforensics.model import NarrativeRole
+from pveforensics.model import NarrativeRole, Options, Status
+from pveforensics.pipeline import analyze
+from pveforensics.rulepack import load_pack
 from pveforensics.summary.incident_summary import NO_DOWNTIME
 
 
@@ -65,6 +67,13 @@ def test_a_guest_that_is_forgotten_after_a_failed_boot_was_not_off_as_planned():
 def test_a_reset_into_emergency_mode_does_not_begin_a_new_outage():
     rows = (*rows_of("emergency-mode-during", "web:kauri"), *rows_of("emergency-mode-during", "vm:110"))
     assert [time_of_day(row.start) for row in rows if row.ongoing] == ["10:32:49", "10:32:49"]
+
+
+def test_a_boot_that_halts_ends_no_outage_of_a_storage():
+    bundles = list(map(str, recording_bundles("emergency-mode-during")))
+    case = analyze(bundles, load_pack(examples=False), Options(until="2026-12-17T14:11:40Z"))
+    (row,) = (row for row in case.outages if row.subject == "storage:oldnas@kauri")
+    assert [each.status for each in case.summary.incidents if each.incident == row.incident] == [Status.UNKNOWN]
 
 
 def test_a_guest_that_a_repair_left_off_is_still_down_and_does_not_displace_the_fault():

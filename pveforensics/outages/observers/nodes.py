@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import ClosedBy, History, Interval, NodePeriod, NodeState
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
 from pveforensics.outages.observers.states import failed, of_lost_contact, of_state, worked
@@ -14,6 +15,8 @@ from pveforensics.timebase import MINUTE, Instant
 
 _STARTUP_US = MINUTE
 """A node that has just started corosync may wait this long for quorum."""
+_HALTS_WITHIN_US = 5 * MINUTE
+"""A boot waits 90 seconds for a missing device, and about as long for udev, before it gives up."""
 _SHUTDOWN_US = 2 * MINUTE
 """In the shutdown of a whole cluster, the last nodes lose quorum up to this long before they stop."""
 
@@ -34,7 +37,7 @@ def observe_nodes(history: History) -> Iterator[Observation]:
 
 
 def _of_boots(history: History) -> Iterator[Observation]:
-    """Yield the return of a node at each boot. In emergency mode it is down, and a further boot does not end that."""
+    """Yield the return of a node at each boot that does not halt. In emergency mode it is down, whatever boots follow."""
     halts = group_by_key(
         (state.node, state) for state in history.intervals if state.qualified_state == "node.emergency"
     )
@@ -44,7 +47,11 @@ def _of_boots(history: History) -> Iterator[Observation]:
         for halt in halts[node]:
             yield from of_state(present, Effect.DOWN, halt)
         halted = index_intervals(halts[node])
-        yield from (worked(present, start) for start in boots[node] if not halted.around(start))
+        began = SortedTimes.build(halt.start for halt in halts[node] if halt.start)
+        for start in boots[node]:
+            leads_to_halt = began.any_between(start.us, start.us + _HALTS_WITHIN_US)
+            if not leads_to_halt and not halted.around(start):
+                yield worked(present, start)
 
 
 def _of_quorum_windows(history: History) -> Iterator[Observation]:
