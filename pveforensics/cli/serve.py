@@ -34,12 +34,13 @@ def serve(
     ] = None,
     max_size: Annotated[str, typer.Option(metavar="SIZE", help="Size limit for all files of one case.")] = "4G",
     keep: Annotated[
-        str,
+        str | None,
         typer.Option(
             metavar="DURATION",
-            help="Delete each case this long after its upload (units: s, m, h, d). Use 0 to keep cases indefinitely.",
+            help="Delete each case, new or stored, this long after its upload (units: s, m, h, d), or never with 0 "
+            "(default: 30d for new cases).",
         ),
-    ] = "30d",
+    ] = None,
     jobs: arguments.Jobs = None,
 ) -> None:
     """Run a web server for uploading bundles and reading reports.
@@ -60,7 +61,7 @@ def serve(
         port=port,
         url=settings.parse_url(url, host),
         max_size_bytes=settings.parse_size(max_size),
-        keep_s=settings.parse_duration(keep, "--keep"),
+        given_keep_s=None if keep is None else settings.parse_duration(keep, "--keep"),
         jobs=jobs or cores(),
     )
     _prepare_process()

@@ -48,7 +48,7 @@ async def prepare_analysis(
     with store.scratch_directory() as scratch:
         await asyncio.to_thread(_share_files, record, store.directory(record), scratch, settings)
         store.get(record.id)  # The case may have been deleted in the meantime.
-        store.add(repeated, scratch, uploaded=record.uploaded)
+        store.add(repeated, scratch, source=record)
     return repeated
 
 

@@ -18,20 +18,28 @@ _HOST = r"(?:\[(?P<ipv6>[0-9A-Fa-f:.]+)\]|(?P<name>[\w.-]+))"
 
 
 class ServerSettings(Struct, frozen=True, kw_only=True):
-    """How a server runs. A `port` of 0 selects a free one, and a `keep_s` of 0 keeps cases indefinitely."""
+    """How a server runs. A `port` of 0 selects a free one.
+
+    `given_keep_s` is the value of `--keep`. Without it, each stored case keeps the expiry that it has.
+    """
 
     data: Path
     host: str = "127.0.0.1"
     port: int = 8750
     url: str = ""
     max_size_bytes: int = 4 * GIB
-    keep_s: int = 30 * DAY_S
+    given_keep_s: int | None = None
     jobs: int = 1
     reserve_bytes: int = GIB
     silence_s: float = 60
     abandoned_s: float = DAY_S
     analysis_s: int = 30 * 60
     analysis_bytes: int = 4 * GIB
+
+    @property
+    def keep_s(self) -> int:
+        """How long a new case is kept, or 0 if it never expires."""
+        return 30 * DAY_S if self.given_keep_s is None else self.given_keep_s
 
     @property
     def address(self) -> str:

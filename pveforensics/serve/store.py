@@ -40,6 +40,8 @@ class CaseStore:
         self._cases = settings.data / "cases"
         self._records = {record.id: record for record in map(_load_record, self._cases.iterdir()) if record}
         for record in self._records.values():
+            if settings.given_keep_s is not None:
+                self._apply_retention(record)
             self._recover(record)
 
     def directory(self, record: CaseRecord) -> Path:
@@ -80,10 +82,10 @@ class CaseStore:
         finally:
             shutil.rmtree(path, ignore_errors=True)
 
-    def add(self, record: CaseRecord, scratch: Path, uploaded: datetime.datetime | None = None) -> None:
-        """Turn a scratch directory into a case. Its retention period begins at `uploaded`, by default now."""
-        record.uploaded = uploaded or utc_now()
-        self._set_expiry(record)
+    def add(self, record: CaseRecord, scratch: Path, source: CaseRecord | None = None) -> None:
+        """Turn a scratch directory into a case. It expires with the `source` of its files, if it has one."""
+        record.uploaded = source.uploaded if source else utc_now()
+        record.until = source.until if source else self._expiry_of(record)
         disk.replace_file(scratch / _STATE, _encode(record))
         scratch.rename(self.directory(record))
         self._records[record.id] = record
@@ -146,13 +148,19 @@ class CaseStore:
         writes = [part.stat().st_mtime for part in self.directory(record).glob("*.part")]
         return time.time() - max([record.uploaded.timestamp(), *writes]) > self._settings.abandoned_s
 
-    def _set_expiry(self, record: CaseRecord) -> None:
+    def _expiry_of(self, record: CaseRecord) -> datetime.datetime | None:
         keep = datetime.timedelta(seconds=self._settings.keep_s)
-        record.until = record.uploaded + keep if keep else None
+        return record.uploaded + keep if keep else None
+
+    def _apply_retention(self, record: CaseRecord) -> None:
+        """Store the expiry that `--keep` gives a case, so that it also holds after a start without that option."""
+        until = self._expiry_of(record)
+        if until != record.until:
+            record.until = until
+            self.try_to_save(record)
 
     def _recover(self, record: CaseRecord) -> None:
-        """Apply the current retention period, and continue where the last server stopped."""
-        self._set_expiry(record)
+        """Continue where the last server stopped."""
         if record.state == CaseState.RECEIVING:
             for number, file in enumerate(record.files):
                 paths = (self.part_path(record, number), self.directory(record) / record.bundle_path(number))

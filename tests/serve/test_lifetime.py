@@ -32,26 +32,41 @@ def test_deleting_a_case_ends_its_analysis_and_starts_the_next(client, data):
 
 
 def test_a_case_expires_while_the_server_runs(start, data):
-    client = start(keep_s=1)
+    client = start(given_keep_s=1)
     client.put("/hang?wait=0", content=b"x")
     eventually(lambda: not stored_files(data))
     assert client.get("/").json()["total"] == 0
 
 
-def test_the_current_retention_period_applies_to_existing_cases(serving, data):
+def test_a_given_retention_period_applies_to_stored_cases_and_outlasts_the_server(serving, data):
     with serving() as client:
         old, new = (client.put("/a", content=b"x").json() for _ in range(2))
     edit_state(data, old, uploaded="2020-01-01T00:00:00Z", until="2020-01-31T00:00:00Z")
-    with serving(keep_s=0) as client:
-        assert client.get(f"/cases/{old['id']}").json()["until"] is None
-    with serving() as client:
+    for options in ({"given_keep_s": 0}, {}):
+        with serving(**options) as client:
+            assert client.get(f"/cases/{old['id']}").json()["until"] is None
+    with serving(given_keep_s=30 * settings.DAY_S) as client:
         assert client.get(f"/cases/{old['id']}").status_code == 404
         eventually(lambda: stored_files(data) == [new["id"]])
 
 
+@pytest.mark.parametrize("until", [None, "2120-01-01T00:00:00Z"])
+def test_a_start_without_a_retention_period_keeps_the_stored_expiry(serving, data, until):
+    with serving(given_keep_s=0) as client:
+        kept, expired = (client.put("/a", content=b"x").json() for _ in range(2))
+    edit_state(data, kept, uploaded="2020-01-01T00:00:00Z", until=until)
+    edit_state(data, expired, uploaded="2020-01-01T00:00:00Z", until="2020-01-31T00:00:00Z")
+    with serving() as client:
+        eventually(lambda: stored_files(data) == [kept["id"]])
+        assert client.get(f"/cases/{kept['id']}").json()["until"] == until
+        repeated = client.post(f"/cases/{kept['id']}", data={"do": "analyze", "guest": "105"}).json()
+        assert (repeated["source"], repeated["until"]) == (kept["id"], until)
+        assert client.put("/a", content=b"x").json()["until"] is not None
+
+
 def test_an_abandoned_upload_is_deleted(start, data, monkeypatch):
     monkeypatch.setattr(case_queue, "_SWEEP_S", 0.02)
-    client = start(abandoned_s=0, keep_s=0)
+    client = start(abandoned_s=0, given_keep_s=0)
     finished = client.put("/a", content=b"x").json()
     announce(client, a=10)
     eventually(lambda: stored_files(data) == [finished["id"]])
