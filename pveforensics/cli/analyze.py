@@ -137,25 +137,26 @@ def analyze(
     case = case if keeps_events else drop_events(case)
     return_free_memory()
 
-    def write_files(document: "Document") -> tuple[ToldReport, bytes, str]:
+    def write_files(document: "Document") -> tuple[OutputSet, ToldReport, bytes, str]:
         with redaction.writing(timeline) as files:
             content = ToldReport(document)
             if json:
                 files.write(json, document_pieces(content.with_stories(document)))
             return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.
-            html = reports.write_reports(files, content, report, texts, follow=output is not None)
+            html = reports.write_reports(files, content, report, texts, is_default=not output)
             accept_notice = accepting.write_accept_file(files, write_accept, case)
             if timeline:
                 _write_events(files, timeline, case.events, redaction)
-        return content, html, accept_notice
+        return files, content, html, accept_notice
 
-    content, html, accept_notice = reports.write_or_reduce(write_files, document)
+    files, content, html, accept_notice = reports.write_or_reduce(write_files, document)
     if not quiet:
         is_stdout_taken = STDOUT in paths
         later = collecting.command_after_repair(collection, bundles, case, is_redacted=is_redacted)
         reports.print_summary(
             content, report, redaction, later, is_stdout_taken=is_stdout_taken, verbose=verbose, offers_ticket=True
         )
+        notices.announce_moved_files(files)
         collecting.announce_archive(collection, is_stdout_taken=is_stdout_taken)
         accepting.print_wrapped(accept_notice)
         notices.warn_about_missing_year(case.nodes)

@@ -81,6 +81,7 @@ def compare(
             comparison, page.path, redaction, is_stdout_taken=STDOUT in (output, json, markdown), verbose=verbose
         )
         redaction.announce_map()
+        notices.announce_moved_files(files)
     page.open_if_requested()
     if accepting.report_reached_level(regressions(comparison.rows), fail_on, quiet=quiet):
         raise typer.Exit(outputs.EXIT_FOUND)
@@ -147,7 +148,7 @@ def _write_files(
     if page.path:
         from pveforensics.report.compare.html import compare_html
 
-        files.write(page.path, compare_html(comparison), follow=not page.default)
+        files.write(page.path, compare_html(comparison), is_default=bool(page.default))
     if markdown:
         from pveforensics.report.compare.markdown import compare_markdown
 

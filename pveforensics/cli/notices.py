@@ -9,12 +9,18 @@ from pveforensics.cli import outputs
 
 if TYPE_CHECKING:
     from pveforensics.model import NodeClock, NodeInfo
+    from pveforensics.report.output_files import OutputSet
     from pveforensics.rulepack import RulePack
 
 
 def warn(text: str) -> None:
     """Print a warning, which does not change the exit code."""
     outputs.print_notices([f"pveforensics: warning: {text}"])
+
+
+def announce_moved_files(files: "OutputSet") -> None:
+    """Name the earlier files that made room for the outputs."""
+    outputs.print_notices(f"The earlier {name} was kept as {new_name}." for name, new_name in files.moved_aside.items())
 
 
 def print_warnings_in_one_line() -> None:

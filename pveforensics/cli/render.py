@@ -68,9 +68,10 @@ def render(
     check_postmortem_output(texts.postmortem)
     content = ToldReport(redaction.redactor.redact_document(document) if redaction.redactor else document)
     with redaction.writing() as files:
-        reports.write_reports(files, content, report, texts, follow=output is not None)
+        reports.write_reports(files, content, report, texts, is_default=not output)
     if not quiet:
         reports.print_summary(content, report, redaction, is_stdout_taken=STDOUT in (output, *texts), verbose=verbose)
+        notices.announce_moved_files(files)
         notices.warn_about_pdf_name(report)
     if show:
         reports.open_in_browser(report)

@@ -123,8 +123,8 @@ def choose_page(output: str | None, given: str, command: str, *, show: bool, is_
     return OptionalPage(name, name, opens=True)
 
 
-def write_reports(files: OutputSet, content: "ToldReport", report: str, texts: TextPaths, *, follow: bool) -> bytes:
-    """Write the HTML report and the text outputs, and return the HTML. See `OutputSet.open` for `follow`."""
+def write_reports(files: OutputSet, content: "ToldReport", report: str, texts: TextPaths, *, is_default: bool) -> bytes:
+    """Write the HTML report and the text outputs, and return the HTML. See `OutputSet.open` for `is_default`."""
     from pveforensics.report.brief.html import brief_html
     from pveforensics.report.downtime_table import downtime_csv
     from pveforensics.report.html import report_html
@@ -133,7 +133,7 @@ def write_reports(files: OutputSet, content: "ToldReport", report: str, texts: T
     from pveforensics.report.postmortem import postmortem_markdown
 
     html = encode_text(report_html(content))
-    files.write(report, html, follow=follow)
+    files.write(report, html, is_default=is_default)
     writers = (
         (texts.markdown, markdown_summary),
         (texts.jira, jira_summary),

@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Annotated
 
 import typer
 
-from pveforensics.cli import arguments, outputs, reports
+from pveforensics.cli import arguments, notices, outputs, reports
 from pveforensics.cli.redaction import Redact, Redaction, RedactMap, is_redaction_requested
 from pveforensics.report.output_files import STDOUT, OutputSet, check_outputs
 
@@ -80,6 +80,8 @@ def whatif(
         _print_summary(document, page.path, redaction, verbose=verbose)
     elif not quiet:
         redaction.announce_map()
+    if not quiet:
+        notices.announce_moved_files(files)
     page.open_if_requested()
     if verbose:
         outputs.print_skipped(document.not_read, (), document.notes)
@@ -118,7 +120,7 @@ def _write_files(
     if page.path:
         from pveforensics.report.whatif.html import whatif_html
 
-        files.write(page.path, whatif_html(document), follow=not page.default)
+        files.write(page.path, whatif_html(document), is_default=bool(page.default))
     if markdown:
         from pveforensics.report.whatif.markdown import whatif_markdown
 

@@ -84,9 +84,9 @@ class ReportContent:
 
     def __init__(self, document: AnyDocument) -> None:
         stored = describe_unnamed_nodes(complete_outages(complete_document(parse_document(document))))
-        self._statements = find_statements(stored)
-        self.stated_causes = self._statements[CAUSE]
-        self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self._statements[FIX])
+        self.statements = find_statements(stored)
+        self.stated_causes = self.statements[CAUSE]
+        self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self.statements[FIX])
         news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
         self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
         """The summary as people read it. Known problems have only the lines of `known_problems`."""
@@ -220,7 +220,7 @@ class ReportContent:
 
     def quote_statements(self, incident: str) -> dict[str, str]:
         """Return what the administrator stated about an incident, as quotations by their kind."""
-        return {kind: quote_note(stated[incident]) for kind, stated in self._statements.items() if incident in stated}
+        return {kind: quote_note(stated[incident]) for kind, stated in self.statements.items() if incident in stated}
 
     def describe_statement(self, incident: str, kind: str) -> str:
         """Return the administrator's cause or fix of an incident with its label, or an empty string."""

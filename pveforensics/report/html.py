@@ -10,6 +10,8 @@ from pveforensics.report.page_parts import render_page
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport, tell_report
 
+_TICKET_OPTIONS = ("guest", "at", "since", "until", "baseline")
+
 
 def report_html(document: AnyDocument | ToldReport) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
@@ -22,6 +24,7 @@ def report_html(document: AnyDocument | ToldReport) -> str:
         report.clock,
         title=plain_prose(page.reading.title.text, page.reading.clock, page.reading.near),
         markdown=markdown_summary(report),
+        origins=_origins(report),
         report=report,
         page=page,
         lookup=lookup,
@@ -42,3 +45,18 @@ def report_html(document: AnyDocument | ToldReport) -> str:
             *(("outage_lookup.js",) if lookup else ()),
         ),
     )
+
+
+def _origins(report: ToldReport) -> list[object]:
+    """Return the input of a report, and each thing that somebody typed for it.
+
+    The input is the files that were read. The checksum of a directory would change once the report is written into it.
+    """
+    document, options = report.doc, report.doc.generator.options
+    statements = (each for by_incident in report.statements.values() for each in by_incident.values())
+    return [
+        sorted(source.sha256 for source in document.sources),
+        *((name, options[name]) for name in _TICKET_OPTIONS if options.get(name)),
+        *((ticket.subject, ticket.start, ticket.end) for ticket in document.reported),
+        *((typed.kind, typed.at, typed.text) for typed in (*document.annotations, *statements)),
+    ]

@@ -5,9 +5,11 @@
         outputs.write("case.json", document)
 
 All outputs of the block are first written under temporary names. They take their places when the block ends without
-an exception, and otherwise nothing remains of them. No output replaces a post-mortem that somebody has edited.
+an exception, and otherwise nothing remains of them. No output replaces a post-mortem that somebody has edited, or a page
+that was saved from the editor. Under a default name, a page first moves aside any file that it does not supersede.
 """
 
+import itertools
 import os
 import shutil
 import sys
@@ -21,6 +23,7 @@ from pveforensics.bundle.names import is_archive_name
 from pveforensics.common.disk import create_private, hidden_name, naming_failures
 from pveforensics.common.interrupts import cleaning_up, holding_stops, note_published
 from pveforensics.errors import UsageError
+from pveforensics.report.page_seal import is_saved_by_editor, supersedes
 from pveforensics.sources.saved_text import postmortems
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
@@ -44,6 +47,7 @@ class StagedOutput(NamedTuple):
     file: BinaryIO
     temporary: Path | None = None
     target: Path | None = None
+    is_default: bool = False
 
 
 Inspection = Callable[[Sequence[StagedOutput]], None]
@@ -51,42 +55,46 @@ Inspection = Callable[[Sequence[StagedOutput]], None]
 
 
 class OutputSet:
-    """The outputs of one run, which are published together. `write_outputs` makes it."""
+    """The outputs of one run, which are published together. `write_outputs` makes it.
+
+    Afterward, `moved_aside` maps each default name to the new name of the file that had it.
+    """
 
     def __init__(self, inputs: Sequence[str]) -> None:
+        self.moved_aside: dict[str, str] = {}
         self._inputs = _resolve_inputs(inputs)
         self._staged: list[StagedOutput] = []
         self._temporaries: list[Path] = []
 
-    def write(self, path: str, data: str | bytes | Iterable[bytes | memoryview], *, follow: bool = True) -> None:
-        """Add an output with this content. See `open` for `follow`."""
+    def write(self, path: str, data: str | bytes | Iterable[bytes | memoryview], *, is_default: bool = False) -> None:
+        """Add an output with this content. See `open` for `is_default`."""
         if isinstance(data, str):
             data = encode_text(data)
-        with self.open(path, follow=follow) as file:
+        with self.open(path, is_default=is_default) as file:
             for piece in [data] if isinstance(data, bytes) else data:
                 file.write(piece)
 
     @contextmanager
-    def open(self, path: str, *, follow: bool = True) -> Iterator[BinaryIO]:
+    def open(self, path: str, *, is_default: bool = False) -> Iterator[BinaryIO]:
         """Add an output and provide its file. Raises UsageError if it must not or cannot be written.
 
-        `follow` is False for a default name. A symbolic link with that name is replaced, and its target is kept.
+        `is_default` marks a name that the user did not type. A symbolic link with that name is replaced, not followed.
         """
         with naming_failures(path):
-            output = self._stage(path, follow=follow)
+            output = self._stage(path, is_default=is_default)
             self._staged.append(output)
             yield output.file
             output.file.flush()
 
-    def _stage(self, path: str, *, follow: bool) -> StagedOutput:
+    def _stage(self, path: str, *, is_default: bool) -> StagedOutput:
         """Open the place where an output waits: a buffer for a stream, or a hidden file next to the target."""
-        if _is_pipe_or_device(path, follow=follow):
+        if _is_pipe_or_device(path, is_default=is_default):
             return StagedOutput(path, cast("BinaryIO", tempfile.SpooledTemporaryFile(_HELD_IN_MEMORY)))
-        target = _check_file(path, self._inputs, follow=follow)
+        target = _check_file(path, self._inputs, is_default=is_default)
         temporary = hidden_name(target)
         # The name is noted before the file exists, so that no interruption can come between the two and leave it behind.
         self._temporaries.append(temporary)
-        return StagedOutput(path, create_private(temporary), temporary, target)
+        return StagedOutput(path, create_private(temporary), temporary, target, is_default)
 
     def rewind(self) -> list[StagedOutput]:
         """Return the outputs that were written so far, each ready to be read from its beginning."""
@@ -103,10 +111,13 @@ class OutputSet:
                 os.fsync(output.file.fileno())
         for output in files:
             with naming_failures(output.path):
-                # Somebody may have saved an edit while the analysis ran.
-                _protect_edits(output.path, output.target, is_for_postmortem=_is_postmortem(output))
+                if not output.is_default:  # Somebody may have saved an edit while the analysis ran.
+                    _protect_edits(output.path, output.target, is_for_postmortem=_is_postmortem(output))
                 output.file.close()
         with holding_stops():
+            for output in files:
+                if output.is_default and (name := _move_aside(output)):
+                    self.moved_aside[output.path] = name
             for output in files:
                 _rename(output)
         for output in self._staged:
@@ -156,13 +167,13 @@ def check_outputs(paths: Sequence[str | None], inputs: Sequence[str], default: s
             "Only one output can be written to standard output ('-'). Specify file names for the other outputs."
         )
     taken = _resolve_inputs(inputs)
-    wanted = [(default, False), *((path, True) for path in paths)]
-    for path, follow in wanted:
+    wanted = [(default, True), *((path, False) for path in paths)]
+    for path, is_default in wanted:
         if not path:
             continue
         with naming_failures(path):
-            if not _is_pipe_or_device(path, follow=follow):
-                taken[_check_file(path, taken, follow=follow)] = path
+            if not _is_pipe_or_device(path, is_default=is_default):
+                taken[_check_file(path, taken, is_default=is_default)] = path
 
 
 def check_postmortem_output(path: str | None) -> None:
@@ -177,17 +188,17 @@ def _resolve_inputs(inputs: Sequence[str]) -> dict[Path, str]:
     return {Path(os.path.realpath(path)): path for path in inputs if path != "-"}
 
 
-def _is_pipe_or_device(path: str, *, follow: bool) -> bool:
+def _is_pipe_or_device(path: str, *, is_default: bool) -> bool:
     """Return whether a path is a pipe or device. It is never replaced, because root would destroy /dev/null."""
     if path == STDOUT:
         return True
     named = Path(path)
-    return follow and named.exists() and not named.is_file() and not named.is_dir()
+    return not is_default and named.exists() and not named.is_file() and not named.is_dir()
 
 
-def _check_file(path: str, taken: dict[Path, str], *, follow: bool) -> Path:
+def _check_file(path: str, taken: dict[Path, str], *, is_default: bool) -> Path:
     """Return the file that an output replaces, or raise UsageError. `taken` maps the paths in use to their names."""
-    target = Path(os.path.realpath(path)) if follow else Path(os.path.realpath(Path(path).parent), Path(path).name)
+    target = Path(os.path.realpath(Path(path).parent), Path(path).name) if is_default else Path(os.path.realpath(path))
     if target.is_dir() and not target.is_symlink():
         raise UsageError(f"Cannot write {path} because it is a directory. Specify a file name.")
     if not target.parent.is_dir():
@@ -196,14 +207,16 @@ def _check_file(path: str, taken: dict[Path, str], *, follow: bool) -> Path:
         raise UsageError(f"Cannot write {path} because you have no write permission for {target.parent}.")
     if target in taken:
         raise UsageError(f"Writing {path} would overwrite {taken[target]}. Choose a different file name.")
-    if target.is_file() and not target.is_symlink() and _is_evidence(target, taken):
+    if is_default:
+        return target  # Whatever has this name is moved aside.
+    if target.is_file() and _is_evidence(target, taken):
         raise UsageError(f"Writing {path} would overwrite evidence. Choose a different file name.")
     _protect_edits(path, target, is_for_postmortem=False)
     return target
 
 
 def _protect_edits(path: str, target: Path | None, *, is_for_postmortem: bool) -> None:
-    """Raise UsageError if the target is an edited post-mortem.
+    """Raise UsageError if the target is an edited post-mortem, or a page that was saved from the editor.
 
     A post-mortem can be rewritten beyond recognition, so a new one replaces no text that pveforensics did not write.
     """
@@ -216,6 +229,8 @@ def _protect_edits(path: str, target: Path | None, *, is_for_postmortem: bool) -
     advice = "Choose a different file name, or move that file away."
     if is_edited:
         raise UsageError(f"Writing {path} would overwrite a post-mortem that has been edited. {advice}")
+    if is_saved_by_editor(head):
+        raise UsageError(f"Writing {path} would overwrite a page that was saved from the editor. {advice}")
     if is_for_postmortem and head.strip() and not is_own_output(head):
         raise UsageError(f"Writing {path} would overwrite a file that may be an edited post-mortem. {advice}")
 
@@ -239,6 +254,20 @@ def _is_evidence(target: Path, inputs: Iterable[Path]) -> bool:
 
     is_in_input = any(target.is_relative_to(each) for each in inputs)
     return is_in_input or is_archive_name(target.name) or may_be_evidence(head, str(target))
+
+
+def _move_aside(output: StagedOutput) -> str | None:
+    """Give the file under a default name the next free number, unless the output supersedes it. Return its new name."""
+    target = output.target
+    if not output.temporary or not target or not target.is_file() or target.is_symlink():
+        return None
+    with suppress(OSError):  # A file that cannot be read is kept.
+        earlier = target.read_bytes()
+        if not earlier or supersedes(output.temporary.read_bytes(), earlier):
+            return None
+    names = (target.with_stem(f"{target.stem}-{number}") for number in itertools.count(1))
+    with naming_failures(output.path):
+        return target.rename(next(name for name in names if not os.path.lexists(name))).name
 
 
 def _rename(output: StagedOutput) -> None:

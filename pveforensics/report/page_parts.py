@@ -5,6 +5,7 @@ from __future__ import annotations
 import base64
 import functools
 import hashlib
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
 from markupsafe import Markup, escape
@@ -15,6 +16,7 @@ from pveforensics.report import details, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.overview import MOST_DATES, when_words
+from pveforensics.report.page_seal import seal_page
 from pveforensics.report.prose import Piece, split_prose
 from pveforensics.report.response import RESULTS
 from pveforensics.report.safe_text import show_hidden_characters
@@ -34,6 +36,7 @@ def render_page(
     *,
     title: str,
     markdown: str,
+    origins: Sequence[object] = (),
     extra_style: tuple[str, ...] = (),
     extra_script: tuple[str, ...] = (),
     **values: object,
@@ -42,12 +45,13 @@ def render_page(
 
     A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
     `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies.
+    `origins` are what the page was made from, for its seal. Without them, that text identifies the page.
     """
     style = "".join(map(inline_asset, ("report.css", *extra_style)))
     script = "".join(map(inline_asset, (*extra_script, "report.js")))
     sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
     page = template_environment().get_template(template)
-    return page.render(
+    html = page.render(
         values,
         title=title,
         prose=functools.cache(functools.partial(prose_html, clock)),
@@ -56,6 +60,7 @@ def render_page(
         script=Markup(script),  # noqa: S704 - our own file
         policy=f"default-src 'none'; {sources}; base-uri 'none'; form-action 'none'",
     )
+    return seal_page(html, origins or [markdown])
 
 
 @functools.lru_cache(maxsize=1024)  # The guests of a failed node have the same times in their rows.

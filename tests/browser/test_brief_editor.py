@@ -12,6 +12,7 @@ from support.shared_cases import recording_case
 from pveforensics.case.document import add_annotations, make_document
 from pveforensics.model.case import FIX, Annotation
 from pveforensics.report.brief.html import brief_html
+from pveforensics.report.page_seal import is_saved_by_editor
 
 pytestmark = pytest.mark.browser
 
@@ -74,6 +75,7 @@ def test_the_saved_file_has_the_edits_and_nothing_that_was_removed(editor, tmp_p
     source = save(editor, tmp_path / "saved.html")
     assert not editor.evaluate(IS_UNSAVED)
     assert re.findall(r"<script|<img|<button|contenteditable|hidden=", source) == []
+    assert is_saved_by_editor(source.encode())
     saved = editor.context.new_page()
     messages = []
     saved.on("console", lambda message: messages.append(message.text))

@@ -9,7 +9,7 @@ from pveforensics.sources.saved_text.postmortems import is_own_postmortem
 
 _BEGINNINGS = LazyPattern(
     r"PAR1|#!/bin/sh\n# pveforensics collect"
-    r'|[^\0]{0,600}(?:"schema": ?"pveforensics\.|<meta name="generator" content="pveforensics|"time","basis","error_s","node","kind","program","message")'
+    r'|[^\0]{0,600}(?:"schema": ?"pveforensics\.|<meta name="generator" content="pveforensics|"time","basis","error_s","node","kind","program",)'
     r'|"guest","name","effect","planned",'
     r'|\{"message":".*"timestamp_desc":"Time logged"'
     r"|(?:(?:\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z\w{0,3}|\?) {1,2}\S+  [a-z][a-z0-9_]+  \S.*\n){2}"

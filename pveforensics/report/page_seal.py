@@ -1,0 +1,34 @@
+"""The seal of an HTML page, which shows what the page was made from and whether it has been edited since."""
+
+import hashlib
+import re
+from collections.abc import Iterable
+
+_SEAL = re.compile(rb'<meta name="pveforensics-seal" content="(?P<checksum>\w+)(?P<origins>[\w ]*)">\n')
+_SAVED_BY_EDITOR = re.compile(rb'<meta name="generator" content="pveforensics">.*?<title xmlns=', re.DOTALL)
+"""The editor writes with XMLSerializer, which declares the namespace. No template does."""
+
+
+def seal_page(page: str, origins: Iterable[object]) -> str:
+    """Return a page with its checksum, and with one for each of its `origins`, such as its input or a typed note."""
+    checksums = sorted({_checksum(ascii(origin).encode()) for origin in origins})
+    content = " ".join([_checksum(page.encode("utf-8", "backslashreplace")), *checksums])
+    return page.replace("<title>", f'<meta name="pveforensics-seal" content="{content}">\n<title>', 1)
+
+
+def supersedes(page: bytes, earlier: bytes) -> bool:
+    """Return whether a page has all origins of an earlier one that nobody has edited, so that nothing is lost."""
+    seal, earlier_seal = _SEAL.search(page), _SEAL.search(earlier)
+    if seal is None or earlier_seal is None:
+        return False
+    is_unedited = _checksum(earlier.replace(earlier_seal[0], b"", 1)) == earlier_seal["checksum"].decode()
+    return is_unedited and set(earlier_seal["origins"].split()) <= set(seal["origins"].split())
+
+
+def is_saved_by_editor(head: bytes) -> bool:
+    """Return whether a file with this beginning is a page that somebody saved from the editor of a report."""
+    return _SAVED_BY_EDITOR.search(head.partition(b"<style>")[0]) is not None
+
+
+def _checksum(data: bytes) -> str:
+    return hashlib.sha256(data).hexdigest()[:16]
