@@ -282,7 +282,7 @@ states:
     kept_apart: {fields: guest other rule, shown_by: ha_rules}
     failback: {fields: guest to by id, shown_by: ha_resources}
     doubled: {fields: guest vmid other by kept surplus rejoined forced basis wait, seen_by: any}
-    unresponsive: {fields: guest sporadic backing_up count closed_by}
+    unresponsive: {fields: guest sporadic backing_up count ended_by closed_by}
     stuck: {fields: guest waiting missing closed_by ha mode node lacks_quorum watchdog, seen_by: any}
     unreplicated: {fields: guest basis may_be_shared, shown_by: pvesm_status}
     placement: {fields: guest vmid name home nodes unfit suitable row about verdict never_copied moved_there missing why disk storage first lower, shown_by: ha_resources}

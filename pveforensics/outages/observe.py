@@ -25,6 +25,7 @@ from pveforensics.outages.observers.memory import observe_killed_processes
 from pveforensics.outages.observers.output import observe_output
 from pveforensics.outages.observers.pauses import observe_pauses
 from pveforensics.outages.observers.recorder import observe_recorder
+from pveforensics.outages.observers.resumes import observe_resumes
 from pveforensics.outages.observers.samples import observe_samples
 from pveforensics.outages.observers.start_page import observe_start_page
 from pveforensics.outages.observers.storages import observe_storages, observe_unmounted_shares
@@ -50,6 +51,7 @@ OBSERVERS = (
     observe_samples,
     observe_uplinks,
     observe_pauses,
+    observe_resumes,
     observe_logins,
     observe_start_page,
     observe_clients,

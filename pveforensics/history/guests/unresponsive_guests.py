@@ -7,13 +7,15 @@ from itertools import pairwise
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.episodes import Episode, NodeEpisodes
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Interval
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
 WINDOW_US = 15 * MINUTE
 """Timeouts of one guest that are at most this far apart belong to one episode."""
@@ -27,6 +29,9 @@ QUIET_US = 5 * MINUTE
 LEAST_TIMEOUTS = 4
 """Fewer timeouts on one node within the window are normal while a VM starts or stops."""
 
+_FORCING_TASKS = ("qmstop", "qmreset")
+_SLOW_POWER_TASKS = ("qmstart", "qmshutdown", "qmreboot")
+_ENDING_TASKS = (*_FORCING_TASKS, "qmshutdown", "qmreboot")
 _QEMU_THREADS = ("kvm", "CPU ", "iou-wrk")
 _KERNEL_REPORTS = ("hung_task", "soft_lockup", "kernel_trace_process")
 _MOST_LINES = 10_000
@@ -40,9 +45,10 @@ _Timeout = tuple[Instant, Event]
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield a `guest:<sid>@<n>` unresponsive interval for each period in which QMP commands to a VM timed out.
 
-    A period counts only if the node logged enough timeouts during it, for any of its VMs, or if a failed task or a
-    blocked QEMU process confirms fewer. `sporadic` is `yes` if the timeouts paused in between. `backing_up` names the
-    guest if it was being backed up at its first timeout.
+    A period counts only if the node logged enough timeouts during it, for any of its VMs, or if a failed task, a
+    blocked QEMU process or the kill or reset of the VM confirms fewer. `ended_by` is then `stop` or `reset`.
+    `sporadic` is `yes` if the timeouts paused in between. `backing_up` names the guest if it was being backed up at its
+    first timeout.
     """
     events = view.dated_events(node, "guest.qmp_timeout", "guest.qmp_error")
     timeouts = [(at, event) for at, event in events if is_qmp_timeout(event)]
@@ -51,7 +57,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     least = _least_timeouts(view, node)
 
     def is_grave(episode: Episode) -> bool:
-        if _is_repeated(episode, node_times, least):
+        if "ended_by" in episode.fields or _is_repeated(episode, node_times, least):
             return True
         return _is_confirmed_by_task(episode, commands) or _is_repeated_during_stall(view, node, episode)
 
@@ -61,6 +67,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
         last_pause_us = 0
         starts = _starts_of_vm(view, node, vmid)
         for at, event in own:
+            _end_by_force(episodes, commands, at.us)
             _end_with_process(episodes, starts, at)
             episodes.close_if_over((f"guest:{guest}@{node}", "unresponsive"), at)
             previous_timeout_at = next((episode.last for episode in episodes.going_on.values()), None)
@@ -73,6 +80,7 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
             if any(later - earlier > QUIET_US for earlier, later in pairwise(times)):
                 fields["sporadic"] = "yes"
             last_pause_us = times[-1] - times[-2]
+        _end_by_force(episodes, commands, FOREVER_US)
         for episode in episodes.going_on.values():
             # A silence that is no longer than the pause before it does not show that the timeouts have stopped.
             episode.quiet_us = max(QUIET_US, last_pause_us + _ROUND_US)
@@ -101,14 +109,59 @@ def _error_of(timeout: Event) -> tuple[str, ...]:
 
 def _is_confirmed_by_task(episode: Episode, commands: Sequence[_Timeout]) -> bool:
     """Return whether a VM ignored several commands, one of which failed a task. One timeout fewer is then enough."""
-    if episode.start is None or episode.last is None:
-        return False
-    first = bisect_left(commands, episode.start.us, key=lambda command: command[0].us)
-    last = bisect_right(commands, episode.last.us, key=lambda command: command[0].us)
-    own = [event for _, event in commands[first:last] if f"vm:{event.fields['vmid']}" == episode.fields["guest"]]
+    own = [event for _, event in _commands_of(episode, commands)]
     # Only the error of a task has copies.
     has_task_failed = episode.count > sum(event.count for event in own)
     return has_task_failed and len(own) >= LEAST_TIMEOUTS - 1
+
+
+def _commands_of(episode: Episode, commands: Sequence[_Timeout]) -> list[_Timeout]:
+    if episode.start is None or episode.last is None:
+        return []
+    first = bisect_left(commands, episode.start.us, key=lambda command: command[0].us)
+    last = bisect_right(commands, episode.last.us, key=lambda command: command[0].us)
+    return [
+        (at, event) for at, event in commands[first:last] if f"vm:{event.fields['vmid']}" == episode.fields["guest"]
+    ]
+
+
+def _end_by_force(episodes: NodeEpisodes, commands: Sequence[_Timeout], next_timeout_us: int) -> None:
+    """End the open episode of a VM with the kill or reset that followed its last timeout, and so shows that it hung."""
+    for key, episode in list(episodes.going_on.items()):
+        task = _find_forced_end(episodes.view, episode, next_timeout_us)
+        if task is None or task.end is None:
+            continue
+        unexplained = _outside_power_changes(episodes.view, task, _commands_of(episode, commands))
+        if sum(event.count for _, event in unexplained) > 1 and unexplained[0][0] < task.at:
+            is_reset = task.type == "qmreset"
+            episode.fields["ended_by"] = "reset" if is_reset else "stop"
+            episode.start = episode.start and episode.start.meant_as(Meaning.DETECTED)
+            episode.evidence[4:] = task.evidence[:1]
+            episodes.end(key, task.end, ClosedBy.BACK if is_reset else ClosedBy.STOPPED)
+
+
+def _find_forced_end(view: TimelineIndex, episode: Episode, next_timeout_us: int) -> GuestRequest | None:
+    """Return the stop or reset that was completed soon after the last timeout. A shutdown counts if it had to kill."""
+    if episode.last is None:
+        return None
+    last_us = episode.last.us
+    tasks = requests_between(
+        view, episode.fields["guest"], last_us - QUIET_US, min(last_us + QUIET_US, next_timeout_us)
+    )
+    for task in tasks:
+        if task.type not in _ENDING_TASKS or not task.has_succeeded or task.end is None or task.end.us < last_us:
+            continue
+        refusals = view.events_between(task.node, task.at.us, task.end.us, "guest.stop_failed")
+        is_forced = task.type in _FORCING_TASKS or any(pid_of_line(line.text) == task.worker for _, line in refusals)
+        return task if is_forced and task.end.us <= next_timeout_us else None
+    return None
+
+
+def _outside_power_changes(view: TimelineIndex, end: GuestRequest, timeouts: Sequence[_Timeout]) -> list[_Timeout]:
+    """Return the timeouts without those of a VM that was starting or shutting down, which are normal."""
+    tasks = requests_between(view, end.guest, timeouts[0][0].us - WINDOW_US, end.at.us) if timeouts else ()
+    changes = [task for task in tasks if task.type in _SLOW_POWER_TASKS]
+    return [(at, event) for at, event in timeouts if not any(task.was_running_at(at) for task in changes)]
 
 
 def _starts_of_vm(view: TimelineIndex, node: str, vmid: str) -> SortedTimes:

@@ -19,14 +19,17 @@ _MOST_MONITOR_COMMANDS = 5
 """More of them in that time come from a tool that polls the monitor."""
 
 
+def storages_of_resumed(view: TimelineIndex, resume: GuestRequest) -> set[str]:
+    """Return the storages with the disks of a resumed VM. The repair may have moved a disk away before the resume."""
+    times = (resume.at.plus(-REPAIR_S), resume.at)
+    return {disk.storage for at in times for disk in setup_of(view).disks(resume.guest, at).value or ()}
+
+
 def exhausted_storages(
     view: TimelineIndex, resume: GuestRequest, since: Instant | None, until: Instant
 ) -> Iterator[tuple[str, Exhaustion]]:
     """Yield the storages of a resumed VM that had no free space in a period."""
-    # The repair may have moved the disk away before the resume.
-    times = (resume.at.plus(-REPAIR_S), resume.at)
-    disks = (disk for at in times for disk in setup_of(view).disks(resume.guest, at).value or ())
-    for storage in sorted({disk.storage for disk in disks}):
+    for storage in sorted(storages_of_resumed(view, resume)):
         subject = MetricSubject("storage", storage, resume.node)
         if full := find_exhaustion(view.timeline.metric_store, subject, since, until):
             yield storage, full

@@ -25,12 +25,15 @@ merge: {within: 5m, on: same, edges: both}
 find:
   - {as: silent, state: guest.unresponsive, on: same}
   - as: known
-    absence:
-      any:
-        - {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.start + 5m]}
-        # A reset or a shutdown that fails is a result of the hang, and does not explain it.
-        - {state: task.failed, where: {how: {not: backup}, type: {not: [qmreset, qmshutdown]}, guest: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.start + 1m]}
+    absence: {state: node.ended, where: {manner: [clean, unclean, unknown]}, on: same, between: [silent.start - 1m, silent.start + 5m]}
     coverage: best_effort
+  - as: own_fault
+    any:
+      # A VM that had to be killed or reset was hung, whichever task failed first.
+      - {state: guest.unresponsive, where: {guest: "{silent.fields.guest}", ended_by: {not: ""}}, on: same, between: [silent.start, silent.start]}
+      # A reset or a shutdown that fails is a result of the hang, and does not explain it.
+      - absence: {state: task.failed, where: {how: {not: backup}, type: {not: [qmreset, qmshutdown]}, guest: "{silent.fields.guest}"}, on: same, between: [silent.start - 10m, silent.start + 1m]}
+        coverage: best_effort
   - as: backup_server
     all:
       - {state: storage.offline, where: {kind: pbs}, on: same, between: [silent.start, silent.start + 2m]}
