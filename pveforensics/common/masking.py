@@ -162,6 +162,18 @@ def _mask_spoken(found: re.Match[str]) -> str:
     return found[0] if _PROSE.fullmatch(found["value"].rstrip(".,:")) else _mask_value(found)
 
 
+def _mask_urls(found: re.Match[str]) -> str:
+    """Mask the path and the query of each URL in the match."""
+    return _URL_PATH.sub(_mask_path, found[0])
+
+
+def _mask_path(url: re.Match[str]) -> str:
+    # A path can be as plain as the name of a node, so it counts as a secret in other texts only after its host.
+    if MASK not in url["path"]:
+        _hide(url[0])
+    return url["host"] + MASK
+
+
 _CHANGES: Mapping[str, Callable[[re.Match[str]], str]] = {
     "all": lambda found: _hide(found[0]),
     "rest": _mask_rest,
@@ -169,6 +181,7 @@ _CHANGES: Mapping[str, Callable[[re.Match[str]], str]] = {
     "value": _mask_value,
     "named": _mask_named,
     "spoken": _mask_spoken,
+    "urls": _mask_urls,
 }
 
 
@@ -205,6 +218,8 @@ _NEEDED = tuple(frozenset().union(*(form.needed for form in _SECRETS)))
 _DIRECTORY_OF_SUDO = " PWD=/"
 """Every line of sudo has this, which looks like the name of a password but is never masked."""
 _NAME = LazyPattern(_with_parts("(?i){name}"))
+_URL_PATH = LazyPattern(_with_parts("{url_path}"))
+_FAILED_NOTIFICATION = LazyPattern(_with_parts("{failed_notification}"))
 
 
 def forms_for_grep() -> list[str]:
@@ -230,6 +245,7 @@ def forms_for_grep() -> list[str]:
     return [
         expression.replace("(?P<value>", rf"{exceptions.get(masked, plain)}\K(?P<value>")
         for expression, masked in _FORMS
+        if masked != "urls"
     ]
 
 
@@ -249,6 +265,11 @@ def mask_secrets(text: str) -> str:
     for found in _COLLECTORS.get():
         found.update(secrets)
     return masked
+
+
+def mask_notification_urls(line: str) -> str:
+    """Return a line without the paths of its URLs if it is about a failed notification. Only the whole line shows that."""
+    return _FAILED_NOTIFICATION.sub(_mask_urls, line) if "://" in line else line
 
 
 def secrets_in_line(line: str) -> frozenset[str]:

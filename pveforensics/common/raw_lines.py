@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pveforensics.common.command_lines import is_composed_command, shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.marks import MASK, WITHHELD
-from pveforensics.common.masking import mask_lines, mask_secrets
+from pveforensics.common.masking import mask_lines, mask_notification_urls, mask_secrets
 from pveforensics.common.setting_values import holds_user_text, shown_value
 from pveforensics.common.typed_input import omit_typed_input
 from pveforensics.resources import read_table
@@ -113,7 +113,11 @@ def shown_fields(fields: Mapping[str, str], line: str) -> Mapping[str, str]:
     # A user name is typed text only after a failed login. The owner of a task and the caller of sudo have logged in.
     is_caller_of_sudo = " ; COMMAND=" in line and f" {fields.get('user')} : " in line
     typed = "" if "starttime" in fields or is_caller_of_sudo else "user"
-    texts = {name: shown_part(value, line) for name, value in fields.items() if " " in value or name == typed}
+    texts = {
+        name: shown_part(value, line)
+        for name, value in fields.items()
+        if " " in value or "://" in value or name == typed
+    }
     return {**fields, **texts} if texts else fields
 
 
@@ -134,7 +138,7 @@ def withhold_from_message(program: str, message: str) -> str:
 
 @functools.lru_cache(maxsize=2**6)  # The parts of one line are asked for in a row.
 def _without_user_text(line: str) -> str:
-    return _withhold_from_line(omit_typed_input(line))
+    return _withhold_from_line(omit_typed_input(mask_notification_urls(line)))
 
 
 @functools.lru_cache(maxsize=2**8)  # Neighboring lines are the context of each other.

@@ -66,6 +66,13 @@ CUSTOM = [
     "systemd[1]: Failed to start Nightly export for {}.",
     "pve-ha-lrm[56]: hookscript error for 105 on pre-start: command '/var/lib/vz/snippets/{}.sh 105 pre-start' failed: exit code 1",
 ]
+NOTIFICATIONS = [
+    "pvescheduler[65]: ERROR: could not notify via target `a`: could not notify via endpoint(s): a: https://push.example/{}: Dns Failed",
+    "perl[66]: could not notify via target `b`: https://pager.example:8443/v1/{}/enqueue: status code 403",
+    "vzdump[67]: ERROR: could not notify via target `c`: http://192.0.2.80?to={}",
+    "pve-ha-crm[68]: could not notify: https://a.example/{0}: status code 404 (redirected from https://b.example/{0})",
+    "pvedaemon[69]: Could not test target: https://push.example/{}: Connection Failed: Connect error",
+]
 LOST = "corosync[15]:   [QUORUM] This node is within the non-primary component and will NOT provide any services."
 TEXTS = ("-o", "r.html", "--markdown", "r.md", "--jira", "r.jira", "--postmortem", "p.md", "--downtime", "d.csv")
 TEXTS += ("--brief", "b.html")
@@ -124,6 +131,18 @@ def test_no_argument_of_an_unknown_program_and_no_free_text_option_reaches_an_ou
     for shown in (report, lines):
         assert f"{program} [withheld] failed: Connection refused" in shown
         assert "update VM 105: -description [withheld] -vcpus 2" in shown
+
+
+@pytest.mark.parametrize("options", [(), ("--redact",)])
+def test_no_path_of_a_failed_notification_reaches_an_output(options, tmp_path):
+    planted = plant(tmp_path, [*NOTIFICATIONS, NOTIFICATIONS[0]], seed=1)
+    job = f"INFO: starting new backup job: vzdump 105\nERROR: could not notify via target `d`: https://d.example/{planted[-1]}\n"
+    task = "var/log/pve/tasks/6/UPID:alpha:00001301:00006001:69B4C3B6:vzdump:105:root@pam:"
+    write_tree({task: f"{job}TASK OK\n".encode()}, tmp_path / "bundle")
+    for command in (ANALYZE, ("timeline", "--all", "../bundle")):
+        shown = outputs_of(tmp_path / command[0], *command, *options)
+        assert leaks(planted, shown) == []
+        assert "/********: Dns Failed" in shown
 
 
 def test_a_report_of_an_older_release_is_rendered_without_them(tmp_path):
