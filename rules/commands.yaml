@@ -9,7 +9,7 @@ programs: >-
   postqueue printf proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qemu-img qm qmrestore readlink rm scp sed showmount smartctl sort
   sqlite3 ss ssh sshd stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test thin_check timedatectl timeout touch tr
-  chown curl install iptables iptables-save ssh-keygen usermod
+  chown curl install iptables iptables-save mktemp set ssh-keygen umask usermod
   chage faillock ifquery passwd pveum true umount uname uniq update-initramfs uptime vgcfgbackup vgs vzdump wc xargs zfs zpool
 
 # These commands need a `caution` that explains the risk. In a user's pack, only the `strict` entries are errors.

@@ -11,11 +11,12 @@ _WITH_PROGRAM = Remedy(
     command="pveforensics analyze --local",
     node=ANY_NODE,
 )
-# This is the period that `collect` takes. Unlike the default format, this one has the year and the time zone.
+_PRINT_JOURNAL = "journalctl --since=-14d -o short-iso-precise --no-pager"
+"""This is the period that `collect` takes. Unlike the default format, this one has the year and the time zone."""
 _WITHOUT_PROGRAM = Remedy(
     "Alternatively, save the journal of each node, and analyze those files together with this bundle",
     "look",
-    command='journalctl --since=-14d -o short-iso-precise --no-pager > "journal-$(hostname).log"',
+    command=f'(umask 077; set -C; {_PRINT_JOURNAL} > "journal-$(hostname).log")',
     node="each node",
 )
 _REMEDIES = (_WITH_PROGRAM, _WITHOUT_PROGRAM)
@@ -23,7 +24,7 @@ _REMEDIES = (_WITH_PROGRAM, _WITHOUT_PROGRAM)
 
 def is_log_collection(command: str) -> bool:
     """Return whether a command is that of a step which collects the missing system logs."""
-    return any(command == remedy.command for remedy in _REMEDIES)
+    return command == _WITH_PROGRAM.command or f"{_PRINT_JOURNAL} > " in command
 
 
 def add_log_collection(steps: Sequence[AdvisedStep], *, has_failure: bool) -> tuple[AdvisedStep, ...]:

@@ -8,7 +8,7 @@ from pveforensics.advice.gate import DATA_AT_RISK
 from pveforensics.model import AdvisedStep, AtEnd, Course, Finding, GuestState, Purpose
 
 _IMPAIRED = frozenset({"off", "unprotected"})
-_COLLECTS_LOGS = "pveforensics collect"
+_COLLECTS_LOGS = "pveforensics analyze --ssh"
 
 IsCurrent = Callable[[AdvisedStep, Finding], bool]
 """Returns whether the problem for which a finding asks for a step may persist, and matters enough to act on it now."""

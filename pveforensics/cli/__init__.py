@@ -35,9 +35,9 @@ EXIT_USAGE, EXIT_NOTHING = 2, 3
 
 _EPILOG = """\b
 Examples:
-  pveforensics demo
-  pveforensics analyze bundle.tgz --open
   pveforensics analyze --ssh root@pve1 --open
+  pveforensics analyze bundle.tgz --open
+  pveforensics demo
 """
 
 app = typer.Typer(

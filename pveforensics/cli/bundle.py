@@ -77,16 +77,17 @@ def collect(
 ) -> None:
     """Print a shell script that collects a node or a whole cluster.
 
-    Run the script as root on Proxmox VE 6 to 9. It runs only queries and needs no additional packages.
+    To collect and analyze in one step, run `pveforensics analyze --ssh root@NODE` instead.
+    Without ssh access, copy the script to a node with Proxmox VE 6 to 9, and run it as root.
+    It runs only queries and needs no additional packages.
     Secrets in configuration files are masked or omitted. Logs are copied unchanged.
     With --cluster, the script collects all nodes over the cluster's own ssh, even without quorum.
     Run `sh collect.sh --help` for its other options.
-    To collect and analyze in one step, run `pveforensics analyze --ssh root@NODE`.
 
     \b
     Examples:
-      pveforensics collect | ssh root@NODE sh -s -- --cluster -o - > cluster.tgz
-      pveforensics collect | ssh root@NODE sh -s -- -o - > NODE.tgz
+      pveforensics collect -o collect.sh
+      sh collect.sh --cluster    # On the node.
     """  # noqa: D301 - the backspace character keeps typer from wrapping the example
     from pveforensics.collector.script import collect_script
 

@@ -57,13 +57,7 @@ def missing_evidence(
 
 
 def collect_command(node: str) -> str:
-    """Return the command that collects all evidence from a node."""
-    name = _ssh_host(node)
-    return f"pveforensics collect | ssh root@{name} sh -s -- -o - > {name}.tgz"
-
-
-def collect_cluster_command(node: str) -> str:
-    """Return the command that collects and analyzes every node of a cluster, by way of one of them."""
+    """Return the command that collects and analyzes a node, and the other nodes of its cluster."""
     return f"pveforensics analyze --ssh root@{_ssh_host(node)}"
 
 

@@ -8,7 +8,6 @@ from pveforensics.inventory.wanted import (
     ALL_OF_A_NODE,
     ANY_NODE,
     WantedEvidence,
-    collect_cluster_command,
     collect_command,
 )
 from pveforensics.model import REMARK, NotRead, SourceInfo, WallClock, join_names
@@ -302,12 +301,12 @@ def _one_step(inventory: Inventory, present: Sequence[str]) -> list[str]:
     nodes = {each.node for each in inventory.asked if each.node}
     hosts = [node.name for node in inventory.nodes if node.files and node.has_stated_name]
     if len(nodes) > 1 and len(inventory.cluster.members) > 1:
-        command = collect_cluster_command(hosts[0] if hosts else ANY_NODE)
-        return [_bold("To collect all of this from the whole cluster and analyze it, run:"), *_command(command)]
+        command = collect_command(hosts[0] if hosts else ANY_NODE)
+        return [_bold("To collect all of this from the whole cluster and analyze it, run:"), _command(command)]
     if all(each.id == ALL_OF_A_NODE.id for each in inventory.asked):
         return []
     command = collect_command(hosts[0] if hosts and len(present) == 1 else ANY_NODE)
-    return [_bold("To collect all of this from a node in one read-only step, run:"), *_command(command)]
+    return [_bold("To collect all of this from a node in one read-only step, run:"), _command(command)]
 
 
 def _request(item: WantedEvidence, missing: Sequence[WantedEvidence], present: Sequence[str]) -> list[str]:
@@ -320,20 +319,13 @@ def _request(item: WantedEvidence, missing: Sequence[WantedEvidence], present: S
     reason = f" {item.why}" if item.decisive else ""
     lines = _wrapped(f"{where}{item.question} Collect {item.what}.{reason}")
     for command in dict.fromkeys(each.command for each in same_items):
-        lines += _command(command)
+        lines.append(_command(command))
     return lines
 
 
-def _command(command: str) -> list[str]:
-    """Return a command on one line if it fits. Otherwise, split it so that it can still be pasted into a shell."""
-    lines = [f"      {command}"]
-    if len(lines[0]) > WIDTH:
-        first, _, rest = command.partition(" | ")
-        lines = [f"      {first} |", f"        {rest}"]
-    if len(lines[-1]) > WIDTH:
-        start, _, end = lines.pop().rpartition(" > ")
-        lines += [f"{start} \\", f"        > {end}"]
-    return lines
+def _command(command: str) -> str:
+    """Return the line of a command. It is never wrapped, so that it can be pasted into a shell."""
+    return f"      {command}"
 
 
 def name_log(kind: str) -> str:

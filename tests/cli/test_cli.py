@@ -397,7 +397,7 @@ def test_inventory_prints_what_is_there_and_writes_only_its_document(tmp_path, s
     assert done.returncode == 0, done.stderr
     assert [file.name for file in tmp_path.iterdir()] == ["held.json"]
     assert "no files in the bundle" in done.stdout
-    assert "pveforensics collect | ssh root@" in done.stdout
+    assert "pveforensics analyze --ssh root@" in done.stdout
     assert "\x1b" not in done.stdout
     assert max(map(len, done.stdout.splitlines())) <= 80
     document = json.loads((tmp_path / "held.json").read_text())

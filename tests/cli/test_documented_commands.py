@@ -30,6 +30,7 @@ FILE_OF_LANGUAGE = {"yaml": "accepted.yaml", "csv": "tickets.csv"}
 # These commands need another machine or never end, so only their options are checked. `demo` has tests of its own.
 NOT_RUN = {"--ssh", "--local", "--scheduler", "serve", "demo"}
 OPTION_FILE_OR_QUOTE = re.compile(r"[-.']")
+SAVES_EVIDENCE = re.compile(r"(?: > (?:\$\(mktemp )?|\btar .*-c\w*f )\S+\.(?:tgz|gz|log)\b")
 PLACEHOLDER = re.compile(r"[A-Z]{2,}(\.\.\.)?|.*/ID/.*")
 
 
@@ -143,6 +144,15 @@ def test_commands_are_found_in_blocks_tables_and_sentences(tmp_path):
         "| x |\n|---|\n| `pveforensics analyze a.tgz` |\n"
     )
     assert commands_of(page) == [["demo"], ["collect"], ["explain", "a b"], ["analyze", "a.tgz"]]
+
+
+def test_no_printed_command_saves_evidence_for_all_to_read_or_over_an_earlier_file():
+    sources = [ROOT / "docs/pveforensics.1", *PAGES, *ROOT.glob("rules/**/*.yaml"), *ROOT.glob("reports/**/*.j2")]
+    sources += [path for suffix in ("py", "toml", "sh") for path in ROOT.glob(f"pveforensics/**/*.{suffix}")]
+    lines = [line for source in sources for line in source.read_text(encoding="utf-8").splitlines()]
+    saving = [line for line in lines if SAVES_EVIDENCE.search(line)]
+    assert len(saving) > 5
+    assert [line for line in saving if "(umask 077; set -C; " not in line and "> $(mktemp " not in line] == []
 
 
 def test_a_command_that_is_not_run_still_needs_known_options():

@@ -40,8 +40,8 @@ the script uses /run or /dev/shm.
 Exit code: 0 on success, 1 if no archive was written, 2 for a usage error,
 4 if the archive lacks a node, and 130 if the script was interrupted.
 
-To collect a cluster from another machine, run:
-  pveforensics collect | ssh root@NODE sh -s -- --cluster -o - > cluster.tgz
+To collect and analyze a cluster from another machine, run:
+  pveforensics analyze --ssh root@NODE
 END
 }
 

@@ -15,7 +15,7 @@ find:
 diagnose:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 avoid: []
 fix: []

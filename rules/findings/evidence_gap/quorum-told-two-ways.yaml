@@ -26,7 +26,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   Quorum is determined by votes. If the log, command output and corosync.conf disagree, a node may have used another

@@ -28,7 +28,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   After watchdog-mux stops updating the watchdog, the reset cannot be averted. The preceding minute of the log usually

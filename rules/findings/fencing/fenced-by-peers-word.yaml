@@ -76,7 +76,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   `fencing: acknowledged` means that the HA manager acquired the lock of the node, which expires two minutes after its

@@ -36,7 +36,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   An active LRM that has lost its lock stops updating the watchdog, which expires 60 seconds after the last update.

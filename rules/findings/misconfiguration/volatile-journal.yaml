@@ -15,7 +15,7 @@ find:
 diagnose:
   - text: "Save the journal of {node} before the next reboot, because it is stored only in memory"
     on: "{node}"
-    command: "journalctl -o short-iso-precise | gzip > /root/journal.txt.gz"
+    command: "journalctl -o short-iso-precise | gzip > $(mktemp /root/journal-XXXXXX.txt.gz)"
 avoid:
   - text: "Do not reboot {node} before its journal is saved"
 fix: []

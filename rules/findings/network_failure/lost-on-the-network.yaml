@@ -106,7 +106,7 @@ fix:
     aim: diagnose
     where: {presence: unseen}
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{trouble.node} sh -s -- -o - > {trouble.node}.tgz"
+    command: "pveforensics analyze --ssh root@{trouble.node}"
     reaches: "{trouble.node}"
 why: |
   Corosync needs a reliable, low-latency network. If a node is unreachable for longer than the token timeout, the other

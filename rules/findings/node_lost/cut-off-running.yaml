@@ -50,7 +50,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   A network failure, a reset and a power loss look the same to the other nodes. An uptime that spans the outage rules

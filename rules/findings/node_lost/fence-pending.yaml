@@ -34,7 +34,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   The HA manager can recover the guests of a node only after it acquires the node's lock. That lock expires two minutes

@@ -45,7 +45,7 @@ fix:
   - text: "Collect the logs of {node} once it is running again, and analyze again"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   The HA manager acknowledges fencing when the node's lock expires, two minutes after its last renewal. A node that

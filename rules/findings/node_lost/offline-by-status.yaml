@@ -29,7 +29,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   A node appears offline if it is powered off, isolated or not running corosync. Its guests may still be running in the

@@ -81,7 +81,7 @@ fix:
   - text: "Collect the logs of {node} and analyze them together with these"
     aim: diagnose
     on: "your own machine"
-    command: "pveforensics collect | ssh root@{node} sh -s -- -o - > {node}.tgz"
+    command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
   The uptime of a node shows that it rebooted, but not why. Its own journal or its BMC event log can show whether it

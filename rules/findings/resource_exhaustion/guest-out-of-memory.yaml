@@ -37,7 +37,7 @@ diagnose:
   - text: "To determine the effect, add the journal of {guests} to the analysis"
     where: {guest: {contains: "ct:"}, has_log: ""}
     on: "the node of {guests}"
-    command: "pct exec {vmid} -- journalctl -o short-iso-precise -n 100000 --no-pager > ct{vmid}.log"
+    command: "(umask 077; set -C; pct exec {vmid} -- journalctl -o short-iso-precise -n 100000 --no-pager > ct{vmid}.log)"
     expect: "a file for `analyze --guest-log {vmid}=ct{vmid}.log`."
 avoid: []
 fix:

@@ -41,12 +41,12 @@ diagnose:
   - text: "To determine the cause, add the journal of {guests} to the analysis"
     where: {kind: ct, open: cause, has_log: ""}
     on: "the node of {guests}"
-    command: "pct exec {vmid} -- journalctl -o short-iso-precise[[ --since {ticket.fields.day_before}]] --no-pager > ct{vmid}.log"
+    command: "(umask 077; set -C; pct exec {vmid} -- journalctl -o short-iso-precise[[ --since {ticket.fields.day_before}]] --no-pager > ct{vmid}.log)"
     expect: "a file for `analyze --guest-log {vmid}=ct{vmid}.log`."
   - text: "To determine the cause, add the journal of {guests} to the analysis"
     where: {kind: vm, open: cause, has_log: ""}
     on: "the node of {guests}"
-    command: "qm guest exec {vmid} -- journalctl -o short-iso-precise[[ --since {ticket.fields.day_before}]] --no-pager > vm{vmid}.log"
+    command: "(umask 077; set -C; qm guest exec {vmid} -- journalctl -o short-iso-precise[[ --since {ticket.fields.day_before}]] --no-pager > vm{vmid}.log)"
     expect: "a file for `analyze --guest-log {vmid}=vm{vmid}.log`. Without the guest agent, save the journal inside the VM."
   - text: "To determine the cause, read the logs of the applications inside {guests}"
     where: {open: cause, has_log: "yes"}

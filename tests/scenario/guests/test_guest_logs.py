@@ -227,7 +227,7 @@ def test_a_file_that_is_no_log_is_a_named_gap(bundle, private_log):
 def test_a_ticket_asks_for_the_log_until_it_is_there(bundle, private_log):
     def asks(**options):
         report = pveforensics.analyze(bundle, outage="201", at=stamp(3000), ended=stamp(3600), **options)
-        return any((step.remedy.command or "").endswith("> ct201.log") for step in report.steps)
+        return any((step.remedy.command or "").endswith("> ct201.log)") for step in report.steps)
 
     assert (asks(), asks(guest_logs={201: private_log})) == (True, False)
 

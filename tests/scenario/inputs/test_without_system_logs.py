@@ -94,7 +94,7 @@ def test_a_healthy_state_leads_with_the_collection_of_logs(name):
     assert rows_of_document(document).is_unjudged
     assert CANNOT_JUDGE.text in f"{case.summary.headline} {case.at_end.brief}"
     first_steps = [(step.remedy.command.split()[0], step.purpose, step.immediate) for step in case.steps[:2]]
-    assert first_steps == [("pveforensics", Purpose.NOW, True), ("journalctl", Purpose.NOW, True)]
+    assert first_steps == [("pveforensics", Purpose.NOW, True), ("(umask", Purpose.NOW, True)]
     assert find_false_statements(case) == []
 
 

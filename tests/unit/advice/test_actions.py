@@ -65,7 +65,7 @@ def test_the_purpose_of_a_step_follows_from_the_state_at_the_end():
 
 
 def test_collecting_logs_serves_the_diagnosis_and_prevents_nothing():
-    collect = Remedy("collect", command="pveforensics collect | ssh root@alpha sh")
+    collect = Remedy("collect", command="pveforensics analyze --ssh root@alpha")
     over = finding("a", collect, course=Course.OUTAGE, ending=Ending.RECOVERY)
     assert purposes(order(over, status=Status.RECOVERED)) == {"collect": "diagnose"}
 

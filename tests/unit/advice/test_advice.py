@@ -201,5 +201,5 @@ def test_the_steps_request_the_logs_of_all_missing_nodes():
         "alpha/etc/corosync/corosync.conf": f"totem {{\n  cluster_name: demo\n}}\nnodelist {{\n{nodes}}}\n",
         "alpha/var/log/syslog": "Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)\n",
     }
-    requests = [step.remedy.command for step in case(files).steps if "pveforensics collect" in step.remedy.command]
-    assert sorted(command.rpartition(" ")[2] for command in requests) == ["beta.tgz", "gamma.tgz"]
+    requests = [step.remedy.command for step in case(files).steps if "analyze --ssh" in step.remedy.command]
+    assert sorted(command.rpartition(" ")[2] for command in requests) == ["root@beta", "root@gamma"]

@@ -90,7 +90,7 @@ def test_nodes_that_are_there_half_there_and_missing(take):
     assert ("system-log", "beta") in asked(found)
     assert ("system-log", "alpha") not in asked(found)
     everything = next(each for each in found.asked if each.node == "gamma")
-    assert everything.command == "pveforensics collect | ssh root@gamma sh -s -- -o - > gamma.tgz"
+    assert everything.command == "pveforensics analyze --ssh root@gamma"
     text = inventory_text(found)
     assert "logs from 1 of 3 nodes" in text
     assert re.search(r"gamma +no files in the bundle", text)
@@ -237,7 +237,7 @@ def test_the_text_fits_80_columns_and_colour_is_only_colour(take):
     )
     text = inventory_text(found)
     assert max(map(len, text.splitlines())) <= 80
-    assert f"      pveforensics collect |\n        ssh root@{'long' * 5} sh -s -- -o - > {'long' * 5}.tgz" in text
+    assert f"      pveforensics analyze --ssh root@{'long' * 5}\n" in text
     assert re.sub(r"\x1b\[\d*m", "", inventory_text(found, colour=True)) == text != inventory_text(found, colour=True)
 
 
@@ -361,4 +361,4 @@ def test_a_pvereport_is_one_file_and_its_contents_have_plain_names(take):
 def test_a_name_from_a_directory_is_not_used_as_an_ssh_host(take):
     found = take({"larch/etc/timezone": "Europe/Oslo\n", "larch/etc/pve/storage.cfg": "dir: local\n\tpath /srv\n"})
     assert [node.name for node in found.nodes] == ["larch"]
-    assert "ssh root@NODE " in as_one_paragraph(found)
+    assert as_one_paragraph(found).rstrip().endswith("--ssh root@NODE")
