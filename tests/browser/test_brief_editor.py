@@ -1,5 +1,6 @@
 """The brief in the browser: edited in the full report, saved, copied and printed."""
 
+import html
 import re
 
 import pytest
@@ -44,6 +45,10 @@ def remove(item):
     text = item.locator(".words, samp").first.inner_text()
     item.get_by_role("button", name="Remove").press("Enter")
     return text
+
+
+def text_of(source):
+    return " ".join(html.unescape(re.sub("<[^>]+>", "", source)).split())
 
 
 def check_access(page):
@@ -193,3 +198,56 @@ def test_another_outage_has_its_own_brief_and_edits_outlast_a_look_at_the_report
     assert page.locator("#overview").is_visible()
     page.keyboard.press("Enter")
     assert page.get_by_label("Note").input_value() == "Kept"
+
+
+def test_a_printed_brief_has_its_own_title_and_the_report_gets_its_title_back(open_report):
+    page = open_report(several_outages(), appendix=True)
+    report_title = page.title()
+    page.locator(".outages").get_by_role("link", name="beta was reset by its watchdog").click()
+    page.locator(".incident:has(:target)").get_by_role("button", name="Brief", exact=True).click()
+    headline = page.locator(".editor h1 .words")
+    assert page.title() == " ".join(headline.inner_text().split()) != report_title
+    headline.fill("A node restarted.")
+    for printed in pdf_text(page.pdf(display_header_footer=True, margin={"top": "2cm", "bottom": "2cm"})):
+        assert "Anoderestarted.(edited)" in printed
+        assert re.sub(r"\s", "", report_title)[:30] not in printed
+    page.get_by_role("button", name="Back to the report").click()
+    assert page.title() == report_title
+
+
+def test_a_removed_sentence_stays_removed_when_an_answer_is_taken_back(editor, tmp_path):
+    question = editor.locator(".editor .search").first
+    sentence = " ".join(remove(question).split())
+    for answer in ("x", ""):
+        editor.get_by_label("What caused it?").fill(answer)
+    assert sentence not in text_of(save(editor, tmp_path / "removed.html"))
+    question.get_by_role("button", name="Restore").click()
+    assert sentence in text_of(save(editor, tmp_path / "restored.html"))
+
+
+def test_a_removed_fix_stays_removed_when_a_step_is_used_as_the_fix_twice(open_report, tmp_path):
+    page = open_report(make_document(failed_start().analyze()))
+    page.get_by_role("button", name="Brief", exact=True).first.click()
+    remove(page.locator(".editor .found-fix"))
+    page.get_by_role("button", name="Use as fix").last.dblclick()
+    assert page.get_by_label("What fixed it?").input_value() == ""
+    assert "found-fix" not in save(page, tmp_path / "saved.html")
+
+
+@pytest.mark.parametrize("is_removed", [True, False], ids=["removed", "corrected"])
+def test_a_step_that_was_used_as_the_fix_leaves_no_copy(editor, is_removed, tmp_path):
+    step, answer = editor.locator(".editor .steps li").last, editor.get_by_label("What fixed it?")
+    words = step.locator(".words").last
+    text = " ".join(words.inner_text().split())
+    answer.fill("Bypassed it.")
+    step.get_by_role("button", name="Use as fix").click()
+    assert text in answer.input_value()
+    if is_removed:
+        remove(step)
+    else:
+        words.press("Control+a")
+        editor.keyboard.type("Power returned.")
+    assert answer.input_value() == "Bypassed it."
+    saved = text_of(save(editor, tmp_path / "saved.html"))
+    assert text not in saved
+    assert ("Power returned." in saved) != is_removed

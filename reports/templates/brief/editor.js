@@ -8,21 +8,45 @@
     Object.assign(document.createElement(tag), { className, textContent });
   const oneLine = text => text.replace(/\s+/g, " ").trim();
   const markup = element => new XMLSerializer().serializeToString(element);
-  const originals = new WeakMap(), drafts = new Map();
+  const originals = new WeakMap(), drafts = new Map(), reportTitle = document.title;
+  // The items that the administrator removed. Unlike those that an answer replaces, only Restore brings them back.
+  const discarded = new WeakSet();
   let current = null;
 
   const isEdited = words => oneLine(words.textContent) !== oneLine(originals.get(words).textContent);
   const restoreWords = words => words.replaceChildren(...originals.get(words).cloneNode(true).childNodes);
   const fieldOf = (editor, name) => editor.querySelector(`[name="${name}"]`);
-  const stepText = button => oneLine(all(button.closest(".item"), ".words").pop().textContent);
-  const isFix = (editor, button) => fieldOf(editor, "fix").value.includes(stepText(button));
+  const titleOf = page => oneLine(page.querySelector("h1").textContent);
+  const stepWords = step => all(step, ".words").pop();
+  const stepText = step => oneLine(stepWords(step).textContent);
+  const isFix = (editor, step) => Boolean(stepText(step)) && fieldOf(editor, "fix").value.includes(stepText(step));
+
+  const setFix = (editor, parts) => {
+    fieldOf(editor, "fix").value = parts.map(part => part.trim()).filter(Boolean).join(" ");
+  };
+
+  // The answer holds a copy of a step, which must not outlast the removal or the correction of that step.
+  const withdrawFix = (editor, item) => {
+    if (!item.matches(".steps li") || !isFix(editor, item)) return;
+    setFix(editor, fieldOf(editor, "fix").value.split(stepText(item)));
+  };
+
+  const setRemoved = (editor, item, isRemoved) => {
+    item.classList.toggle("removed", isRemoved);
+    if (!isRemoved) {
+      discarded.delete(item);
+      return;
+    }
+    discarded.add(item);
+    withdrawFix(editor, item);
+  };
 
   // What the administrator states takes the place of what the analysis found, until the field is emptied again.
   const replaceFindings = (editor, sheet) => {
     for (const [name, selector] of [["cause", ".search"], ["fix", ".found-fix"]]) {
       const isStated = Boolean(fieldOf(editor, name).value.trim());
       if (isStated === Boolean(sheet.querySelector(`[data-field=${name}]`).textContent)) continue;
-      for (const item of all(sheet, selector)) item.classList.toggle("removed", isStated);
+      for (const item of all(sheet, selector)) item.classList.toggle("removed", isStated || discarded.has(item));
     }
   };
 
@@ -48,7 +72,7 @@
     }
     for (const button of all(sheet, "[data-do=fix]")) {
       button.hidden = Boolean(button.closest(".removed"));
-      button.setAttribute("aria-pressed", isFix(editor, button));
+      button.setAttribute("aria-pressed", isFix(editor, button.closest(".item")));
     }
     for (const slot of all(sheet, "[data-field]")) {
       slot.textContent = fieldOf(editor, slot.dataset.field).value.trim();
@@ -56,6 +80,8 @@
     }
     for (const part of all(sheet, ".part")) part.hidden = !part.querySelector(".item, .typed:not([hidden])");
     for (const chart of all(sheet, ".chart")) chart.hidden = !chart.querySelector(".lane:not([hidden])");
+    // A printout has the title in its page header and metadata, and that of the report can name an account.
+    if (current?.sheet === sheet) document.title = titleOf(finish(current));
   };
 
   // Returns the brief as its reader gets it. Nothing that was removed or replaced is in it.
@@ -79,7 +105,7 @@
 
   const asHtml = page => {
     const title = document.createElement("title");
-    title.textContent = oneLine(page.querySelector("h1").textContent);
+    title.textContent = titleOf(page);
     const [head, middle, end] = frame.split(/<title><\/title>|<main><\/main>/);
     return `${head}${markup(title)}${middle}${markup(page)}${end}\n`;
   };
@@ -105,6 +131,7 @@
       draft.editor.remove();
       document.adoptedStyleSheets = [];
       reportStyle.disabled = report.hidden = false;
+      document.title = reportTitle;
       current = null;
       draft.opener.focus();
     },
@@ -122,15 +149,19 @@
       button.focus();
     },
     print: () => print(),
-    toggle: (draft, button) => button.closest(".item").classList.toggle("removed"),
+    toggle({ editor }, button) {
+      const item = button.closest(".item");
+      setRemoved(editor, item, !item.classList.contains("removed"));
+    },
     // A repair can take several steps, and a click must not discard what was typed. A second click takes it back.
     fix({ editor }, button) {
-      const field = fieldOf(editor, "fix"), step = stepText(button);
-      const parts = isFix(editor, button) ? field.value.split(step) : [field.value, step];
-      field.value = parts.map(part => part.trim()).filter(Boolean).join(" ");
+      const step = button.closest(".item");
+      if (isFix(editor, step)) withdrawFix(editor, step);
+      else setFix(editor, [fieldOf(editor, "fix").value, stepText(step)]);
     },
     undo(draft, button) {
-      const words = all(button.closest(".item"), ".words");
+      const item = button.closest(".item"), words = all(item, ".words");
+      withdrawFix(draft.editor, item);
       words.forEach(restoreWords);
       words[0].focus();
     },
@@ -186,9 +217,18 @@
       if (!item || all(item, ".words").some(words => oneLine(words.textContent)) || !target.matches(".words")) return;
       // An emptied item counts as removed, unless it must be stated.
       all(item, ".words").forEach(restoreWords);
-      item.classList.toggle("removed", !item.classList.contains("always"));
+      setRemoved(editor, item, !item.classList.contains("always"));
       refresh(draft);
     });
+    // The editor replaces a paste with a command, before which there is no `beforeinput`.
+    for (const type of ["beforeinput", "paste"]) {
+      sheet.addEventListener(type, ({ target }) => {
+        const item = target.closest(".item");
+        if (!item || !stepWords(item)?.contains(target)) return;
+        withdrawFix(editor, item);
+        refresh(draft);
+      }, true);
+    }
     editor.addEventListener("click", ({ target }) => {
       if (!target.dataset.do) return;
       editor.querySelector("[role=status]").textContent = "";
@@ -213,6 +253,7 @@
       document.adoptedStyleSheets = [sheet];
       reportStyle.disabled = report.hidden = true;
       document.body.append(current.editor);
+      refresh(current);
       scrollTo(0, 0);
       fieldOf(current.editor, "cause").focus();
     });
