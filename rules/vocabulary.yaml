@@ -232,7 +232,7 @@ states:
     unmanaged: {}
 
   guest:
-    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved on_own_disks unseen_on actor request unrequested id_reused left_out stays_down removed removed_by operation hook_of bulk awaits_quorum, seen_by: any, start_is_bound: true}
+    down: {fields: node_before node_after planned name state closed_by source data_age_s start_basis end_basis lag_s presumed frozen recovered_to moved restore on_own_disks unseen_on actor request unrequested id_reused left_out stays_down removed removed_by operation hook_of bulk awaits_quorum, seen_by: any, start_is_bound: true}
     running: {fields: node basis, seen_by: any}
     outbound_only: {fields: guest how option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
     disconnected: {fields: guest how direction usual remaining option bridge tag address gateway gateway_lost subnet candidate new_value api_type, shown_by: guest_config}
@@ -265,8 +265,8 @@ states:
     frozen_by_backup: {fields: guest why closed_by}
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed operation hook_of bulk}
-    started_again: {fields: guest actor requester managed why closed_by operation hook_of bulk unsaved}
-    missed: {fields: guest managed why actor prepared usual former actual waits_for delay_s closed_by}
+    started_again: {fields: guest actor requester managed why closed_by operation hook_of bulk unsaved restore}
+    missed: {fields: guest managed why actor prepared restore usual former actual waits_for delay_s closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

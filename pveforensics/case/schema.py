@@ -554,6 +554,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     newer_data_left_on: str = ""
     newer_data_possibly_on: str = ""
     data_lost_earlier: bool = False
+    lost_by_restore: bool = False
     restarted_by: str = ""
     pool: str = ""
     tags: list[str] = []

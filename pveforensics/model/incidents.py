@@ -48,6 +48,12 @@ class LastBackup(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
+LOSSY = "lossy"
+"""The restore of a backup that lacks what its guest wrote afterward."""
+LOSSLESS = "lossless"
+"""The restore of a backup that ended as its guest stopped."""
+
+
 class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     """One period in which a guest was down, and why. The periods of a guest never overlap. Findings are given by id."""
 
@@ -94,6 +100,11 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     def awaits_quorum(self) -> bool:
         """Whether its node has booted, and starts no guest until it has quorum."""
         return self.interval.fields.get("awaits_quorum") == "yes"
+
+    @property
+    def restore(self) -> str:
+        """`LOSSY` or `LOSSLESS` if the guest was restored from a backup during this downtime."""
+        return self.interval.fields.get("restore", "")
 
     @property
     def kind_of_stop(self) -> str:
@@ -312,6 +323,8 @@ class ImpactRow(Struct, frozen=True):
     """The node on which that data was left, if nothing proves whether replication has overwritten it."""
     data_lost_earlier: bool = False
     """True if `data_age_s` is a period of lost changes, and not the age of the data with which the guest last started."""
+    lost_by_restore: bool = False
+    """True if the restore of a backup discarded newer changes."""
     restarted_by: str = ""
     """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
     pool: str = ""

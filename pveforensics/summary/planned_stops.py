@@ -13,6 +13,7 @@ from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Evidence, GuestOutage, ImpactRow, KeyFact, Phrase, StoryRow
 from pveforensics.model.actions import AUTOMATIC_ACTORS, JOBS
+from pveforensics.model.incidents import LOSSY
 from pveforensics.model.wording import count_words, guest_label, list_guests
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant
@@ -84,6 +85,10 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
 
 def _describe_purpose(outage: GuestOutage) -> str:
     """Return the clause on why a single guest was stopped, or an empty string for any other downtime."""
+    if outage.restore and outage.kind_of_stop == "stop":
+        return "it was restored from a backup" + (
+            ", which discarded its newer changes" if outage.restore == LOSSY else ""
+        )
     return _name_requester(outage) or _PURPOSES.get(outage.kind_of_stop, "")
 
 

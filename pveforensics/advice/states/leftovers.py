@@ -22,6 +22,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status, join_names
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.incidents import LOSSLESS
 from pveforensics.setup.backup_scopes import scope_of_options
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
 from pveforensics.setup.dependencies.units import listed_service
@@ -183,7 +184,8 @@ def _restored_guests(context: StateContext) -> Iterator[_Override]:
     deletions = (finding for finding in context.case.findings if finding.rule == "guest-deleted-and-restored")
     deleted = {guest for deletion in deletions for guest in deletion.guests}
     for guest, action in _last_actions(context, ResourceKind.GUEST, Verb.RESTORE):
-        if action.has_succeeded and guest not in deleted:
+        is_lossless = any(down.restore == LOSSLESS for down in context.index.downtimes_of(guest).around(action.at))
+        if action.has_succeeded and guest not in deleted and not is_lossless:
             yield _Override("leftover-restored-guest", guest, action.at, context.guest_facts(guest), [guest])
 
 

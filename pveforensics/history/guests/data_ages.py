@@ -13,6 +13,7 @@ from pveforensics.history.guests.lost_nodes import (
     when_node_was_lost,
 )
 from pveforensics.history.guests.moves import Move, MoveKind, moves_of
+from pveforensics.history.guests.restores import judge_restore
 from pveforensics.history.nodes.states import unproven_fence
 from pveforensics.index.logged_runs import finished_transfers, logged_runs
 from pveforensics.index.timeline_index import TimelineIndex
@@ -75,12 +76,14 @@ Recovery = tuple[Interval, RecoveredGuest]
 
 
 def find_data_ages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the index of each guest outage with its guest's `name`, how it `moved`, and `data_age_s` if it lost data."""
+    """Yield the index of each guest outage with its guest's `name`, how it `moved`, its `restore` and its `data_age_s`."""
     for index, down in enumerate(intervals):
         if sid := _guest_of_downtime(down):
             yield index, {"name": name_of_guest(view, sid)}
             if move := moves_of(view, sid).during(down):
                 yield index, {"moved": move.kind.value}
+            if restore := judge_restore(view, down):
+                yield index, {"restore": restore}
     recoveries = [(down, found) for down in intervals if (found := find_recovery(view, down))]
     positions = {id(down): index for index, down in enumerate(intervals)} if recoveries else {}
     for down, recovered in follow_returns(view, recoveries):

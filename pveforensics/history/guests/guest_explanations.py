@@ -15,14 +15,13 @@ from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_U
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.missed_guests import (
-    find_backup_for_restore,
     find_delayed_start,
     find_missed_boot,
     find_renamed_boot,
     find_stalled_start,
     find_undone_deletion,
-    is_id_reused,
 )
+from pveforensics.history.guests.restores import find_backup_for_restore, is_id_reused, judge_restore
 from pveforensics.history.guests.starts import autostart_awaits_quorum, was_excluded_from_boot
 from pveforensics.history.operations.decide import requester_of_worker
 from pveforensics.history.operations.record import Channel, GuestRequest, TaskOutcome
@@ -34,6 +33,7 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Event, Evidence, Interval
 from pveforensics.model.actions import HA, SYSTEMD
+from pveforensics.model.incidents import LOSSY
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import (
     REMOVING_TASKS,
@@ -394,13 +394,14 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
 
 
 def _describe_restore(view: TimelineIndex, down: Interval) -> dict[str, str]:
-    """Return the fields of a stop for a deletion and a restore. `unsaved` is how long its guest ran during the backup."""
+    """Return the fields of a stop for a restore. `unsaved` is how long its guest ran during the backup that prepared it."""
+    restore = judge_restore(view, down)
     backup = find_backup_for_restore(view, down)
     if backup is None or down.start is None:
-        return {"unsaved": ""}
-    has_run = down.start.us - backup.at.us > SAME_END_US
+        return {"unsaved": "", "restore": restore} | ({"operation": "overwrite", "requester": ""} if restore else {})
+    has_run = restore == LOSSY and down.start.us - backup.at.us > SAME_END_US
     unsaved = duration_words(down.start.seconds_since(backup.at)) if has_run else ""
-    return {"operation": "restore", "requester": "", "unsaved": unsaved}
+    return {"operation": "restore", "requester": "", "unsaved": unsaved, "restore": restore}
 
 
 def _with_signal(view: TimelineIndex, exited: Interval) -> Interval:

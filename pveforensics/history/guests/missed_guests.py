@@ -1,31 +1,29 @@
 """Finds the planned downtimes of guests that turned into outages, although no task failed."""
 
-from itertools import pairwise
-
 from pveforensics.common.medians import median
-from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.restores import (
+    find_backup_for_restore,
+    has_run_after,
+    is_same_guest,
+    judge_restore,
+    list_replacements,
+)
 from pveforensics.history.guests.starts import starts_at_boot
 from pveforensics.history.guests.startup_delays import find_startup_delay
-from pveforensics.history.jobs.good_backups import good_backups_of
 from pveforensics.history.operations.record import GuestRequest
-from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Evidence, GoodBackup, Interval, Snapshot
-from pveforensics.model.outages import PREPARATION_US
-from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS, STARTING_TASKS
+from pveforensics.model import ClosedBy, Event, Evidence, Interval
+from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant, duration_words
 
 _CORRECTION_S = 86_400.0
 """A setting that is changed on the day of a manual start belongs to the repair. A later one is a new decision."""
 _SHORTEST_ABSENCE_S = 60
 """A guest that is restored sooner after its deletion was deleted for that purpose."""
-_NEXT_COMMAND_S = 5
-"""A script has started its next task within this time, because the tool has to load first."""
-_CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")
 _SHORTEST_STALL_S = 60
 _STALL_FACTOR = 10
 """A start with PCI passthrough always takes long, so a stall must also take this many times as long as usual."""
@@ -79,89 +77,20 @@ def find_delayed_start(view: TimelineIndex, down: Interval) -> Interval | None:
 
 
 def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None:
-    """Return a whole downtime if its guest was deleted and then restored, and that lost data.
+    """Return a whole downtime if its guest was deleted and then restored, unless that was prepared and lost nothing.
 
     It is `prepared` if a backup had just been made.
     """
     backup = find_backup_for_restore(view, down)
-    if backup and not _has_run_after(view, down, backup):
+    if backup and not has_run_after(view, down, backup):
         return None
-    for removal, restore in _replacements(view, down):
-        is_undone = _is_same_guest(view, removal, restore)
+    for removal, restore in list_replacements(view, down):
+        is_undone = is_same_guest(view, removal, restore)
         if down.start and is_undone and restore.at.seconds_since(removal.at) >= _SHORTEST_ABSENCE_S:
             lines = (*removal.evidence, *restore.evidence)
             fields = {"actor": removal.requester or "a task", "prepared": "yes" if backup else ""}
-            return _missed_since(down, down.start, lines, why="deleted", **fields)
+            return _missed_since(down, down.start, lines, why="deleted", restore=judge_restore(view, down), **fields)
     return None
-
-
-def find_backup_for_restore(view: TimelineIndex, down: Interval) -> GoodBackup | None:
-    """Return the backup that prepared the deletion and the restore of a guest, if all of that work succeeded."""
-    if down.start is None or down.end is None:
-        return None
-    if any(task.has_failed for task in requests_between(view, down.subject_name, down.start.us, down.end.us)):
-        return None
-    for removal, restore in _replacements(view, down)[:1]:
-        backups = good_backups_of(view, down.subject_name.partition(":")[2]) if restore.type in REPLACING_TASKS else ()
-        for backup in [backup for backup in backups if backup.at < removal.at][-1:]:
-            if (backup.end or backup.at).us >= down.start.us - PREPARATION_US:
-                return backup
-    return None
-
-
-def _has_run_after(view: TimelineIndex, down: Interval, backup: GoodBackup) -> bool:
-    """Return whether a guest was neither stopped for its backup nor asked to stop as soon as that had ended."""
-    request = stop_request_at(view, down.subject_name, down.start) if down.start else None
-    asked = request.at if request else down.start
-    return asked is None or asked.seconds_since(backup.end or backup.at) > _NEXT_COMMAND_S
-
-
-def is_id_reused(view: TimelineIndex, down: Interval) -> bool:
-    """Return whether a downtime only seems to end, because another guest got the ID of one that was deleted."""
-    return any(not _is_same_guest(view, removal, following) for removal, following in _replacements(view, down)[:1])
-
-
-def _replacements(view: TimelineIndex, down: Interval) -> list[tuple[GuestRequest, GuestRequest]]:
-    """Return each deletion during a downtime with the next task under that ID."""
-    if down.start is None or down.end is None:
-        return []
-    tasks = requests_between(view, down.subject_name, down.start.us, down.end.us)
-    pairs = pairwise(task for task in tasks if task.has_succeeded)
-    return [(removal, following) for removal, following in pairs if removal.type in REMOVING_TASKS]
-
-
-def _is_same_guest(view: TimelineIndex, removal: GuestRequest, restore: GuestRequest) -> bool:
-    """Return whether a task brought back the guest that was deleted. Restore tests only use its free ID again."""
-    if restore.type not in REPLACING_TASKS or _is_from_other_guest(view, restore):
-        return False
-    # A copy for a test is absent for longer than it exists.
-    absence_us = restore.at.us - removal.at.us
-    before = requests_between(view, removal.guest, removal.at.us - absence_us, removal.at.us)
-    was_new = any(task.type in _CREATING_TASKS and task.has_succeeded for task in before)
-    return not was_new and not _is_discarded(view, restore, absence_us)
-
-
-def _is_discarded(view: TimelineIndex, restore: GuestRequest, within_us: int) -> bool:
-    """Return whether a restored guest was soon deleted again, other than to try another backup at once."""
-    later = requests_between(view, restore.guest, restore.at.us, restore.at.us + within_us)
-    removal = next((task for task in later if task.type in REMOVING_TASKS and task.has_succeeded), None)
-    if removal is None:
-        return False
-    lifetime_us = removal.at.us - restore.at.us
-    return not requests_between(view, restore.guest, removal.at.us + 1, removal.at.us + lifetime_us)
-
-
-def _is_from_other_guest(view: TimelineIndex, restore: GuestRequest) -> bool:
-    """Return whether the log of a restore names the backup of another ID."""
-    vmid = restore.guest.partition(":")[2]
-    logs = _restore_logs(view, restore.node).around(restore.at, MINUTE)
-    return any(log.fields["restored_from"] != vmid for log in logs if log.fields["tid"] == vmid)
-
-
-@remembered
-def _restore_logs(view: TimelineIndex, node: str) -> SpanIndex[Snapshot]:
-    logs = (log for log in view.snapshots_of(node, "task_log") if "restored_from" in log.fields)
-    return SpanIndex(logs, lambda log: span_of_times(log.at))
 
 
 def find_stalled_start(view: TimelineIndex, down: Interval) -> Interval | None:

@@ -20,7 +20,6 @@ class LaterStop(NamedTuple):
     start: Instant
     outage: GuestOutage
     row: ImpactRow
-    was_restored: bool
     is_move_back: bool
 
 
@@ -32,8 +31,7 @@ def find_later_stops(index: CaseIndex, incident: AssessedIncident) -> list[Later
     for start, outage in _find_planned_stops(index, incident):
         row = row_of_outage(index, outage)
         if (row.duration_s or 0) >= BRIEF_S:
-            was_restored = _was_restored(index, start, outage)
-            stops.append(LaterStop(start, outage, row, was_restored, _is_move_back(index, start, outage)))
+            stops.append(LaterStop(start, outage, row, _is_move_back(index, start, outage)))
     return sorted(stops, key=lambda stop: stop.start.us)
 
 
@@ -68,11 +66,6 @@ def _return_us(row: OutageRow) -> int:
     """Return the end of a row, unless that is only the last sign of a failure that may have lasted until the stop."""
     may_have_lasted = row.end_bound == "earliest" and not row.end_close
     return FOREVER_US if may_have_lasted else row.end_us
-
-
-def _was_restored(index: CaseIndex, start: Instant, outage: GuestOutage) -> bool:
-    actions = index.actions.on_resource(guest_resource(outage.guest), start.us, (outage.down_to or start).us)
-    return any(action.verb is Verb.RESTORE and action.has_succeeded and not action.part for action in actions)
 
 
 def _is_move_back(index: CaseIndex, start: Instant, move: GuestOutage) -> bool:

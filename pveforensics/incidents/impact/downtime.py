@@ -9,6 +9,7 @@ from pveforensics.history.operations.record import Channel
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.model.hedges import hedge, likely_if
+from pveforensics.model.incidents import LOSSY
 from pveforensics.model.wording import list_nodes
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -72,7 +73,8 @@ def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRo
         outage_count=len(outages),
         actor=last.actor,
         stays_down=last.stays_down,
-        restarted_by=_restarted_by(last),
+        lost_by_restore=any(outage.restore == LOSSY for outage in outages),
+        restarted_by=restarted_by(last),
     )
     row = _with_preserved_data(index, row, outages)
     if row.data_age_s and not row.newer_data_on:
@@ -108,7 +110,7 @@ def is_restart(down: Interval, started: Instant) -> bool:
     return down.start is not None and has_dated_stop(down) and started.us - down.start.us <= RESTART_US
 
 
-def _restarted_by(outage: GuestOutage) -> str:
+def restarted_by(outage: GuestOutage) -> str:
     """Return what started the guest again. The start is the last line of a downtime that has ended."""
     channel = automatic_channel_of(*outage.interval.evidence[-1:])
     return channel.value if outage.down_to and channel in (Channel.HA, Channel.NODE) else ""

@@ -209,8 +209,7 @@ def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     """Return a sentence on the guests that were started from an older replica or backup, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
         return _describe_data_age(aged)
-    downtimes = (failure for failure in failures if failure.impact.effect == "down")
-    replaced = {guest for down in downtimes if _does_harm(down, FailureHarm.OVERWRITES_DATA) for guest in down.guests}
+    replaced = {row.guest for row in rows if row.lost_by_restore}
     # The age of a replica can be unknown, but the guest still lacks what it wrote after the last sync.
     replaced.update(back.fields["guest"] for back in matches_of(find_threats_to_data(failures), "back"))
     if lost := [row for row in rows if row.effect == "data_lost" or row.guest in replaced]:

@@ -2,8 +2,7 @@
 
 from pveforensics.history.guests.erased_guests import find_erasing_restore
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.jobs.tasks import task_logs_by_upid
-from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.guests.restores import archive_of
 from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.timebase import FOREVER_US
 
@@ -24,13 +23,8 @@ def find_facts(context: StoryContext) -> StoryFacts:
     erasing = find_erasing_restore(context.view, guest, success.at.us - 1) if success else None
     if success is None or erasing is None:
         return {}
-    first, last = _archive_of(context, erasing), _archive_of(context, success)
+    first, last = archive_of(context.view, erasing), archive_of(context.view, success)
     return {
         "erased": StoryFact(True, erasing.evidence),
         "other_archive": StoryFact(last, success.evidence) if first and first != last else None,
     }
-
-
-def _archive_of(context: StoryContext, restore: GuestRequest) -> str:
-    logs = task_logs_by_upid(context.view, restore.node).get(restore.upid, ())
-    return next(filter(None, (log.fields.get("archive") for log in logs)), "")

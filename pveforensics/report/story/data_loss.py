@@ -22,6 +22,8 @@ def _describe_loss(row: schema.ImpactRow) -> str:
     guest = guest_label(row.guest, row.name)
     if row.newer_data_on:
         return f"{guest} was {extent}."
+    if row.lost_by_restore and not row.data_age_s:
+        return f"{guest} was restored from a backup, and lost its changes since that backup."
     missing = f"{extent} of changes" if row.data_age_s else "its last changes"
     if row.newer_data_left_on:
         return f"{guest} lacks {missing}, which exist only on {row.newer_data_left_on}."

@@ -43,7 +43,7 @@ def _describe_one(stop: LaterStop) -> str:
     opening = f"In a separate interruption {sentence_time(stop.start)}"
     guest = list_guests([outage.guest])
     length = describe_downtime(stop.row)
-    if stop.was_restored:
+    if stop.outage.restore:
         return f"{opening}, {guest} was stopped for {length} and restored from a backup."
     if outage.kind_of_stop == "node_shutdown":
         return f"{opening}, {guest} was stopped for {length} because its node was shut down."
@@ -72,7 +72,7 @@ def _is_automatic(outage: GuestOutage) -> bool:
 
 def _describe_several(stops: Sequence[LaterStop]) -> str:
     guests = {stop.outage.guest for stop in stops}
-    restored = {stop.outage.guest for stop in stops if stop.was_restored}
+    restored = {stop.outage.guest for stop in stops if stop.outage.restore}
     deed = "moved between nodes" if all(_has_moved(stop.outage) for stop in stops) else "stopped deliberately"
     count = count_words(len(stops), "stop")
     statement = f"In separate interruptions starting {sentence_time(stops[0].start)}, {_name_with_verb(guests)} {deed}, with {count} in all"

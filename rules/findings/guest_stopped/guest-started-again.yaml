@@ -8,7 +8,11 @@ phrases:
     hibernation: "{stop.fields.actor} hibernated it"
     rollback: "{stop.fields.actor} rolled it back to a snapshot"
     restore: "{stop.fields.actor} stopped it before its deletion and restore"
+    overwrite: "{stop.fields.actor} stopped it before it was restored from a backup"
     "": "“Start at boot” was not enabled when the node booted"
+  stop.fields.restore:
+    lossy: "The restore discarded its changes since the backup."
+    lossless: "The backup had ended as the guest stopped."
   stop.fields.bulk: {"yes": "with a bulk shutdown"}
 headline:
   subject: "{guests}"
@@ -20,7 +24,7 @@ headline:
   recovered: "was started again"
   because: "{stop.fields.operation}[[ {stop.fields.bulk}]]"
   because_many: "[[{stop.fields.requester} stopped them]][[ {stop.fields.bulk}]]"
-  lead: "[[It had run for {stop.fields.unsaved} since its last backup began, and the restore discarded those changes.]]"
+  lead: "[[It had run for {stop.fields.unsaved} since its last backup began. ]][[{stop.fields.restore}]]"
 check: {name: "Stops that somebody undid", fallback: true}
 course: outage
 criticality: info

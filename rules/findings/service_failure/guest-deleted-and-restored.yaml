@@ -2,6 +2,10 @@ id: guest-deleted-and-restored
 class: service_failure
 title: "{guests} was deleted and restored[[ on {node}]]"
 summary: "{guests} was down[[ on {node}]] from {miss.start} to {miss.end} because {miss.fields.actor} deleted it. It was restored from a backup."
+phrases:
+  miss.fields.restore:
+    "*": "Its changes since the restored backup are lost."
+    lossless: "It was restored from a backup that had ended as it stopped."
 headline:
   subject: "{guests}"
   says: "went down"
@@ -12,13 +16,12 @@ headline:
   recovered: "started again"
   because: "{miss.fields.actor} deleted it"
   because_many: "{miss.fields.actor} deleted them"
-  lead: "It was restored from a backup, so its changes since that backup are lost."
-  consequence: "Its changes since the restored backup are lost."
+  consequence: "{miss.fields.restore}"
 check: {name: "Deletions that were undone", fallback: true}
 course: outage
 impact: {effect: down, text: "Deleted, and restored from a backup", harm: overwrites_data}
 criticality: high
-severity_reason: "a guest was down, and lost its changes since the last backup"
+severity_reason: "a guest was deleted, and came back only from a backup"
 confidence: 0.97
 per: node
 find:
@@ -28,6 +31,7 @@ fix:
   - text: "Check {guests} for missing data from the time since the restored backup"
     aim: protect_data
     urgency: doubtful
+    where: {restore: {not: lossless}}
 prevent:
   - text: "Enable the Protection option of {guests}, which prevents its deletion"
 why: |

@@ -1,0 +1,134 @@
+"""Finds the restores from a backup during a downtime, and whether they have discarded data."""
+
+from itertools import pairwise
+
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex, span_of_times
+from pveforensics.history.guests.backup_processes import mode_of_backup
+from pveforensics.history.guests.guest_changes import SAME_END_US
+from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.jobs.good_backups import good_backups_of
+from pveforensics.history.jobs.tasks import task_logs_by_upid
+from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.operations.stops import stop_request_at
+from pveforensics.index.by_node import remembered
+from pveforensics.index.row_times import row_time
+from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import GoodBackup, Interval, Snapshot
+from pveforensics.model.incidents import LOSSLESS, LOSSY
+from pveforensics.model.outages import PREPARATION_US
+from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
+
+_NEXT_COMMAND_S = 5
+"""A script has started its next task within this time, because the tool has to load first."""
+_CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")
+_TIME_IN_ARCHIVE = LazyPattern(r"-(\d{4})_(\d\d)_(\d\d)-(\d\d)_(\d\d)_(\d\d)\.")
+
+
+def judge_restore(view: TimelineIndex, down: Interval) -> str:
+    """Return whether the last restore in a downtime was `LOSSY` or `LOSSLESS`, or an empty string if there was none."""
+    if down.start is None or "id_reused" in down.fields:
+        return ""
+    during = requests_between(view, down.subject_name, down.start.us, down.end.us if down.end else FOREVER_US)
+    restores = [task for task in during if task.definition.purpose == "restore" and task.has_succeeded]
+    if not restores or _is_from_other_guest(view, restores[-1]):
+        return ""
+    restore = restores[-1]
+    backups = [each for each in good_backups_of(view, down.subject_name.partition(":")[2]) if each.at < restore.at]
+    if not backups or not _has_all_writes(view, down, down.start, backups[-1]):
+        return LOSSY
+    saved = _time_of_archive(view, restore)
+    # After a failure, people save the damaged guest and then restore an older backup.
+    is_restored = saved.us >= backups[-1].at.us - SAME_END_US if saved else down.is_planned
+    return LOSSLESS if is_restored else LOSSY
+
+
+def _has_all_writes(view: TimelineIndex, down: Interval, stopped: Instant, backup: GoodBackup) -> bool:
+    """Return whether a guest was stopped with its backup. That has the data as of its start, unless the guest waited."""
+    if has_run_after(view, down, backup):
+        return False
+    node, guest = down.fields["node_before"], down.subject_name
+    has_waited = guest.startswith("ct:") and mode_of_backup(view, node, guest, backup.end or backup.at) == "stop"
+    return has_waited or stopped.us - backup.at.us <= SAME_END_US
+
+
+def _time_of_archive(view: TimelineIndex, restore: GuestRequest) -> Instant | None:
+    """Return when the backup began that a restore read, if its task log names the file."""
+    found = _TIME_IN_ARCHIVE.search(archive_of(view, restore))
+    return row_time(view, restore.node, "{}-{}-{} {}:{}:{}".format(*found.groups())) if found else None
+
+
+def archive_of(view: TimelineIndex, restore: GuestRequest) -> str:
+    """Return the file that a restore read, or an empty string."""
+    logs = task_logs_by_upid(view, restore.node).get(restore.upid, ())
+    return next(filter(None, (log.fields.get("archive") for log in logs)), "")
+
+
+def find_backup_for_restore(view: TimelineIndex, down: Interval) -> GoodBackup | None:
+    """Return the backup that prepared the deletion and the restore of a guest, if all of that work succeeded."""
+    if down.start is None or down.end is None:
+        return None
+    if any(task.has_failed for task in requests_between(view, down.subject_name, down.start.us, down.end.us)):
+        return None
+    for removal, restore in list_replacements(view, down)[:1]:
+        backups = good_backups_of(view, down.subject_name.partition(":")[2]) if restore.type in REPLACING_TASKS else ()
+        for backup in [backup for backup in backups if backup.at < removal.at][-1:]:
+            if (backup.end or backup.at).us >= down.start.us - PREPARATION_US:
+                return backup
+    return None
+
+
+def has_run_after(view: TimelineIndex, down: Interval, backup: GoodBackup) -> bool:
+    """Return whether a guest was neither stopped for its backup nor asked to stop as soon as that had ended."""
+    request = stop_request_at(view, down.subject_name, down.start) if down.start else None
+    asked = request.at if request else down.start
+    return asked is None or asked.seconds_since(backup.end or backup.at) > _NEXT_COMMAND_S
+
+
+def is_id_reused(view: TimelineIndex, down: Interval) -> bool:
+    """Return whether a downtime only seems to end, because another guest got the ID of one that was deleted."""
+    return any(not is_same_guest(view, removal, following) for removal, following in list_replacements(view, down)[:1])
+
+
+def list_replacements(view: TimelineIndex, down: Interval) -> list[tuple[GuestRequest, GuestRequest]]:
+    """Return each deletion during a downtime with the next task under that ID."""
+    if down.start is None or down.end is None:
+        return []
+    tasks = requests_between(view, down.subject_name, down.start.us, down.end.us)
+    pairs = pairwise(task for task in tasks if task.has_succeeded)
+    return [(removal, following) for removal, following in pairs if removal.type in REMOVING_TASKS]
+
+
+def is_same_guest(view: TimelineIndex, removal: GuestRequest, restore: GuestRequest) -> bool:
+    """Return whether a task brought back the guest that was deleted. Restore tests only use its free ID again."""
+    if restore.type not in REPLACING_TASKS or _is_from_other_guest(view, restore):
+        return False
+    # A copy for a test is absent for longer than it exists.
+    absence_us = restore.at.us - removal.at.us
+    before = requests_between(view, removal.guest, removal.at.us - absence_us, removal.at.us)
+    was_new = any(task.type in _CREATING_TASKS and task.has_succeeded for task in before)
+    return not was_new and not _is_discarded(view, restore, absence_us)
+
+
+def _is_discarded(view: TimelineIndex, restore: GuestRequest, within_us: int) -> bool:
+    """Return whether a restored guest was soon deleted again, other than to try another backup at once."""
+    later = requests_between(view, restore.guest, restore.at.us, restore.at.us + within_us)
+    removal = next((task for task in later if task.type in REMOVING_TASKS and task.has_succeeded), None)
+    if removal is None:
+        return False
+    lifetime_us = removal.at.us - restore.at.us
+    return not requests_between(view, restore.guest, removal.at.us + 1, removal.at.us + lifetime_us)
+
+
+def _is_from_other_guest(view: TimelineIndex, restore: GuestRequest) -> bool:
+    """Return whether the log of a restore names the backup of another ID."""
+    vmid = restore.guest.partition(":")[2]
+    logs = _restore_logs(view, restore.node).around(restore.at, MINUTE)
+    return any(log.fields["restored_from"] != vmid for log in logs if log.fields["tid"] == vmid)
+
+
+@remembered
+def _restore_logs(view: TimelineIndex, node: str) -> SpanIndex[Snapshot]:
+    logs = (log for log in view.snapshots_of(node, "task_log") if "restored_from" in log.fields)
+    return SpanIndex(logs, lambda log: span_of_times(log.at))
