@@ -178,6 +178,17 @@ def sum_impact(effects: Iterable[ImpactRow], rows: Sequence[OutageRow]) -> list[
     return [_with_total(effect, totals[effect.guest]) if effect.guest in totals else effect for effect in effects]
 
 
+def join_adjoining(downtime: ImpactRow, rows: Sequence[OutageRow]) -> ImpactRow:
+    """Return a downtime with the times of its whole period, if its guest hung or was cut off just before or after it."""
+    own = [row for row in rows if row.subject == downtime.guest and not (row.planned or row.is_reported)]
+    totals = sum_by_subject(row for row in join_restarts(own) if row.effect != "failing")
+    for period in (period for total in totals for period in total.periods if len(period) > 1):
+        if any(row.effect == "down" and row.end == downtime.end for row in period):
+            was_running = any(row.effect != "down" for row in period)
+            return _with_total(replace(downtime, lost_network_first=was_running), _sum([period]))
+    return downtime
+
+
 def _with_planned_stop(row: ImpactRow, first: OutageRow | None) -> ImpactRow:
     """Return an effect that begins with the restart after which its guest was cut off, as the first row of that guest does."""
     if first is None or first.stopped_at is None or row.start is None:

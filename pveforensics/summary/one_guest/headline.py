@@ -18,6 +18,7 @@ from pveforensics.incidents.network_restarts import find_network_restart
 from pveforensics.incidents.one_guest.traces import has_failed_start_task
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
+from pveforensics.incidents.totals import join_adjoining
 from pveforensics.incidents.unanswered_commands import find_unanswered_commands
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Phrase
 from pveforensics.model.hedges import hedge, likely_if
@@ -61,15 +62,18 @@ class GuestHeadline:
         self._label = guest_label(state.guest, self._record.name)
 
     def about_downtime(
-        self, main: GuestOutage, row: ImpactRow, outages: Sequence[GuestOutage], incident: AssessedIncident | None
+        self, main: GuestOutage, own: ImpactRow, outages: Sequence[GuestOutage], incident: AssessedIncident | None
     ) -> Sentence:
-        """Return the headline for the downtime `main`, whose impact row is `row`. `incident` caused or prolonged it."""
+        """Return the headline for the downtime `main`, whose impact row is `own`. `incident` caused or prolonged it."""
+        row = join_adjoining(own, incident.rows) if incident else own
         downtime = HeadlinePart(self._downtime(main, row))
-        kept_down = self._why_kept_down(main, incident)
-        is_open_stop = main.planned and row.start is not None and row.duration_s is None and not row.ongoing
-        reason = f" {name_requester(main)}" if is_open_stop and self._is_own_stop(main) else self._reason(main)
-        bare = downtime.followed_by(".")
-        forms = [bare] if kept_down else [downtime.followed_by(f"{reason}."), bare]
+        if incident and row.start_us < own.start_us:
+            # The guest was already out when it went down, so the reason for that stop is not the cause.
+            kept_down, reasons = [], self._causes(incident, incident.view.group)
+        else:
+            kept_down = self._why_kept_down(main, incident)
+            reasons = [] if kept_down else [self._reason_for_stop(main, row)]
+        forms = [downtime.followed_by(f"{reason}.") for reason in (*reasons, "")]
         urgent = _remarks(
             *kept_down,
             self._lasting_obstacle(main),
@@ -88,6 +92,10 @@ class GuestHeadline:
         )
         return fit_headline(forms, [(forms, urgent), (forms[:1], others)]).sentence
 
+    def _reason_for_stop(self, outage: GuestOutage, row: ImpactRow) -> str:
+        is_open_stop = outage.planned and row.start is not None and row.duration_s is None and not row.ongoing
+        return f" {name_requester(outage)}" if is_open_stop and self._is_own_stop(outage) else self._reason(outage)
+
     def _why_kept_down(self, outage: GuestOutage, incident: AssessedIncident | None) -> list[str]:
         """Return the sentences on the failure that kept the guest down after a requested stop, the fullest first."""
         ends = self._index.look_up(outage.ended_by[:1])
@@ -99,13 +107,17 @@ class GuestHeadline:
 
     def _causes(self, incident: AssessedIncident, group: Sequence[Finding]) -> list[str]:
         """Return the words from `because` on, the fullest first. A failure of the guest itself has its own reason."""
-        failure = next((each for each in group if self._node in each.nodes), group[0])
+        failure = min(group, key=lambda each: (self._guest not in each.guests, self._node not in each.nodes))
         reason = incident.cause.reason
         clause = self._clause(failure, self._node)
         general = [f"{Explanation(clause, failure.confidence).conjunction} {clause}"] if clause else []
-        if reason is None or not self._is_subject_of(failure):
+        if reason is None or failure.headline.about != "guests":
             return general
-        return [f"{reason.conjunction} {name_guests(reason.clause)}", *general]
+        # What the same fault did to another guest is no cause.
+        return [
+            f"{reason.conjunction} {name_guests(reason.clause)}",
+            *(general if self._is_subject_of(failure) else ()),
+        ]
 
     def _is_subject_of(self, failure: Finding) -> bool:
         return failure.headline.about == "guests" and self._guest in failure.guests

@@ -1,6 +1,6 @@
 """Selects the incidents that concern one guest, and writes the first screen, the impact and the steps about it."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -19,9 +19,11 @@ from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
 from pveforensics.incidents.one_guest.lookup import find_guest
 from pveforensics.incidents.one_guest.scope import select_incidents, with_state_of_guest
+from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import list_answers
 from pveforensics.incidents.tickets.matching import TicketVerdict
+from pveforensics.incidents.totals import join_adjoining
 from pveforensics.model import (
     AdvisedStep,
     Case,
@@ -77,7 +79,7 @@ def restrict_to_guest(
     if planner is not None:
         case = planner.add_repairs(case, counted, assessed)
     case = describe_incidents(case, counted, incidents, opening, teller)
-    case = _with_impact_on_guest(write_first_screen(case, scope, incidents, opening), index, focus)
+    case = _with_impact_on_guest(write_first_screen(case, scope, incidents, opening), index, focus, table)
     detail = case.at_end.detail
     if 0 < len(case.at_end.nodes) < len(advised.at_end.nodes):
         detail = f"{detail} Nodes that are unrelated to this guest are not listed.".strip()
@@ -132,12 +134,13 @@ def _story_of_guest(case: Case, guest: str) -> tuple[StoryRow, ...]:
     return tuple(row for row in case.story if not row.guests or guest in row.guests or row.finding == cause)
 
 
-def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Case:
+def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory, table: OutageTable) -> Case:
     """Return the case with a row for each outage and each other effect, and with their rating."""
     outages = index.outages_of(focus.guest)
-    rows = [complete_row(index, row_of_outages(index, [outage])) for outage in outages]
     others = select_other_effects(index, outages, case.impact)
-    unplanned = [row for row, outage in zip(rows, outages, strict=True) if not outage.planned]
+    periods = list(_list_periods(index, outages, others, table))
+    rows = [row for _, row in periods]
+    unplanned = [row for outage, row in periods if not outage.planned]
     level, reason = rate_impact(index, case.counted_findings, [*unplanned, *others], case.summary.status)
     if case.summary.status is Status.NO_FAILURE and not unplanned:
         stops = rows_of_planned_stops(index, case.counted_findings)
@@ -151,6 +154,19 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory) -> Ca
         impact=tuple(sorted((*rows, *others), key=order_of_time)),
         guest_story=replace(focus, down=_list_downtimes(outages, others)),
     )
+
+
+def _list_periods(
+    index: CaseIndex, outages: Sequence[GuestOutage], others: Sequence[ImpactRow], table: OutageTable
+) -> Iterator[tuple[GuestOutage, ImpactRow]]:
+    """Yield each outage with its row. Adjoining ones have a single row, unless one of the `others` is their sum."""
+    counted = {(row.start, row.end) for row in others}
+    for outage in outages:
+        own = complete_row(index, row_of_outages(index, [outage]))
+        row = join_adjoining(own, table.rows_of(outage.incident))
+        if row is own or (row.start, row.end) not in counted:
+            yield outage, row
+        counted.add((row.start, row.end))
 
 
 def _is_rated_by_ticket(case: Case) -> bool:
