@@ -164,6 +164,12 @@ def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence
     """Return the table in which planned work owns its rows. Such work is an incident only if it has a rank."""
     work = sorted(filter(attrgetter("is_routine_work"), incidents), key=attrgetter("is_undone_stop"))
     claimed = {(row.guest, row.start): incident.id for incident in work for row in _stops_in(index, incident)}
+    # The incident that says why a guest stayed off has all of its downtime, although a reboot began that.
+    for stop in filter(attrgetter("is_requested_stop"), incidents):
+        last = (
+            down for finding in stop.view.group for guest in finding.guests for down in index.outages_of(guest)[-1:]
+        )
+        claimed |= {(down.guest, down.down_from): stop.id for down in last}
     downtimes = (replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in table.downtimes)
     return tabulate_outages(index, [incident.view for incident in incidents], tuple(downtimes))
 
@@ -177,8 +183,9 @@ def _stops_in(index: CaseIndex, work: AssessedIncident) -> Sequence[ImpactRow]:
 
 
 def _mark_planned(table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
-    """Return the table in which the certain effects of planned work are planned too."""
-    planned = {incident.id for incident in incidents if incident.category is IncidentCategory.PLANNED}
+    """Return the table in which the certain effects of planned work are planned too. A lasting stop has none."""
+    work = (incident for incident in incidents if incident.category is IncidentCategory.PLANNED)
+    planned = {incident.id for incident in work if not incident.is_requested_stop}
     rows = (replace(row, planned=True) if row.incident in planned else row for row in table.rows)
     return OutageTable(table.downtimes, tuple(rows))
 

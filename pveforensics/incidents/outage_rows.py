@@ -444,7 +444,8 @@ def _was_skipped_at_boot(index: CaseIndex, downtime: DowntimeRow) -> bool:
 
 def _condition_of_stop(downtime: DowntimeRow) -> str:
     """Return the condition of a requested stop after which the log shows no start, or else an empty string."""
-    if not downtime.planned or downtime.restart != "not_logged":
+    is_left_by_boot = downtime.unplanned_from is not None and downtime.stays_down == "no_onboot"
+    if not (downtime.planned or is_left_by_boot) or downtime.restart != "not_logged":
         return ""
     return STILL_STOPPED if downtime.stays_down in ("no_onboot", "stopped_on_request") else NOT_RESTARTED
 
@@ -454,7 +455,8 @@ def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None
     if downtime.unplanned_from is None:
         return _stop_for_failed_reboot(index, downtime)
     outages = index.downtimes_of(downtime.guest).around(downtime.unplanned_from)
-    return next((outage.down_from for outage in outages if outage.is_failed_restart), None)
+    # A planned downtime has an unplanned part only if a boot has left its guest off.
+    return next((outage.down_from for outage in outages if outage.is_failed_restart or outage.planned), None)
 
 
 def _stop_for_failed_reboot(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
 from pveforensics.findings.failed_capabilities import has_logged_recovery
-from pveforensics.findings.time_order import start_us
+from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.actions.resources import guest_resource
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
@@ -16,14 +16,17 @@ from pveforensics.incidents.failures import (
     has_held_up_guest,
     is_failed_start,
     is_failure,
+    is_lasting_stop,
+    is_orderly_shutdown,
     is_power_off,
     is_reboot,
 )
-from pveforensics.incidents.impact.downtime import RESTART_US, has_dated_stop
+from pveforensics.incidents.impact.downtime import RESTART_US, has_dated_stop, restarted_by
 from pveforensics.incidents.impact.guest_surroundings import find_obstacles, has_failed_to_start, index_failures
 from pveforensics.model import Course, Finding, GuestOutage
 from pveforensics.model.actions import Verb
 from pveforensics.model.outages import PREPARATION_US, Aspect
+from pveforensics.setup.service_table import AUTOSTART
 from pveforensics.sources.task_types import REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
@@ -113,9 +116,25 @@ class RequestedStops:
             return None
         for failure in self._failed_units.touching(shutdown.end.us, shutdown.end.us + RESTART_US):
             is_of_boot = stop.node_before in failure.nodes and start_us(failure) >= shutdown.end.us
-            if is_of_boot and _was_delayed_by(failure, stop):
+            if is_of_boot and (_was_delayed_by(failure, stop) or self._has_missed_its_boot(failure, stop)):
                 return failure
         return None
+
+    def _has_missed_its_boot(self, unit: Finding, stop: GuestOutage) -> bool:
+        """Return whether a guest that starts at boot lost its turn while a unit was out, however soon that was repaired.
+
+        pve-guests runs only once in a boot, so its failure shows that, unless HA starts the guest. So does another shutdown.
+        """
+        node = stop.node_before
+        if stop.down_to is None or "left_out" in stop.interval.fields or stop.node_after not in ("", node):
+            return False
+        first_us, last_us = start_us(unit), min(end_us(unit), stop.down_to.us)
+        shutdowns = filter(is_orderly_shutdown, self._index.dated_findings.touching(first_us, last_us))
+        lost_turns = [shutdown.start for shutdown in shutdowns if node in shutdown.nodes]
+        if not restarted_by(stop):
+            errors = self._index.events(node, "service.failed", "service.dependency_failed")
+            lost_turns += (error.at for error in errors if error.fields.get("unit") == f"{AUTOSTART}.service")
+        return any(at and first_us <= at.us <= last_us for at in lost_turns)
 
     def _failed_autostart(self, stop: GuestOutage) -> Finding | None:
         """Return the failure of the unit that should have started a guest at boot."""
@@ -164,6 +183,22 @@ def with_forgotten_guests(index: CaseIndex, downtimes: Sequence[GuestOutage]) ->
         forgotten = replace(stop, planned=False, unplanned_from=repaired.unplanned_from)
         forgotten = replace(forgotten, is_failed_restart=repaired.is_failed_restart and has_dated_stop(stop.interval))
         yield replace(forgotten, incident=repaired.incident, caused_by=repaired.caused_by)
+
+
+def with_missed_boots(index: CaseIndex, downtimes: Sequence[GuestOutage]) -> Iterator[GuestOutage]:
+    """Yield the downtimes of a guest for its rows. The plan ends with the boot that has left the guest off.
+
+    Nothing failed in that, so the downtime itself stays planned and makes no incident an outage.
+    """
+    for stop in downtimes:
+        ends = index.look_up(stop.ended_by) if stop.planned and stop.stays_down == "no_onboot" else ()
+        report = next(filter(is_lasting_stop, ends), None)
+        booted = next((end.end for end in ends if end.class_ == "planned_shutdown"), None)
+        if report is None or booted is None or not _is_within(stop, booted.us):
+            yield stop
+            continue
+        missed = replace(stop, planned=False, unplanned_from=booted)
+        yield replace(missed, incident="", caused_by=report.id)
 
 
 def _index_failed_with_node(index: CaseIndex, downtimes: Sequence[GuestOutage]) -> dict[str, GuestOutage]:

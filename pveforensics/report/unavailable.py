@@ -164,10 +164,10 @@ def _are_staggered(group: _Group, first: OutageRow, last: OutageRow) -> bool:
 
 
 def _describe_end(row: OutageRow) -> str:
-    if row.ongoing:
-        return ONGOING
     if row.condition == STILL_STOPPED:
         return "Still stopped"
+    if row.ongoing:
+        return ONGOING
     # Of a single error, the bound would only repeat the start.
     is_only_start = row.end_bound == "earliest" and row.end_us - row.start_us < SECOND
     return UNKNOWN if row.end is None or is_only_start else time_cell(row.end.iso(), row.end_bound)

@@ -7,6 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failed_start, is_lasting_stop
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import GuestOutage
 from pveforensics.model.outages import Aspect, Capability, Outage
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
@@ -26,6 +27,14 @@ def find_blocked_starts(index: CaseIndex, incident: AssessedIncident) -> Mapping
     """Return the stopped guests of an incident by the lost quorum or storage that they had to wait for."""
     stops = dict.fromkeys((*_list_stops(incident), *_list_stops_without_quorum(index, incident)))
     return group_by_key((outage, stop) for stop in stops for outage in _find_obstacles(index, stop))
+
+
+def find_guests_without_pmxcfs(index: CaseIndex, incident: AssessedIncident) -> Mapping[str, Sequence[GuestOutage]]:
+    """Return the guests that a boot could not start although they are back now, by the ID of the failure of pmxcfs."""
+    returned = (down for down in incident.guests if down.unplanned_from and down.down_to)
+    due = (down for down in returned if "left_out" not in down.interval.fields)
+    causes = ((index.findings[down.caused_by], down) for down in due if down.caused_by)
+    return group_by_key((cause.id, down) for cause, down in causes if cause.subject.startswith("service:pve-cluster@"))
 
 
 def _list_stops_without_quorum(index: CaseIndex, incident: AssessedIncident) -> Iterator[StoppedGuest]:

@@ -15,6 +15,7 @@ from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
+from pveforensics.incidents.requested_stops import with_missed_boots
 from pveforensics.model import DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
@@ -51,7 +52,8 @@ def list_downtimes(index: CaseIndex, periods: Iterable[ImpactRow]) -> tuple[Down
     node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
     rows: list[DowntimeRow] = []
     for guest in guests:
-        rows += _rows_of_guest(index, index.outages_of(guest), others[guest], pauses[guest], node_outages)
+        outages = list(with_missed_boots(index, index.outages_of(guest)))
+        rows += _rows_of_guest(index, outages, others[guest], pauses[guest], node_outages)
     return tuple(rows)
 
 
@@ -117,7 +119,7 @@ def _rows_of_guest(
     node_outages: _NodeOutages,
 ) -> list[DowntimeRow]:
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
-    rows = [_unplanned_part(index, row_of_outage(index, outage)) for outage in outages]
+    rows = [_unplanned_part(index, _counted_row(index, outage)) for outage in outages]
     taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
     rows += (_planned_part(index, outage, outage.unplanned_from) for outage in outages if outage.unplanned_from)
     unavailable = (row for effect in _UNAVAILABLE for row in others if row.effect == effect)
@@ -130,6 +132,16 @@ def _rows_of_guest(
         if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
             rows += _outside(doubt, taken)
     return sorted(rows, key=order_of_time)
+
+
+def _counted_row(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
+    """Return the row of an outage for the table, in which a guest that is still stopped counts until the logs end."""
+    row = row_of_outage(index, outage)
+    is_stopped = index.guests_at_end[outage.guest].state is GuestState.STOPPED and not outage.removed
+    if row.restart != "not_logged" or not is_stopped:
+        return row
+    so_far = complete_row(index, replace(row, ongoing=True))
+    return replace(row, ongoing=True, duration_s=so_far.duration_s, bound=so_far.bound)
 
 
 def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
@@ -158,7 +170,8 @@ def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> Downti
         outage, interval=down, planned=True, unplanned_from=None, incident="", stays_down="", data_age_s=None
     )
     row = row_of_outage(index, replace(stop, caused_by=next(iter(outage.ended_by), None), node_after=""))
-    return replace(row, text="Stopped on request, until its start failed", restarted_by="")
+    until = "the boot left it off" if outage.stays_down == "no_onboot" else "its start failed"
+    return replace(row, text=f"Stopped on request, until {until}", restarted_by="", lost_by_restore=False)
 
 
 def order_of_time(row: ImpactRow) -> tuple[bool, int]:

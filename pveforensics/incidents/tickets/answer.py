@@ -22,7 +22,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, match_ticket
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
-from pveforensics.model.incidents import AFTERWARD, STILL_STOPPED
+from pveforensics.model.incidents import AFTERWARD
 from pveforensics.model.tickets import LATE_US, Ticket, TicketOutcome
 from pveforensics.timebase import FOREVER_US
 
@@ -75,10 +75,12 @@ class _Answers:
         return {match: incident or shared for match, incident in found.items()}
 
     def _keep_stop_open(self, match: TicketMatch, incident: AssessedIncident | None) -> None:
-        """Count a stop of corosync without an end as ongoing if it answers a ticket, because somebody misses quorum."""
-        if incident is None or incident.view.head.rule != "corosync-stopped":
+        """Count a stop of corosync, or a guest that a boot has left off, as ongoing if somebody reports it."""
+        if incident is None:
             return
-        if any(row.ongoing for row in match.measured):
+        lasting = [row for row in match.measured if row.ongoing]
+        is_left_off = incident.is_requested_stop and not all(row.planned for row in lasting)
+        if is_left_off or (lasting and incident.view.head.rule == "corosync-stopped"):
             self._count_as_ongoing(incident)
 
     def _count_as_ongoing(self, incident: AssessedIncident) -> None:
@@ -131,20 +133,7 @@ class _Answers:
     def _find_owner(self, match: TicketMatch) -> str:
         """Return the ID of the incident of the measured rows of a ticket, and add one if they have none."""
         owner = next((row.incident for row in match.measured if self._is_known(row.incident)), None)
-        return self._take_left_off(match) or owner or self._add_shutdown(match) or self._add_own_incident([match])
-
-    def _take_left_off(self, match: TicketMatch) -> str:
-        """Move the row of a guest that stayed off from the reboot to the incident that says why, and return its ID."""
-        with_node = (row for row in match.measured if row.kind == "guest" and _find_shutdown(self._index, row))
-        stopped = {row.subject for row in with_node if row.condition == STILL_STOPPED}
-        left_off = (each for each in self._incidents.values() if each.is_requested_stop)
-        incident = next((each for each in left_off if stopped.intersection(each.view.head.guests)), None)
-        if incident is None:
-            return ""
-        lasting = (row for row in self._table.rows if row.condition == STILL_STOPPED)
-        self._move([row for row in lasting if row.subject in incident.view.head.guests], incident.id)
-        self._count_as_ongoing(incident)
-        return incident.id
+        return owner or self._add_shutdown(match) or self._add_own_incident([match])
 
     def _is_known(self, incident: str | None) -> bool:
         return incident in self._incidents or incident in self._shutdowns or incident in self.own_views

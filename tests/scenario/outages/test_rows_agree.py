@@ -101,7 +101,7 @@ def test_a_stale_lock_has_an_open_row_once_it_has_refused_a_task(is_met, expecte
 def test_a_guest_that_a_reboot_left_off_is_shown_as_still_stopped(later, is_stopped):
     start_of_all = by_node(task(1130, "startall", ""))
     case = lawful(*task(0, "vzstart", 201), *REBOOT, *stop_with_node(201), *start_of_all, *later)
-    (row,) = (row for row in case.outages if row.subject == "ct:201")
+    *_, row = (row for row in case.outages if row.subject == "ct:201")
     assert (row.condition == "still_stopped") is is_stopped
 
 
