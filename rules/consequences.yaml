@@ -4,6 +4,7 @@
 # - `cause_rules`, `effect_rules`: Restricts one side to rules whose IDs start with these prefixes.
 # - `except_rules`: Excludes rules whose IDs start with these prefixes from both sides.
 # - `cause_units`, `effect_units`: Restricts the findings of one side that are about a service to these systemd units.
+# - `effect_error`: The effect must state an error with this `means` in errors.yaml. If both findings name guests, they must share one.
 # - `shared`: What the findings must have in common: a node (`same`), a `guest`, a `vmid` (also that of a subject), a `storage`, a replication
 #   `job`, a `device` or `unit` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
 #   involve. `dependency` is like `same`, unless the configuration shows that the storage or file system of the effect does not use the NIC,
@@ -615,7 +616,7 @@
   effect_units: [pvestatd, pvedaemon, pveproxy, pvescheduler, pve-guests, pve-ha-lrm, pve-storage]
   except_rules:
     [boot-loader, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
-     path-failed, data-]
+     path-failed, replica-damaged, data-]
   shared: same
   within: 5m
   because: a service can stall or fail while storage that it uses is slow or unavailable
@@ -626,7 +627,7 @@
   effect_rules: [pmxcfs, corosync, daemon]
   except_rules:
     [boot-loader, ceph-, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-, snapshot-over,
-     path-failed, data-, nas-, share-, storage-offline, storage-refuses, backup-server, pmxcfs-stopped]
+     path-failed, replica-damaged, data-, nas-, share-, storage-offline, storage-refuses, backup-server, pmxcfs-stopped]
   shared: same
   within: 5m
   because: a service can stall or fail while storage that it uses is slow or unavailable
@@ -743,7 +744,7 @@
   effects: [fencing, near_miss]
   except_rules:
     [boot-loader, backup-server, ceph-bluestore, ceph-told, pool-degraded, pool-found, pool-of-another, thin-pool-filling, volume-,
-     snapshot-over, path-failed, data-, share-full, storage-refuses]
+     snapshot-over, path-failed, replica-damaged, data-, share-full, storage-refuses]
   shared: same
   within: 5m
   after_recovery: 70s
@@ -866,6 +867,25 @@
   shared: storage
   within: 5m
   because: a task or replication job fails when a storage that it uses has failed
+
+- causes: [hardware_error, storage_failure]
+  effects: [task_failure, replication_failure]
+  cause_rules: [disk-errors, disk-vanished, disks-fail, several-disks, pool-found, filesystem-damaged]
+  effect_error: io_error
+  shared: same
+  within: 2m
+  after_recovery: 2m
+  logged_late: 5s
+  because: a disk that fails a request passes the I/O error on to the task that made it
+
+- causes: storage_failure
+  effects: [task_failure, replication_failure]
+  cause_rules: data-
+  effect_error: io_error
+  shared: guest
+  standing: true
+  logged_late: 5s
+  because: each read of a damaged block fails with an I/O error
 
 - causes: storage_failure
   effects: task_failure
@@ -1169,7 +1189,7 @@
 - causes: hardware_error
   effects: storage_failure
   cause_rules: [memory-, machine-check, programs-crash, hardware-error]
-  effect_rules: [data-, pool-found, filesystem-damaged]
+  effect_rules: [data-, pool-found, filesystem-damaged, replica-damaged]
   shared: same
   within: 10m
   because: faulty memory or a faulty CPU can corrupt data on its way to or from the disks

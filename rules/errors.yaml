@@ -655,6 +655,23 @@
   fix:
     - text: "Check whether the existing volume {error.fields.volume} holds data that is still needed before you rename or remove it"
 
+# Older releases of ZFS report a hold as a busy dataset.
+- id: snapshot-held
+  means: locked
+  match: 'cannot destroy (?:snapshot )?''?(?P<snapshot>[^\s''@]+@[^\s'']+?)''?: (?:it''s being held|dataset is busy)'
+  because: "snapshot {error.fields.snapshot} was held"
+  sample: "zfs error: cannot destroy snapshot tank/vm-101-disk-0@before: it's being held. Run 'zfs holds -r tank/vm-101-disk-0@before' to see holders."
+  fix:
+    - text: "Check which tool holds snapshot {error.fields.snapshot}, and release the hold only if that tool no longer needs the snapshot. Do not force the removal, which only hides the snapshot from Proxmox VE"
+      on: "{node}"
+      command: "zfs holds {error.fields.snapshot}"
+
+- id: snapshot-not-on-storage
+  means: missing
+  match: 'could not find any snapshots to destroy|lvremove snapshot .*Failed to find logical volume|rbd snapshot .*failed to remove snapshot: \(2\)|Could not delete snapshot .*snapshot not found'
+  because: "the storage no longer had the snapshot"
+  sample: "zfs error: could not find any snapshots to destroy; check snapshot names."
+
 - id: dataset-busy
   means: locked
   match: 'dataset is busy|Logical volume \S+ (?:is )?(?:in use|used by another device|contains a filesystem in use)'
@@ -711,7 +728,7 @@
   because: "a newer snapshot existed"
   sample: "can't rollback, 'old' is not most recent snapshot on 'tank:vm-101-disk-0'"
   fix:
-    - text: "Roll back to the latest snapshot, or delete the newer snapshots first if they are no longer needed"
+    - text: "Back up the guest, because a rollback discards its current data. Then delete the newer snapshots if they are no longer needed, and repeat the rollback"
 
 - id: no-snapshot-support
   means: unsupported
@@ -963,7 +980,7 @@
   because: "the guest was still an HA resource"
   sample: "unable to remove VM 101 - used in HA resources and purge parameter not set."
   fix:
-    - text: "Remove the guest from the HA resources first, or delete it with `--purge`"
+    - text: "Remove the guest from the HA resources only if it is meant to be deleted. `--purge` does that too, but also removes its replication jobs"
 
 - id: ha-stop-mode
   means: unsupported
@@ -1443,13 +1460,14 @@
 
 - id: io-error
   means: io_error
-  match: 'Input/output error'
+  # The block layer has an errno of its own for a medium error (ENODATA), a target error and a failed integrity check.
+  match: 'Input/output error|Remote I/O error|\bI/O error\b|failed with err -(?:5|52|61|84|121)\b|\bread(?:ing)?\b.*: (?:No data available|Invalid exchange)|No data available \(os error 61\)'
   general: true
   sample: "job failed with err -5 - Input/output error"
   fix:
     - text: "Check which disk or storage returns the I/O errors"
       on: "{node}"
-      command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
+      command: "journalctl _TRANSPORT=kernel --no-pager | grep -iE 'error, dev |i/o error|zio pool=' | tail -n 20"
 
 - id: storage-inactive
   means: unavailable
@@ -1500,7 +1518,7 @@
 
 - id: interrupted
   means: interrupted
-  match: 'interrupted by signal'
+  match: 'interrupted by signal|received interrupt'
   general: true
   sample: "interrupted by signal"
   fix:

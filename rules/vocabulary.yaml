@@ -350,6 +350,7 @@ states:
   pool:
     damaged: {fields: pool type place copies guests count}
     data_lost: {fields: pool guests files}
+    replica_damaged: {fields: pool guest job source dataset aside}
 
   ceph:
     unhealthy: {fields: how detail who effect is_serving stopped absent_monitors lost lost_names lost_unit flags noout_of only_noout_of ids planned maintenance count closed_by io blocks condition cause quota_pool quota mon_quorum osds osds_down hosts_down mons_down mons episode spells guests lying storages}

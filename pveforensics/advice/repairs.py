@@ -11,6 +11,7 @@ from pveforensics.advice.answered_checks import without_reading_of_known_logs, w
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
 from pveforensics.advice.done_prevention import set_aside_done_prevention
 from pveforensics.advice.gate import is_lone_check, protects_data
+from pveforensics.advice.heavy_reads import ReadHazards, guard_heavy_reads
 from pveforensics.advice.needs import Need
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
@@ -72,7 +73,7 @@ class RepairPlanner:
         steps = without_reading_of_known_logs(list(context.gate.admit_steps(case.steps, index.findings)), context)
         case = replace(case, steps=without_search_for_known_causes(steps, context))
         case = set_aside_done_prevention(case, context)
-        case = guard_repeated_backups(case, context)
+        case = guard_heavy_reads(guard_repeated_backups(case, context), ReadHazards(context))
         case = guard_restarts(case, context)
         notes = list(case.notes)
         needs: list[Need] = []
@@ -141,12 +142,13 @@ def _complete(needs: Iterable[Need], context: StateContext) -> list[Need]:
     unsaved = filter(None, (need.unsaved for need in needs))
     held_jobs = group_by_key((data.node, job) for data in unsaved for job in data.jobs)
     stability = stability_facts(context)
+    hazards = ReadHazards(context)
     for equal in group_by_key(((need.procedure, need.subject), need) for need in needs).values():
         first = equal[0]
         node = next(iter(names_in(first.facts, "node")), "")
         rejoin = guard_facts(context, node, held_jobs[node])
         cluster = {**stability, "pve": context.major_version(node), "any_node": context.any_node}
-        facts = {**rejoin, **cluster, **first.facts}
+        facts = {**rejoin, **cluster, **hazards.facts(node, first.guests), **first.facts}
         completed.append(replace(first, facts=facts, findings=[finding for need in equal for finding in need.findings]))
     return completed
 

@@ -4,10 +4,10 @@ from collections.abc import Iterable
 
 from msgspec.structs import replace
 
-from pveforensics.advice.plan.effects import RESTART_GUARD, guards_of
+from pveforensics.advice.plan.effects import RESTART_GUARD, guards_of_remedy
 from pveforensics.advice.states.context import StateContext
 from pveforensics.findings.matched_facts import MOST_NAMED
-from pveforensics.model import Case, Finding, Remedy, RepairStep, StepRole
+from pveforensics.model import Case, Finding, Remedy
 from pveforensics.model.wording import name_guests, sort_names
 
 _CAUTION = (
@@ -35,9 +35,7 @@ def guard_restarts(case: Case, context: StateContext) -> Case:
 
 def restarts_guest(remedy: Remedy) -> bool:
     """Return whether a remedy stops a guest that has to start again."""
-    if remedy.step not in ("press", "later") or not (remedy.command or remedy.acts):
-        return False
-    return RESTART_GUARD in guards_of(RepairStep(StepRole.CHANGE, "", command=remedy.command), remedy.acts)
+    return RESTART_GUARD in guards_of_remedy(remedy)
 
 
 def _guard(remedy: Remedy, findings: Iterable[Finding], context: StateContext) -> Remedy:

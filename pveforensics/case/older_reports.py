@@ -126,6 +126,7 @@ class _Withdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     flaw: str
     rules: frozenset[str] = frozenset()
     procedures: frozenset[str] = frozenset()
+    beside: frozenset[str] = frozenset()
     keeps_step: bool = False
 
     def concerns(self, version: tuple[int, ...]) -> bool:
@@ -165,7 +166,7 @@ def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> s
     version = _parse_version(document.generator.version)
     if has_repairs:
         version = max(version, _FIRST_WITH_REPAIRS)
-    withdrawals = [entry for entry in _load_withdrawals() if entry.concerns(version)]
+    withdrawals = _select_withdrawals(document, version)
     if not withdrawals:
         return document
     findings = []
@@ -179,6 +180,12 @@ def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> s
         rules = {rule_of[key] for key in step.findings if key in rule_of}
         steps.append(replace(step, remedy=_review(step.remedy, rules, withdrawals)))
     return replace(document, findings=findings, steps=steps if steps == document.steps else _merge_repeats(steps))
+
+
+def _select_withdrawals(document: schema.Document, version: tuple[int, ...]) -> list[_Withdrawal]:
+    reported = {finding.rule for finding in document.findings}
+    of_version = (entry for entry in _load_withdrawals() if entry.concerns(version))
+    return [entry for entry in of_version if not entry.beside or entry.beside & reported]
 
 
 def _review(remedy: schema.Remedy, rules: Collection[str], withdrawals: Iterable[_Withdrawal]) -> schema.Remedy:

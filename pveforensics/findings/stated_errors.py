@@ -230,6 +230,8 @@ def tell_stated_error(finding: Finding, error: StatedError) -> Finding:
     explanation says all of it. Without a text, only the explanation is added and a command in the headline is
     shortened.
     """
+    if error.known is not None:
+        finding = replace(finding, error_kind=error.known.meaning.means)
     if not error.text:
         because = finding.headline.because or error.because
         detail = shorten_command(finding.headline.detail)

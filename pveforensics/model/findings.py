@@ -237,6 +237,8 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
     """What the finding is about, such as `disk:sda@pve1`. It stays the same when the fault recurs."""
     variant: str = ""
     """A digest of the facts that distinguish the failures of one rule, such as the device, the manner and the error."""
+    error_kind: str = ""
+    """What the error that it states `means` in `errors.yaml`, such as `io_error`."""
     member_subjects: tuple[str, ...] = ()
     """The subjects of the findings that were merged into this one, or of the guests that a risk lists."""
     accepted: Acceptance | None = None

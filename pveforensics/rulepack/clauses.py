@@ -341,6 +341,7 @@ class CausalPath(Struct, frozen=True, omit_defaults=True):
     cause. With `server`, two storages of a node have the same server.
     `cause_rules` and `effect_rules` limit the two sides to rules with these id prefixes, and `except_rules` excludes
     rules on both sides. `cause_units` and `effect_units` limit findings about a service to these units.
+    With `effect_error`, the effect must state an error of that kind, and the cause must not be limited to other guests.
 
     The effect must begin while the cause lasts or at most `within` seconds after it. With `while_it_lasts`, that delay
     applies only to a cause without a duration. The first line of the cause may be logged up to `logged_late` seconds
@@ -374,6 +375,7 @@ class CausalPath(Struct, frozen=True, omit_defaults=True):
     after_recovery: float = 0.0
     cause_units: tuple[str, ...] = ()
     effect_units: tuple[str, ...] = ()
+    effect_error: str = ""
 
 
 class SecondInput(Struct, frozen=True):

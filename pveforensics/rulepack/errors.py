@@ -12,6 +12,9 @@ from pveforensics.resources import hash_rule_files, rules_folder
 from pveforensics.rulepack.clauses import ErrorMeaning
 from pveforensics.rulepack.parsed_form import ParsedForm, change_entry_paths
 
+IO_ERROR = "io_error"
+"""The kind of error with which a disk or storage fails a request."""
+
 _LONGEST_TEXT = 2048
 _NEGLIGIBLE_REST = 12  # characters
 

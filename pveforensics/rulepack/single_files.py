@@ -86,6 +86,7 @@ _CONSEQUENCE: Table = {
     **dict.fromkeys(("causes", "effects"), Required(_CLASSES)),
     "shared": Required(fields.parse_one_of(_SHARED)),
     "because": Required(fields.parse_text),
+    "effect_error": fields.parse_text,
     **dict.fromkeys(("within", "logged_late", "lasted", "after_recovery"), fields.parse_duration),
     **dict.fromkeys(("cause_rules", "effect_rules", "except_rules", "cause_units", "effect_units"), _BEGINNINGS),
     **dict.fromkeys(

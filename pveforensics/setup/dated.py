@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.copies_of_etc_pve import written_files
+from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Cluster, Event, Evidence, Member
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -11,6 +12,7 @@ from pveforensics.setup.backup_scopes import BackupJob
 from pveforensics.setup.basis import Basis, Dated, date_by_file
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import network_of, parse_ip
+from pveforensics.setup.collected.volume_owners import find_volume_owner
 from pveforensics.setup.dependencies.block_devices import disk_resource, logical_volume_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.disks import is_listed_pool, prove_missing_pool
@@ -33,7 +35,16 @@ from pveforensics.setup.earlier.requirements import network_written_at, requirem
 from pveforensics.setup.earlier.storages import changes_of_storages, storages_at
 from pveforensics.setup.earlier.votes import collected_since, earlier_members, votes_at
 from pveforensics.setup.management import interfaces_with_gateway
-from pveforensics.setup.parts import Disk, Guest, HaConstraints, HaResource, Replica, ReplicationJob, Storage
+from pveforensics.setup.parts import (
+    Disk,
+    Guest,
+    HaConstraints,
+    HaResource,
+    Replica,
+    ReplicationJob,
+    Storage,
+    VolumeOwner,
+)
 from pveforensics.setup.versions.earlier_values import differences_at
 from pveforensics.setup.versions.file_times import write_times, written_at
 from pveforensics.setup.versions.settings import file_of_guest
@@ -227,6 +238,13 @@ class Setup:
         """Return the bond of which a NIC was a port, or an empty string."""
         return date_by_file(bond_of(self._view, node, nic), network_written_at(self._view, node), at)
 
+    def ports_for_aggregator(self, node: str, bond: str, at: Instant | None) -> Dated[int]:
+        """Return how many ports with a link an 802.3ad bond needed, or 0 for any other interface."""
+        network = network_of(self._view, node)
+        is_lacp = network.option(bond, "bond-mode") in ("802.3ad", "4")
+        needed = max(whole_number(network.option(bond, "bond-min-links")) or 0, 1) if is_lacp else 0
+        return date_by_file(needed, network_written_at(self._view, node), at)
+
     def zones_served_by(self, node: str, unit: str) -> ServedZones | None:
         """Return the SDN zones that need a service. The collected zones are assumed to have existed at any time."""
         return find_served_zones(self._view, node, unit)
@@ -234,6 +252,10 @@ class Setup:
     def disk_named(self, node: str, device: str) -> Resource:
         """Return the resource of a block device that the kernel names, such as `dm-1`."""
         return disk_resource(self._view, node, device)
+
+    def owner_of_volume(self, node: str, pool: str, file: str) -> VolumeOwner | None:
+        """Return whose volume a file in a ZFS pool was when the state of its node was collected."""
+        return find_volume_owner(configuration_of_view(self._view), node, pool, file)
 
     def is_listed_pool(self, node: str, pool: str) -> bool:
         """Return whether a ZFS pool was imported when the state of its node was collected."""

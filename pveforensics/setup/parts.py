@@ -239,6 +239,19 @@ class ReplicationJob(Struct, frozen=True):
     evidence: Evidence | None = None
 
 
+class VolumeOwner(Struct, frozen=True):
+    """The guest after which a volume is named. It is assumed to use the volume unless the bundle shows otherwise."""
+
+    guest: str
+    is_in_use: bool = True
+    job: str = ""
+    """The replication job that writes to the volume, in which case the remaining fields are set too."""
+    source: str = ""
+    dataset: str = ""
+    aside: str = ""
+    """A name under which replication ignores the dataset."""
+
+
 class Replica(Struct, frozen=True):
     """The copy of a guest's local disks on another node. The ID of its `job` is empty if that is unknown."""
 

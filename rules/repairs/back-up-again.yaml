@@ -12,21 +12,23 @@ steps:
     each: guest_records
     when: allows_fuse
     unless: is_ha
-    acts: [restart guest]
+    acts: [read disks, restart guest]
     text: Back up {every_guest} in stop mode during a maintenance window, because that shuts a container down. It may have FUSE mounts, with which the other modes can leave it frozen.
   # vzdump refuses stop mode for a guest that HA keeps running (pve-manager:PVE/VZDump.pm).
   - role: change
     each: guest_records
     when: [allows_fuse, is_ha]
-    acts: [restart guest]
+    acts: [read disks, restart guest]
     text: Shut down {every_guest} in a maintenance window, and start it again after a backup. HA refuses stop mode, and the other modes can leave a running container with FUSE mounts frozen.
   - role: change
     each: guest_records
     when: has_fuse_guest
     unless: allows_fuse
+    acts: [read disks]
     text: Back up {every_guest} separately, in the usual mode.
   - role: change
     unless: [vmids, has_fuse_guest]
+    acts: [read disks]
     text: Select the job under Datacenter > Backup, and click "Run now".
   # With `--remove 0`, vzdump refuses to run once the retention limit is reached (pve-manager:PVE/VZDump.pm).
   - role: change

@@ -7,4 +7,4 @@ cautions:
       To run a guest until then, set its HA state to `ignored`, and start it directly.
     when: [is_ha, unstable_nodes]
 steps:
-  - {include: check-cluster-network, when: [is_ha, unstable_nodes]}
+  - {include: check-cluster-network, when: [is_ha, has_repeated_dropouts]}

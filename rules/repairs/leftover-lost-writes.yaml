@@ -26,7 +26,7 @@ steps:
   - role: verify
     text: Verify the databases and the files that were written during the outage. A file system check does not detect missing contents.
     expect: The applications report no damaged data.
-    otherwise: Restore the damaged data from a backup.
+    otherwise: Restore only the damaged data from a backup. A restore over a whole guest would also delete its intact newer data.
 examples:
   - name: a full pool rejected writes
     lines:

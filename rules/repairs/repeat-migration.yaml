@@ -33,6 +33,7 @@ steps:
     command: pct migrate {vmid} {target} --restart
   - role: change
     unless: target
+    acts: [read disks]
     text: Start the migration of {every_guest} again.
   - role: verify
     text: Verify the migration.

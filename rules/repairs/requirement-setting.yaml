@@ -11,7 +11,7 @@ cautions:
   - text: If the hook provides or guards data that {every_guest} needs, fix it instead. `pct start {vmid} --debug` shows its error.
     when: need.fields.problem=script_fails
     unless: need.fields.option=hookscript
-  - text: Do not change the owners of the files. To make a container unprivileged, restore its backup with `--unprivileged 1`.
+  - text: Do not change the owners of the files. To make a container unprivileged, restore a fresh backup under a new ID with `--unprivileged 1`.
     when: need.fields.problem=wrong_owner
   - text: Windows can lose its network settings when the machine version changes.
     when: need.fields.option=machine

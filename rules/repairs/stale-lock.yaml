@@ -80,6 +80,14 @@ steps:
     expect: "the command succeeds and does not list {image}."
     otherwise: Stop, and keep the lock. The guest can resume once its image is available.
     when: [lock=suspended, image]
+  # A rollback stops the guest first, so a running one was started despite its lock and has newer data.
+  - role: check
+    text: "Check that {guest} has not been started since its rollback failed."
+    on: "{node}"
+    command: "{tool} status {vmid}; pvenode task list --vmid {vmid} --limit 5"
+    expect: "`status: stopped`, and no start has ended with `OK` since the rollback."
+    otherwise: Stop, and save its new data first, because another rollback discards it.
+    when: lock=rollback
   - role: protect
     text: "Keep HA from starting {guest} after the unlock."
     on: "{node}"
@@ -102,12 +110,40 @@ steps:
     expect: "a `snapstate` line."
     otherwise: Keep that snapshot, and skip to {next_step}.
     skip_past: delete-snapshot
+  - role: check
+    text: "Check the holds on {error_snapshot}, which kept the task from deleting it."
+    on: "{node}"
+    command: "zfs holds {error_snapshot}"
+    expect: "no hold is listed."
+    otherwise: >-
+      The tag names the tool that set the hold, which may need this snapshot for its next backup or sync. If it does not, remove the hold with `zfs release`, and repeat this check.
+      If it does, keep the snapshot for now, and skip to {next_step}.
+    when: [incomplete_snapshots, error=snapshot-held]
+    skip_past: delete-snapshot
   - role: change
-    name: delete-snapshot
-    text: "Delete snapshot {item} of {guest}, which the interrupted task left incomplete."
+    text: "Fix the error with which the task failed: “{task_error}”."
+    when: [incomplete_snapshots, task_error]
+    unless: error=snapshot-held|snapshot-not-on-storage
+  # With `--force`, each error of a storage is only a warning (pve-guest-common:src/PVE/AbstractConfig.pm).
+  - role: change
+    text: "Remove snapshot {item} from the configuration of {guest}. This needs `--force`, because a disk no longer has that snapshot."
     on: "{node}"
     each: incomplete_snapshots
     command: "{tool} delsnapshot {vmid} {item} --force"
+    expect: "any warning says only that the snapshot was not found."
+    otherwise: "The snapshot in that warning is still on its storage, hidden from Proxmox VE. Fix the error, and delete that snapshot there, but not its volume."
+    when: error=snapshot-not-on-storage
+  - role: change
+    name: delete-snapshot
+    text: "Delete the incomplete snapshot {item} of {guest}."
+    on: "{node}"
+    each: incomplete_snapshots
+    command: "{tool} delsnapshot {vmid} {item}"
+    expect: "no error."
+    otherwise: >-
+      Run `{tool} unlock {vmid}`, because the failure locks the guest again. Add `--force` only if the error says that a disk does not have the snapshot.
+      Fix any other error and repeat this step, because `--force` would leave the snapshot on its storage, hidden from Proxmox VE.
+    unless: error=snapshot-not-on-storage
   # Neither the task nor the configuration records which snapshot was chosen.
   - role: change
     text: "Repeat the rollback with `{tool} rollback {vmid}` and the name of the same snapshot[[ (the guest has {snapshots})]]. This discards all changes since that snapshot."
@@ -137,6 +173,8 @@ steps:
 afterward:
   - {text: "Back up {guest} again.", when: lock=backup, unless: allows_fuse}
   - {text: "Back up {guest} again while it is shut down, because a backup can leave a running container with FUSE mounts frozen.", when: [lock=backup, allows_fuse]}
+  - {text: "Check {failing_disks:disk|disks} {failing_disks} before that backup, because a full read strains a disk that has errors.", when: [lock=backup, failing_disks]}
+  - {text: "Fix the cause of the I/O error before that backup.", when: [lock=backup, unreadable_guests], unless: failing_disks}
 examples:
   - name: an interrupted backup
     base: ha-guest-on-nas
@@ -181,7 +219,46 @@ examples:
         snapstate: prepare
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:qmsnapshot:100:root@pam: 1 69B3D000 received interrupt
-    expect: {commands: [qm unlock 100, --snapshot before, qm delsnapshot 100 before --force]}
+    expect: {commands: [qm unlock 100, --snapshot before, qm delsnapshot 100 before], never: [--force]}
+  - name: a hold kept a snapshot from being deleted
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: snapshot-delete
+        memory: 2048
+        scsi0: fast:vm-100-disk-0
+
+        [monday]
+        snapstate: delete
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmdelsnapshot:100:root@pam: 1 69B3D000 zfs error: cannot destroy snapshot fast/vm-100-disk-0@monday: it's being held.
+    expect: {commands: [qm unlock 100, zfs holds fast/vm-100-disk-0@monday, qm delsnapshot 100 monday], never: [--force]}
+  - name: a clone depends on the snapshot
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: snapshot-delete
+        memory: 2048
+        scsi0: fast:vm-100-disk-0
+
+        [monday]
+        snapstate: delete
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmdelsnapshot:100:root@pam: 1 69B3D000 zfs error: cannot destroy 'fast/vm-100-disk-0@monday': snapshot has dependent clones
+    expect: {commands: [qm unlock 100, qm delsnapshot 100 monday], never: [--force], says: [dependent clones]}
+  - name: the storage no longer has the snapshot
+    base: ha-guest-on-nas
+    files:
+      alpha/etc/pve/nodes/alpha/qemu-server/100.conf: |
+        lock: snapshot-delete
+        memory: 2048
+        scsi0: fast:vm-100-disk-0
+
+        [monday]
+        snapstate: delete
+      alpha/var/log/pve/tasks/active: |
+        UPID:alpha:00001000:00002000:69B3CF10:qmdelsnapshot:100:root@pam: 1 69B3D000 zfs error: could not find any snapshots to destroy; check snapshot names.
+    expect: {commands: [qm unlock 100, qm delsnapshot 100 monday --force]}
   - name: an interrupted rollback
     base: ha-guest-on-nas
     files:
@@ -191,7 +268,7 @@ examples:
         scsi0: nas:100/a.qcow2
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:qmrollback:100:root@pam: 1 69B3D000 received interrupt
-    expect: {commands: [--state disabled, qm unlock 100], never: [qm start], says: [Repeat the rollback]}
+    expect: {commands: [qm status 100, --state disabled, qm unlock 100], never: [qm start], says: [Repeat the rollback]}
   - name: an interrupted restore
     base: ha-guest-on-nas
     files:

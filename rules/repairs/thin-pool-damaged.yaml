@@ -1,6 +1,6 @@
 id: thin-pool-damaged
 stage: storage
-goal: Save the metadata of thin pool {pool}[[ on {node}]], and then repair it.
+goal: Save the readable disks and the metadata of thin pool {pool}[[ on {node}]], and then repair it.
 cautions:
   - Do not start guests on thin pool {pool} or write to it until it is repaired.
 tested: {extent: none, limits: "No thin pool has been damaged in the lab."}
@@ -24,8 +24,15 @@ steps:
     command: lvs -a -o lv_name,lv_size,vg_free {pool}_tmeta; df -h /root
     expect: "`VFree` and `Avail` both exceed `LSize`. If the metadata is full, `VFree` needs 2 GiB more."
     otherwise: Add an empty disk with `vgextend`, or free up space in /root. Remove no volume of the pool. Then repeat this check.
+  # Moving a disk or backing up a container in snapshot mode would write to the pool.
   - role: protect
-    text: Stop any guest that is still running on the pool, and keep HA from starting it. It stays down until the pool works.
+    text: >-
+      Copy each guest disk that is still `active` to another storage, as with `qemu-img convert -U`, and keep the older backups.
+      A read-only pool can still be read, but perhaps not after it is deactivated or its repair fails.
+    on: "{node}"
+    command: lvs -o lv_path,lv_active,lv_size --select pool_lv={name} {group}
+  - role: protect
+    text: Stop the guests that are still running on the pool, and keep HA from starting them. They stay down until the pool works.
     risks: guest_stop
   - role: protect
     text: Deactivate the pool. pvestatd would activate it again, so it stays stopped until the last of these steps. Start it yourself if you stop earlier.

@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from pveforensics.model import RepairStep, StepRole
+from pveforensics.model import Remedy, RepairStep, StepRole
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.resources import read_table
 
@@ -64,6 +64,13 @@ def with_command_effects(declared: PlannedStep) -> PlannedStep:
 def guards_of(step: RepairStep, acts: Iterable[str] = ()) -> list[str]:
     """Return the IDs of the fragments that must precede a step, which does `acts` besides its command."""
     return [guard for effect, _ in _match_effects(step, acts) for guard in effect.guards]
+
+
+def guards_of_remedy(remedy: Remedy) -> list[str]:
+    """Return the fragments that would precede the remedy of a rule if it were a step of a repair."""
+    if remedy.step not in ("press", "later") or not (remedy.command or remedy.acts):
+        return []
+    return guards_of(RepairStep(StepRole.CHANGE, "", command=remedy.command), remedy.acts)
 
 
 def all_guards() -> set[str]:

@@ -8,6 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Finding, GuestState, Interval
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.outages.symptoms.node_tasks import MIGRATED_AWAY
+from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.parts import Guest
 
 _RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")
@@ -52,6 +53,7 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
         facts={
             **context.guest_facts(guest),
             **_leftovers(context.configuration.guests.get(guest)),
+            **_error_of_task(lock),
             "node": node,
             "lock": kind,
             # A refused action shows only that the lock existed at that time.
@@ -67,6 +69,16 @@ def _need(context: StateContext, guest: str, lock: Interval, findings: Sequence[
         conditions=(PlanCondition(ConditionKind.UNLOCKED, guest.partition(":")[2], holds=False),),
         is_collected=lock.state == "set",
     )
+
+
+def _error_of_task(lock: Interval) -> dict[str, str]:
+    """Return the error with which the task of a lock failed, its ID in `errors.yaml`, and the names in it."""
+    text = lock.fields.get("error", "").rstrip(". ")
+    known = look_up_error(text)
+    if known is None:
+        return {"task_error": text}
+    names = {f"error_{name}": value for name, value in known.fields.items()}
+    return {"task_error": "" if known.meaning.means == "interrupted" else text, "error": known.meaning.id, **names}
 
 
 def _find_refused_tasks(context: StateContext, guest: str, locks: Sequence[Finding]) -> Iterator[Finding]:

@@ -10,6 +10,8 @@ from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, line_of_field
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Interval, Snapshot
+from pveforensics.setup.dated import setup_of
+from pveforensics.setup.parts import VolumeOwner
 from pveforensics.timebase import SECOND, Instant
 
 _OFFSET = LazyPattern(r"\boffset=(\w+)")
@@ -24,9 +26,10 @@ _GUEST_DISK = LazyPattern(r"\b(?P<kind>vm|subvol|base)-(?P<vmid>\d{3,9})-(?:disk
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return `pool:<name>@<n>` damaged or data_lost.
+    """Return `pool:<name>@<n>` damaged, data_lost or replica_damaged.
 
-    A pool is `damaged` if several disks show the same damage, and `data_lost` if that is not known.
+    A pool is `damaged` if several disks show the same damage, and `data_lost` if that is not known. A damaged replica
+    is no lost data, because its guest has its own disk on another node.
     """
     return (*_damaged_pools(view, node), *_damaged_mirrors(view, node))
 
@@ -45,13 +48,15 @@ def _damaged_pools(view: TimelineIndex, node: str) -> Iterator[Interval]:
             # A status from before the damage describes a different problem.
             statuses = list(dropwhile(lambda status: not _disks_with_equal_errors(status), statuses))
         if errors or statuses:
-            yield _pool_with_shared_damage(node, name, errors, statuses)
+            yield _pool_with_shared_damage(view, node, name, errors, statuses)
         else:
             yield from _lost_data(view, node, name, dumps[name][-1])
+        for status in dumps[name][-1:]:
+            yield from _damaged_replicas(view, node, name, status)
 
 
 def _pool_with_shared_damage(
-    node: str, name: str, errors: Sequence[tuple[Instant, Event]], statuses: Sequence[Snapshot]
+    view: TimelineIndex, node: str, name: str, errors: Sequence[tuple[Instant, Event]], statuses: Sequence[Snapshot]
 ) -> Interval:
     """Return the interval of a ZFS pool in which several disks hold the same damage."""
     # The log and the status may use different names for one disk, so their counts are not added.
@@ -61,7 +66,7 @@ def _pool_with_shared_damage(
     for status in statuses:
         rows = _disks_with_equal_errors(status)
         disks = max(disks, len(rows))
-        guests += _guests_in_errors(status.fields.get("errors", ""))
+        guests += _users_of(_damaged_files(view, node, name, status))
         status_lines += (status.line_of_row(row) for row in rows)
         status_lines += status.evidence[:1]
     fields = {
@@ -127,17 +132,48 @@ def _btrfs_damage_of_all_copies(view: TimelineIndex, node: str) -> Mapping[str, 
 
 
 def _lost_data(view: TimelineIndex, node: str, name: str, status: Snapshot) -> Iterator[Interval]:
-    """Yield the pool if its last status lists damaged files. The interval begins at its first logged data error."""
-    _, heading, files = status.fields.get("errors", "").partition(_LOST_FILES)
-    if not heading or not name:
+    """Yield the pool if its last status lists damaged files other than replicas."""
+    listed = _damaged_files(view, node, name, status)
+    files = [file for file, owner in listed.items() if owner is None or not owner.job]
+    has_only_replicas = bool(listed) and not files
+    if not name or _LOST_FILES not in status.fields.get("errors", "") or has_only_replicas:
         return
-    events = (event for _, event in view.dated_events(node, "storage.zed_event", "zfs_deadman"))
-    of_pool = (event for event in events if event.fields.get("pool") == name)
+    fields = {"pool": name, "guests": " ".join(_users_of(listed)), "files": " ".join(files[:3])}
+    yield _listed_damage(view, f"pool:{name}@{node}", "data_lost", fields, status)
+
+
+def _damaged_replicas(view: TimelineIndex, node: str, name: str, status: Snapshot) -> Iterator[Interval]:
+    """Yield each dataset with permanent errors to which a replication job writes."""
+    owners = dict.fromkeys(_damaged_files(view, node, name, status).values())
+    for replica in (owner for owner in owners if owner and owner.job):
+        fields = {
+            "pool": name,
+            "guest": replica.guest,
+            "job": replica.job,
+            "source": replica.source,
+            "dataset": replica.dataset,
+            "aside": replica.aside,
+        }
+        yield _listed_damage(view, f"pool:{name}@{node}", "replica_damaged", fields, status)
+
+
+def _listed_damage(view: TimelineIndex, subject: str, state: str, fields: dict[str, str], status: Snapshot) -> Interval:
+    """Return damage that a status lists. It begins at the first logged data error of its pool."""
+    events = (event for _, event in view.dated_events(status.node, "storage.zed_event", "zfs_deadman"))
+    of_pool = (event for event in events if event.fields.get("pool") == fields["pool"])
     errors = [event for event in of_pool if event.fields.get("class", "").endswith(("checksum", "data"))]
     lines = distinct_lines(*first_lines(errors, 4), *line_of_field(status, "errors"), *status.evidence[:2])
-    guests = " ".join(dict.fromkeys(_guests_in_errors(files)))
-    fields = {"pool": name, "guests": guests, "files": " ".join(files.split()[:3])}
-    yield Interval(f"pool:{name}@{node}", "data_lost", errors[0].at if errors else None, None, fields, lines)
+    return Interval(subject, state, errors[0].at if errors else None, None, fields, lines)
+
+
+def _damaged_files(view: TimelineIndex, node: str, pool: str, status: Snapshot) -> dict[str, VolumeOwner | None]:
+    """Return the files that a status lists as damaged, each with the guest whose volume it is."""
+    files = status.fields.get("errors", "").partition(_LOST_FILES)[2].split()
+    return {file: setup_of(view).owner_of_volume(node, pool, file) for file in files}
+
+
+def _users_of(files: Mapping[str, VolumeOwner | None]) -> list[str]:
+    return list(dict.fromkeys(owner.guest for owner in files.values() if owner and owner.is_in_use))
 
 
 @remembered

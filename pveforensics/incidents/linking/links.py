@@ -23,6 +23,7 @@ from pveforensics.model.dependencies import Dependencies
 from pveforensics.outages.known_problems import is_spare_storage
 from pveforensics.resources import read_table
 from pveforensics.rulepack.clauses import CausalPath
+from pveforensics.rulepack.errors import IO_ERROR
 from pveforensics.setup.service_table import PMXCFS
 from pveforensics.timebase import HOUR, SECOND, Instant
 
@@ -415,10 +416,11 @@ class _FindingsOfClass:
 def _last_seen_us(cause: Finding, effect: Finding) -> int:
     """Return the end of a cause. A job or disk that keeps failing has none, but lasted at least until its last error.
 
-    The later errors of a disk count only for its storage, because they need not explain anything else on the node.
+    The later errors of a disk count only for its storage and for I/O errors. They need not explain anything else.
     """
     is_under_storage = cause.class_ == "hardware_error" and effect.class_ == "storage_failure"
-    return _last_sign_us(cause) if cause.class_ == "replication_failure" or is_under_storage else end_us(cause)
+    uses_disk = is_under_storage or effect.error_kind == IO_ERROR
+    return _last_sign_us(cause) if cause.class_ == "replication_failure" or uses_disk else end_us(cause)
 
 
 def _last_sign_us(finding: Finding) -> int:
@@ -471,6 +473,8 @@ def _matches_path(leads: CausalPath, cause: Finding, effect: Finding) -> bool:
     if cause.id == effect.id or not cause.rule.startswith(leads.cause_rules):
         return False
     if not _is_about_units(cause, leads.cause_units) or not _is_about_units(effect, leads.effect_units):
+        return False
+    if leads.effect_error and (effect.error_kind != leads.effect_error or not _can_block(cause, effect)):
         return False
     # What an unrecognized error means is unknown, so a common node and time do not make it a cause.
     is_by_node_and_time = leads.shared in ("same", "dependency", "other", "any") and not leads.only_related

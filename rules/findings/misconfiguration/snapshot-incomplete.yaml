@@ -24,14 +24,15 @@ fix:
   - text: "Delete the incomplete snapshot {left.fields.snapshot} of {guests}"
     aim: prevent
     on: "{node}"
-    command: "{tool} delsnapshot {vmid} {left.fields.snapshot} --force"
+    command: "{tool} delsnapshot {vmid} {left.fields.snapshot}"
+    caution: "If the command fails, it leaves the guest locked. Add `--force` only if the error says that a disk does not have the snapshot. After any other error, it would leave the snapshot on its storage, hidden from Proxmox VE."
     requires: snapshot-incomplete
     follows_check: true
     where: {lock: ""}
     while: lasting
 why: |
   Proxmox VE marks a snapshot with `snapstate` until its creation or removal has finished. Unlocking the guest does not
-  remove the snapshot. With `--force`, it is removed from the configuration even if some disks do not have it.
+  remove the snapshot. With `--force`, it is removed from the configuration even if a storage fails to delete it.
 not_to_confuse:
   - "A snapshot whose task is still running."
 references:

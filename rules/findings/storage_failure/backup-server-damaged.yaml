@@ -58,6 +58,7 @@ fix:
     while: lasting
   - text: "Verify all snapshots of the datastore[[ {damage.fields.store}]] again, because other backups can share the affected chunks"
     aim: restore
+    acts: [read disks]
     on: "the backup server[[ {damage.fields.server}]]"
     command: "proxmox-backup-manager verify {damage.fields.store} --ignore-verified false"
     allow: {program: "the backup server has this program"}

@@ -31,6 +31,7 @@ find:
         - {state: [storage.offline, storage.degraded], where: {storage: "{error.fields.pool}"}, on: same}
     coverage: best_effort
   - {as: reports, snapshot: zpool_events, where: {pool: "{error.fields.pool}", errors: {above: 0}}, on: same, pick: last, optional: true}
+  - {as: listed, state: [pool.data_lost, pool.replica_damaged], where: {pool: "{error.fields.pool}"}, on: same, optional: true}
 storages: "{error.fields.pool}"
 causes:
   - {name: hardware, cause: hardware, prior: 1.0, decided_by: "the SMART data, cables and controller of the pool's disks, and the result of a memory test"}
@@ -42,9 +43,10 @@ diagnose:
 avoid:
   - text: "Do not clear the error counters until you have used them to identify the disk"
 fix:
-  - text: "Restore any damaged files from a backup"
+  - text: "Restore any damaged files and disks that are in use on this node from a backup"
     aim: restore
-    caution: "Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
+    where: {listed.fields.pool: ""}
+    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
     follows_check: true
   - text: "Replace a disk if it has read or write errors or bad SMART data. If there are only checksum errors, test the memory and check the cables and the controller first"
     aim: restore

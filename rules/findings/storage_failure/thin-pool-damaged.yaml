@@ -36,7 +36,7 @@ diagnose:
 avoid:
   - text: "Do not start guests on the pool or write to it, and do not repair it until you have imaged any failing disk below it"
 fix:
-  - text: "Stop the guests on the pool, save a copy of its metadata, repair it with `lvconvert --repair` (which keeps the old metadata), then activate it and check the guest file systems"
+  - text: "Copy the guest disks that can still be read to another storage. Then stop the guests, save a copy of the pool's metadata, repair it with `lvconvert --repair` (which keeps the old metadata), activate it and check the guest file systems"
     acts: [restart guest]
     aim: restore
     requires:

@@ -35,7 +35,7 @@ diagnose:
 avoid:
   - text: "Do not start guests or create snapshots on this pool"
 fix:
-  - text: "Stop the guests on the pool, deactivate it, save a copy of its metadata, run `lvconvert --repair` and `lvextend --poolmetadatasize`, then activate it and check the guest file systems"
+  - text: "Copy the guest disks that can still be read to another storage. Then stop the guests, deactivate the pool, save a copy of its metadata, run `lvconvert --repair` and `lvextend --poolmetadatasize`, activate it and check the guest file systems"
     acts: [restart guest]
     aim: restore
     follows_check: true

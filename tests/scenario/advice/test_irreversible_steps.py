@@ -155,6 +155,22 @@ def test_ha_starts_a_guest_on_an_unstable_node_only_after_that_check(losses, is_
     assert any("start it directly" in text for text in repair.cautions) is is_unstable
 
 
+@pytest.mark.parametrize(("fences", "is_checked"), [(1, False), (2, True)])
+def test_fences_whose_logs_end_before_the_loss_of_quorum_call_for_that_check_too(fences, is_checked):
+    lines = [
+        "Mar 14 04:40:10 alpha pve-ha-lrm[2300]: unable to start service vm:100",
+        "Mar 14 04:40:20 alpha pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'error'",
+    ]
+    for hour in range(2, 2 + fences):
+        lines += (
+            f"Mar 14 0{hour}:01:40 alpha pve-ha-lrm[1900]: watchdog active",
+            f"Mar 14 0{hour}:11:06 alpha watchdog-mux[812]: client watchdog expired - disable watchdog updates",
+            f"Mar 14 0{hour}:14:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP",
+        )
+    commands = [step.command or "" for step in repair_of(with_quorum_losses(0, lines), "ha-error-state").steps]
+    assert any("journalctl -u corosync" in command for command in commands) is is_checked
+
+
 def after_destroyed_pool(synced, disks="scsi0: fast:vm-100-disk-0,size=8G\n", jobs=JOB):
     log = TaskLog()
     log.run(100, 110, "qmshutdown", 100)
@@ -237,7 +253,7 @@ def test_the_fixes_of_a_fault_without_a_repair_precede_the_start_of_its_guests(m
     monkeypatch.setattr(repairs, "FINDERS", ())
     report = with_thin_pool_fault(f"lvm[620]: {CHECK_FAILED}")
     steps = [f"{step.remedy.expect} {step.remedy.command}" for step in report.steps]
-    assert_in_order(steps, "save a copy of its metadata", "qm start 100")
+    assert_in_order(steps, "copy the guest disks", "save a copy of the pool", "qm start 100")
     assert "damaged metadata" in repair_of(report, "guest-down").goal
 
 
@@ -265,3 +281,9 @@ def test_a_new_report_enables_the_job_that_an_interrupted_repair_left_disabled(p
     commands = commands_of(case_of_example(example, shipped_pack()))
     assert "pvesr enable 100-0" in commands
     assert any("zfs rename" in command for command in commands) is not bool(prefix)
+
+
+def test_the_disks_of_a_read_only_thin_pool_are_copied_before_its_guests_are_stopped():
+    report = analyzed((2900, "kernel: device-mapper: thin: 252:5: switching pool to read-only mode"))
+    steps = [step.text for step in repair_of(report, "thin-pool-damaged").steps]
+    assert_in_order(steps, "disks below the pool", "Copy each guest disk", "Stop the guests", "Deactivate the pool")

@@ -123,6 +123,7 @@ def test_the_jobs_are_checked_before_the_scheduler_starts(has_jobs, guards):
 @pytest.mark.parametrize("is_ha", [True, False])
 def test_only_a_start_through_ha_waits_for_a_stable_cluster_network(is_ha):
     facts = {"guest": "vm:100", "vmid": "100", "tool": "qm", "is_ha": is_ha, "unstable_nodes": ["alpha"]}
+    facts["has_repeated_dropouts"] = True
     first = write(PROCEDURES["start-guest"], facts).steps[0].step
     assert first.command.startswith("corosync-cfgtool" if is_ha else "qm start")
 

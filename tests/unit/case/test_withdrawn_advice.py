@@ -138,7 +138,7 @@ def test_nesting_without_its_evidence_is_withdrawn() -> None:
         ("volume-group-full", "Remove unused guest disks, or add a disk", True),
         ("volume-group-full", "Add a disk to the volume group", False),
         ("thin-pool-damaged", "Stop the guests on the pool, repair it with `lvconvert --repair`", True),
-        ("thin-pool-damaged", "Stop the guests on the pool, save a copy of its metadata, repair it with", False),
+        ("thin-pool-damaged", "Copy the guest disks that can still be read. Then stop the guests", False),
     ],
 )
 def test_only_the_harmful_remedies_of_0_10_are_withdrawn(rule: str, advice: str, is_withdrawn: bool) -> None:
@@ -164,3 +164,25 @@ def test_a_harmful_repair_of_0_10_keeps_only_the_step_that_disables_a_job(proced
     (withdrawn,) = parse_document(report).repairs or ()
     assert [step.command for step in withdrawn.steps] == ["pvesr disable 100-0", None]
     assert NOTE in withdrawn.steps[-1].text
+
+
+@pytest.mark.parametrize(
+    ("rule", "text", "command", "is_withdrawn"),
+    [
+        ("snapshot-incomplete", "Delete the incomplete snapshot a of VM 100", "qm delsnapshot 100 a --force", True),
+        ("snapshot-incomplete", "Delete the incomplete snapshot a of VM 100", "qm delsnapshot 100 a", False),
+        ("pool-found-errors", "Restore any damaged files from a backup", "", True),
+        ("pool-found-errors", "Restore any damaged files and disks that are in use on this node", "", False),
+        ("thin-pool-metadata-full", "Stop the guests on the pool, deactivate it, save a copy", "", True),
+        ("backup-task-failed", "Run the backup of VM 100 again", "vzdump 100", False),
+    ],
+)
+def test_the_harmful_remedies_of_0_11_are_withdrawn(rule: str, text: str, command: str, is_withdrawn: bool) -> None:
+    (step,) = parse_document(stored(rule, {"text": text, "command": command}, "0.11.0")).steps
+    assert (NOTE in step.remedy.text) is is_withdrawn
+
+
+def test_a_repeated_backup_is_withdrawn_next_to_a_failing_disk() -> None:
+    report = stored("backup-task-failed", {"text": "Run the backup of VM 100 again"}, "0.11.0")
+    report["findings"].append({"id": "f-2", "rule": "disk-errors", "kind": "event", "title": "Disk sda had errors"})
+    assert NOTE in parse_document(report).steps[0].remedy.text

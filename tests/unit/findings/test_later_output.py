@@ -208,7 +208,7 @@ def test_a_killed_snapshot_is_over_after_the_unlock_and_its_remains_can_be_delet
     case = case_of(tmp_path, files)
     assert case.summary.status == status
     changes = [step.remedy.command for step in case.steps if step.remedy.command.startswith(("pct un", "pct del"))]
-    assert changes == [*(["pct unlock 105"] if lock else []), "pct delsnapshot 105 friday --force"]
+    assert changes == [*(["pct unlock 105"] if lock else []), "pct delsnapshot 105 friday"]
 
 
 def test_replication_has_recovered_only_by_the_end_of_the_successful_run(tmp_path):

@@ -10,6 +10,7 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
 
 KIND = "zpool_status"
+_LONGEST_FILE_LIST = 20_000  # In characters. A longer list of damaged files ends in an ellipsis.
 
 _STATES = r"ONLINE|DEGRADED|FAULTED|OFFLINE|UNAVAIL|REMOVED|SUSPENDED|AVAIL|INUSE"
 _POOL = LazyPattern(r"^\s*pool:\s+(?P<pool>[A-Za-z][\w.:-]*)\s*$")
@@ -87,7 +88,10 @@ def _take_line_of_pool(output: CommandOutput, text: str, key: str) -> str:
     if key == "config":
         if (found := _ROW.match(text)) and not _HEADING.match(text):
             output.add(_row(pool, found))
-    elif key in ("status", "action", "scan", "errors"):
+    elif key == "errors":
+        listed = f"{pool.fields[key]} {text.strip()}".strip()
+        pool.fields[key] = listed if len(listed) <= _LONGEST_FILE_LIST else f"{listed[:_LONGEST_FILE_LIST]} ..."
+    elif key in ("status", "action", "scan"):
         pool.fields[key] = f"{pool.fields[key]} {text.strip()}".strip()[:500]
     return key
 
