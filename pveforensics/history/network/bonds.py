@@ -33,13 +33,14 @@ def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
 
 
 def is_fault_of_bond(view: TimelineIndex, node: str, interface: str, at: Instant) -> bool:
-    """Return whether one of these states accounts for the link that an interface lacked at a time."""
+    """Return whether one of these states or a lost port accounts for the link that an interface lacked at a time."""
     carriers = carriers_of(view, node)
     loss = carriers.loss_at(interface, at)
     if loss is None:
         return False
     is_in_dead_bond = any(_is_dead_bond(view, node, each) for each in (loss, *carriers.outages_of_bond(loss)))
-    return is_in_dead_bond or _stays_out_of_bond(view, node, loss)
+    follows_lost_port = loss.is_bond and bool(carriers.ports_lost_in(loss))
+    return is_in_dead_bond or follows_lost_port or _stays_out_of_bond(view, node, loss)
 
 
 def surviving_bond(view: TimelineIndex, node: str, nic: str, at: Instant) -> str:

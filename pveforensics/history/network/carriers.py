@@ -5,8 +5,9 @@ Open vSwitch writes only its errors to the journal. Any of them therefore begins
 limit, because none of them repeats its message.
 """
 
+from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise
+from itertools import chain, pairwise
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -116,6 +117,8 @@ class _CarrierReader:
         self._logged_bonds: dict[str, str] = {}
         self._down: dict[str, CarrierLoss] = {}
         self._done: list[CarrierLoss] = []
+        self._reselections: dict[str, list[CarrierLoss]] = defaultdict(list)
+        """The moments in which each bond had no active interface although it had enough ports with a link."""
         self._ended_boot: Boot | None = None
         self._from_ended_boot: set[str] = set()
         """The interfaces that were down when the last boot ended, and that the new one has not mentioned yet."""
@@ -130,10 +133,12 @@ class _CarrierReader:
         if is_return(event):
             self._end(name, at, ClosedBy.UP, event.evidence[:1])
             self._end(self._bond_of(name, at), at, ClosedBy.UP, event.evidence[:1])
+        elif event.kind == OF_BOND and name not in self._down and self._can_use_other_ports(name, at):
+            self._reselections[name].append(CarrierLoss(name, at, event, is_bond=True, end=at, closed_by=ClosedBy.UP))
         elif event.kind == OF_BOND:
             self._lose_bond(name, at, event)
         elif event.kind == _DISABLED:
-            self._down.setdefault(name, CarrierLoss(name, at, event))
+            self._disable(name, at, event)
         elif name and event.kind in (LOST, OF_PORT):
             self._lose_nic(name, at, event)
 
@@ -151,7 +156,8 @@ class _CarrierReader:
         for loss in list(self._down.values()):
             for at, lines in _listings_with_link(self._view, self._node, loss):
                 self._end(loss.interface, at.meant_as(Meaning.OUTPUT), ClosedBy.DUMP, lines)
-        return sorted((*self._done, *self._down.values()), key=lambda loss: loss.start)
+        reselections = chain.from_iterable(self._reselections.values())
+        return sorted((*self._done, *self._down.values(), *reselections), key=lambda loss: loss.start)
 
     def _forget_unmentioned(self) -> None:
         for name in sorted(self._from_ended_boot):
@@ -191,6 +197,26 @@ class _CarrierReader:
         if ups is None or boot is None or boot.start is None:
             return False
         return self._view.covered(self._node, boot.start, at) and not ups.any_between(boot.start.us, at.us)
+
+    def _can_use_other_ports(self, bond: str, at: Instant) -> bool:
+        """Return whether an 802.3ad bond that lost a port has enough others. It selects their aggregator without a line."""
+        setup = setup_of(self._view)
+        needed = setup.ports_for_aggregator(self._node, bond, at).value
+        boot = self._view.boot_at(self._node, at)
+        booted_us = boot.start.us if boot and boot.start else -FOREVER_US
+        ups = link_ups(self._view, self._node)
+        ports = set(setup.interfaces_below(self._node, bond, at).or_else(()))
+        others = ports.difference(self._down)
+        working = [port for port in others if port in ups and ups[port].any_between(booted_us, at.us)]
+        return bool(needed and others < ports and len(working) >= needed)
+
+    def _disable(self, name: str, at: Instant, event: Event) -> None:
+        """Apply the loss of a bridge's port. It confirms that a bond has not found another aggregator in time."""
+        reselections = self._reselections[name]
+        if reselections and at.us - reselections[-1].start.us <= SETUP_TAKES_US:
+            confirmed = reselections.pop()
+            self._lose_bond(name, confirmed.start, confirmed.event)
+        self._down.setdefault(name, CarrierLoss(name, at, event))
 
     def _lose_bond(self, name: str, at: Instant, event: Event) -> None:
         earlier = self._down.get(name)

@@ -7,6 +7,7 @@ the disk before a reset. The lost links are then all that is left of a fence.
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from pveforensics.history.cluster.quorum import windows_by_span
 from pveforensics.history.guests.bridges import bridges_without_uplink
 from pveforensics.history.network.carriers import CarrierLoss, carriers_of
 from pveforensics.index.links import RECONNECTED, last_link_outages, link_outages
@@ -31,7 +32,7 @@ class Isolation(NamedTuple):
 
 
 def final_isolation(view: TimelineIndex, node: str, end: Instant) -> Isolation | None:
-    """Return the isolation with which the log of a node ends, unless the lost peers had gone down first."""
+    """Return the isolation with which the log of a node ends, unless it kept quorum or its peers had gone down."""
     lost = _lost_peers(view, node, end)
     if not lost:
         return None
@@ -40,7 +41,19 @@ def final_isolation(view: TimelineIndex, node: str, end: Instant) -> Isolation |
     has_majority = 2 * (len(members) - len(gone)) > len(members)
     if has_majority or all(_went_down_first(view, peer, loss.at) for peer, loss in gone.items()):
         return None
-    return max(gone.values(), key=lambda loss: loss.at)
+    isolation = max(gone.values(), key=lambda loss: loss.at)
+    return None if _kept_quorum(view, node, isolation.at, end) else isolation
+
+
+def _kept_quorum(view: TimelineIndex, node: str, lost: Instant, end: Instant) -> bool:
+    """Return whether the next membership was completed with quorum, as a QDevice or unequal votes allow.
+
+    Corosync logs a loss of quorum before the list of members that completes a membership.
+    """
+    ring = rings_by_time(view, node).last_until(end.us)
+    if ring is None or ring.settled is None or ring.settled < lost or not ring.departed:
+        return False
+    return not windows_by_span(view, node).touching(ring.settled.us, end.us)
 
 
 def _lost_peers(view: TimelineIndex, node: str, end: Instant) -> Mapping[str, Isolation]:

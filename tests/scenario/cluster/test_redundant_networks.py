@@ -82,6 +82,52 @@ def test_a_bond_that_selects_another_aggregator_has_not_failed():
     assert spans(case, "nic-trouble") == [("09:00:00", "09:04:00")]
 
 
+def bond_with_one_port_left(options=""):
+    cluster = RedundantCluster("802.3ad").nic("06:00:50", "eno1", "Up").nic("06:00:50", "eno2", "Up")
+    path = "alpha/etc/network/interfaces"
+    cluster.files[path] = cluster.files[path].replace("802.3ad\n", f"802.3ad\n{options}")
+    return cluster.nic("09:00:00", "eno1", "Down").log("09:00:00", NO_INTERFACE)
+
+
+def test_a_bond_with_a_working_port_needs_no_logged_return():
+    case = bond_with_one_port_left().case()
+    assert not cut_off(case)
+    assert spans(case, "bond-member-down") == [("09:00:00", None)]
+    assert not spans(case, "bond-lost-all-links") + spans(case, "nic-trouble")
+
+
+def test_such_a_port_that_returns_has_cut_off_nobody():
+    case = bond_with_one_port_left().nic("09:30:00", "eno1", "Up").case()
+    assert not cut_off(case) + spans(case, "bond-lost-all-links")
+    assert case.summary.status == "recovered"
+
+
+def test_such_a_bond_fails_only_with_its_last_port():
+    assert cut_off(bond_with_one_port_left().nic("10:00:00", "eno2", "Down").case()) == [("10:00:00", None)]
+
+
+def test_a_working_port_does_not_help_a_bond_that_needs_two():
+    assert cut_off(bond_with_one_port_left("\tbond-min-links 2\n").case()) == [("09:00:00", None)]
+
+
+def test_a_bridge_shows_that_a_bond_found_no_other_aggregator():
+    cluster = bond_with_one_port_left().log("09:00:01", "kernel: vmbr0: port 1(bond0) entered disabled state")
+    assert cut_off(cluster.case()) == [("09:00:00", None)]
+
+
+@pytest.mark.parametrize(("is_quorate", "is_fenced"), [(True, False), (False, True), (None, True)])
+def test_lost_links_show_a_fence_unless_the_next_membership_kept_quorum(is_quorate, is_fenced):
+    cluster = RedundantCluster().arm("alpha").knet("09:00:02", 0, "down", is_last=True).log("09:00:04", TOKEN_LOST)
+    qdevice = "quorum {\ndevice {\nmodel: net\nnet {\nalgorithm: lms\nhost: 192.0.2.50\n}\n}\n}\n"
+    cluster.files["alpha/etc/pve/corosync.conf"] += qdevice
+    if is_quorate is not None:
+        cluster.membership("09:00:09", "1a8", is_whole=False, nodes=("alpha",))
+    if is_quorate:
+        cluster.lines["alpha"] = [line for line in cluster.lines["alpha"] if "non-primary" not in line[1]]
+    cluster.lines = {"alpha": cluster.reset("09:00:45", "09:04:00").lines["alpha"]}
+    assert bool(spans(cluster.case(), "self-fence")) is is_fenced
+
+
 @pytest.mark.parametrize("network", BONDS)
 def test_a_port_that_stays_down_remains_a_fault(network):
     case = RedundantCluster(network).nic("09:00:00", "eno2", "Down").case()
