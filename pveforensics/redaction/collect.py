@@ -1,6 +1,5 @@
 """Collects the names in texts and fields, before any of them is replaced."""
 
-import functools
 import ipaddress
 import re
 import urllib.parse
@@ -14,18 +13,14 @@ from pveforensics.common.setting_values import shown_value
 from pveforensics.metrics.columns import find_subject
 from pveforensics.model.actions import AUTOMATIC_ACTORS
 from pveforensics.redaction import addresses, words
-from pveforensics.resources import read_table
+from pveforensics.redaction.forms import FORMS, find_forms, kind_of_group
 
-FORMS = read_table(__file__, "forms.toml")
 KIND_OF_FIELD = {field: kind for kind, fields in FORMS["fields"].items() for field in fields.split()}
 KIND_OF_RESOURCE = {resource: kind for kind, resources in FORMS["resources"].items() for resource in resources.split()}
 RESOURCE = re.compile(r"(?P<kind>[a-z_]+):(?P<name>.+?)(?:@(?P<node>[^@]+))?")
 RESOURCE_FIELDS = ("user", "needs", "chain")
 """In a requirement, these hold resources such as `bridge:dmz@pve1`, one in each line."""
 
-_ANYWHERE = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["anywhere"]]
-_QUOTED = [(hints.split() or [""], re.compile(form)) for hints, form in FORMS["quoted"]]
-_HINTS = tuple({hint for hints, _ in (*_ANYWHERE, *_QUOTED) for hint in hints})
 _MOST_REMEMBERED = 2**14
 _NAME = re.compile(r"\w[\w.+$-]*")
 _USER_NAME = re.compile(r"\w[\w.+$'|#=~-]*")
@@ -41,6 +36,7 @@ _STANDARD_INTERFACE = re.compile(
     r"(?:(?:vmbr|bond|eth|vlan|nic|ib|wg|tun|tap|veth|fwbr|fwpr|fwln)\d\w*|(?:en|wl|ib)[opsxP]\w*\d\w*|lo)(?:[.:]\d+)*"
 )
 _NUMBERED_INTERFACE = re.compile(r"(?:vmbr|bond|eth|vlan|nic|tap|veth|fwbr|fwpr|fwln|en[ops])\d[\dfinpsv.]*|ovs-system")
+_KERNEL_RELEASE = re.compile(r"\d+\.\d+\.\d+-\d+-")
 _DESCRIBED_UNIT = re.compile(r"(?P<name>[^\s@]+)(?:@\S*)?\.[a-z]+(?: - (?P<description>.+))?")
 _VOLUME = re.compile(r"(?:vm|base|subvol)-\d+-.*|__.*")
 _SYSTEM_FOLDERS = re.compile(r"(?:^|/)(?:etc|var|proc|sys|run|usr|lib)/.*|UPID.*")
@@ -48,6 +44,7 @@ _KERNEL_FOLDERS = ("/dev/", "/proc/", "/sys/")
 _SECOND_LEVELS = frozenset({"co", "com", "org", "net", "ac", "gov", "or", "gv"})
 _ACTOR_FIELDS = ("actor", "removed_by")
 _LISTS_WITH_BLANKS = ("monhost", "mailto", *FORMS["fields"]["net"].split())
+_LISTED_KINDS = ("host", "storage", "net")
 _LONGEST_LINE = 8192
 
 
@@ -217,13 +214,7 @@ class Collector:
         plain = urllib.parse.unquote(plain) if "%" in plain else plain
         # A long text is searched in pieces, which overlap so that each name is complete in one of them.
         for start in range(0, len(plain), _LONGEST_LINE - 256):
-            self._read_forms(plain[start : start + _LONGEST_LINE], is_quoted=is_quoted)
-
-    def _read_forms(self, text: str, *, is_quoted: bool) -> None:
-        """Collect the matches of the patterns in `forms.toml`. A pattern runs only if the text has one of its hints."""
-        hints = frozenset(filter(text.lower().__contains__, _HINTS))
-        for form in _forms_with_hints(hints, is_quoted=is_quoted):
-            for match in form.finditer(text):
+            for match in find_forms(plain[start : start + _LONGEST_LINE], is_quoted=is_quoted):
                 self._read_match(match)
 
     def _read_match(self, match: re.Match[str]) -> None:
@@ -232,9 +223,14 @@ class Collector:
         if "ip" in groups:
             self._read_address(match)
             return
+        for guest_type in groups.keys() & {"vm", "ct"}:
+            self.add_guest(groups.pop("guest"), f"{guest_type}:{groups.pop(guest_type)}")
         for name, value in groups.items():
-            if not self.is_repeated("group", name, value):
-                self.add(name.rstrip("0123456789"), value)
+            if self.is_repeated("group", name, value):
+                continue
+            kind = kind_of_group(name)
+            for each in value.split(",") if kind in _LISTED_KINDS else (value,):
+                self.add(kind, each)
 
     def _read_address(self, match: re.Match[str]) -> None:
         """Collect a matched IP address, and its network if a prefix length such as `/24` follows."""
@@ -259,6 +255,8 @@ class Collector:
         """Remember a host name. `db.example.com` and `db.lan` are a host plus a domain, unlike `example.com`."""
         if not _NAME.fullmatch(value) or not re.search(r"[a-z]", value) or words.is_public_domain(value):
             return
+        if _KERNEL_RELEASE.match(value):
+            return  # The output of `last` has it in the column of the host.
         if _NUMBERED_INTERFACE.fullmatch(value):
             return  # The field `master` holds a node in the HA status, but a bridge or bond in a list of interfaces.
         short, _, domain = value.partition(".")
@@ -410,13 +408,6 @@ class Collector:
         is_template = re.fullmatch(r"(?:\{\{\w+\}\}\W*)+", value.strip("'\""))
         if len(value) > 3 and value not in (MASK, WITHHELD) and re.search(r"[^\W\d]{3}", value) and not is_template:
             self.found["text"][value] = None
-
-
-@functools.lru_cache(maxsize=2**10)
-def _forms_with_hints(present: frozenset[str], *, is_quoted: bool) -> list[re.Pattern[str]]:
-    """Return the patterns that can match a text with these hints."""
-    forms = _ANYWHERE + _QUOTED if is_quoted else _ANYWHERE
-    return [form for hints, form in forms if not present.isdisjoint(hints)]
 
 
 def is_account(actor: str) -> bool:

@@ -7,7 +7,8 @@ from pveforensics.case import schema
 from pveforensics.common.masking import mask_secrets
 from pveforensics.model import Cluster, is_id_name
 from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
-from pveforensics.redaction.collect import FORMS, KIND_OF_FIELD, Collector
+from pveforensics.redaction.collect import KIND_OF_FIELD, Collector
+from pveforensics.redaction.forms import FORMS
 from pveforensics.redaction.values import collect_names
 from pveforensics.sources.documents.dumps.queries import QUERY_COLUMNS
 from pveforensics.sources.read import Sources
@@ -16,6 +17,7 @@ from pveforensics.sources.readings import Document, NodeNames, ScannedLog, Setti
 _SECTION = re.compile(r"(\w+)\.[\w-]+:(.+)")
 _ABSOLUTE_PATH = re.compile(r"(?<![\w/])/[\w./-]+")
 
+_GUEST_LISTS = {"qm_list": "vm", "pct_list": "ct"}
 _QUERY_FILE = re.compile(r"\bcommands/([a-z-]+)\.txt$")
 _KNOWN_COLUMNS = frozenset(FORMS["public_columns"].split()).union(KIND_OF_FIELD)
 _KINDS_BY_SOURCE: Mapping[str, Mapping[str, str]] = FORMS["columns"] | {
@@ -141,7 +143,9 @@ def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> N
         collect_from_columns(snapshot.kind, row, collector)
         _collect_from_section(snapshot.kind, row, collector)
         name = row.get("name", "")
-        if "vmid" in row:
+        if snapshot.kind in _GUEST_LISTS:
+            collector.add_guest(row.get("guest", ""), f"{_GUEST_LISTS[snapshot.kind]}:{row.get('vmid')}")
+        elif "vmid" in row:
             guest_type = "ct" if row.get("type") in ("ct", "lxc") else "vm"
             collector.add_guest(name, f"{guest_type}:{row['vmid']}")
         elif snapshot.kind == "zfs_list":

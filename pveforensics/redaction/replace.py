@@ -11,7 +11,7 @@ from typing import NamedTuple
 from pveforensics.common.masking import MASK
 from pveforensics.redaction import words
 from pveforensics.redaction.assign import KINDS
-from pveforensics.redaction.collect import FORMS
+from pveforensics.redaction.forms import FORMS, find_places
 from pveforensics.redaction.name_map import NameMap
 
 FREE_TEXT = "[text]"
@@ -96,6 +96,7 @@ class Replacer:
         self._lengths = {start: sorted(each.union(short), reverse=True) for start, each in lengths.items()}
         self._short_lengths = short[::-1]
         self._starts = re.compile("|".join(map(re.escape, lengths)) or r"(?!)")
+        self._places = functools.lru_cache(maxsize=2**4)(lambda text, kind: [*find_places(text, kind, is_quoted=True)])
         self.replace = functools.lru_cache(maxsize=2**14)(self._replace)
 
     def _add(self, kind: str, name: str, pseudonym: str) -> None:
@@ -159,9 +160,10 @@ class Replacer:
     def _is_name(self, text: str, hit: Hit, context: Context) -> bool:
         """Return whether a private name that is also an ordinary word, such as a node `backup`, is used as a name here.
 
-        In a finished output, only surrounding text that leaves no doubt counts. Elsewhere, likely surroundings or a
-        known domain after the word are enough. In a field that holds names, the word always counts. In a sentence of
-        this program, the name of a host, storage, pool, cluster or user is also judged by the words next to it.
+        In a finished output, only surrounding text that leaves no doubt counts. Elsewhere, likely surroundings, a known
+        domain after the word, or a form from which such a name is learned are enough. In a field that holds names, the
+        word always counts. In a sentence of this program, the name of a host, storage, pool, cluster or user is also
+        judged by the words next to it.
         """
         start, end, kind = hit.start, hit.end, hit.original.kind
         if context is Context.OUTPUT:
@@ -170,6 +172,8 @@ class Replacer:
         if (has_domain and kind in ("host", "guest")) or words.is_place_of_name(kind, text, start, end):
             return True
         if context is Context.NAME or (kind in ("host", "name") and words.is_short_name(text, start, end)):
+            return True
+        if any(first <= start and end <= last for first, last in self._places(text, kind)):
             return True
         # A capital letter marks a word, unless the name is written that way.
         is_written_as_name = text[start:end].islower() or text[start:end] in self._spellings_of_names
