@@ -139,9 +139,8 @@ def _decompress_streams(
         while not decoder.eof:
             data = source.take(FEED)
             if not data:
-                yield StreamFault(
-                    f"{codec.name} data ends early at byte {source.position - start:,}, so only the data up to that point was read"
-                )
+                where = f"{codec.name} data ends early at byte {source.position - start:,}"
+                yield StreamFault(f"{where}, so only the data up to that point was read", is_cut=True)
                 return
             try:
                 for piece in _unpack(decoder, data, limits.lost):

@@ -6,6 +6,7 @@ import re
 from pveforensics.common.lazy_pattern import LazyPattern
 
 _ARCHIVE_SUFFIXES = LazyPattern(r"(?<=.)(?:\.(?:tar|tgz|tbz2?|txz|tzst|zip|gz|bz2|xz|zst|lz4))+$", re.IGNORECASE)
+_HOLDS_FILES = LazyPattern(r"\.(?:tar(?:\.\w+)?|tgz|tbz2?|txz|tzst|zip)$", re.IGNORECASE)
 SHOWN = 200
 
 
@@ -53,6 +54,11 @@ def normalised(name: str, limit: int) -> str:
     if not parts:
         raise UnsafeNameError("unsafe name: the file name is empty")
     return printable("/".join(parts))
+
+
+def names_several_files(name: str) -> bool:
+    """Return whether a name has the suffix of a tar or zip archive, unlike that of one compressed file."""
+    return _HOLDS_FILES.search(name) is not None
 
 
 def is_archive_name(name: str) -> bool:

@@ -17,10 +17,14 @@ SMALL = 1 << 16
 
 
 class StreamFault(Struct, frozen=True):
-    """The reason why a stream ended early or lost data. `damage` is False if no evidence is lost."""
+    """The reason why a stream ended early or lost data. `damage` is False if no evidence is lost.
+
+    `is_cut` is True if the stream's own source ended too early, unlike that of an archive around it.
+    """
 
     reason: str
     damage: bool = True
+    is_cut: bool = False
 
 
 class SizeAndHash:

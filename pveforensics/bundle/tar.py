@@ -9,6 +9,7 @@ from pveforensics.bundle.compression import Step, unpack_steps
 from pveforensics.bundle.entry import DIRECTORY, FILE, HARDLINK, SPECIAL, SYMLINK, ArchiveEntry, NoteProblem, sane_mtime
 from pveforensics.bundle.names import decode_name
 from pveforensics.bundle.stream import PIECE, StreamFault, StreamReader, limit_to_section
+from pveforensics.model.evidence import TRUNCATED_ARCHIVE
 
 BLOCK = tarfile.BLOCKSIZE
 WINDOW = 1 << 16
@@ -60,25 +61,24 @@ def begins_tar(head: bytes) -> bool:
 def walk_tar(reader: StreamReader, note: NoteProblem) -> Iterator[ArchiveEntry]:
     """Yield the entries of a tar stream in order. Problems of the archive are passed to `note` instead of raised."""
     # Each round finds the next header and reads entries from there. `lost` counts the bytes of the damaged headers that
-    # ended the previous round, and `is_cut` is whether its last member was incomplete.
-    lost, is_cut, has_repaired = 0, False, False
+    # ended the previous round.
+    lost, has_repaired = 0, False
     while True:
         has_end_marker = _skip_zeros(reader)
         if not has_end_marker and _repair_header(reader) and not has_repaired:
             note("the tar archive has damaged headers, so the names and contents of its files may be wrong")
             has_repaired = True
         skipped = lost + _skip_to_header(reader)
+        is_at_end = not reader.peek(1)
         if skipped and has_end_marker and not lost:
             note(f"note: {skipped:,} bytes after the end of the tar archive were ignored", damage=False)
+        elif is_at_end and skipped < BLOCK and not (has_end_marker or reader.faults):
+            note(f"{TRUNCATED_ARCHIVE}: it is cut off at byte {reader.position:,}, without an end marker")
         elif skipped and not reader.faults:
-            note(
-                f"the tar archive is damaged or cut off, so {skipped:,} bytes before byte {reader.position:,} were skipped"
-            )
-        if not reader.peek(1):
-            if not (has_end_marker or is_cut or skipped or reader.faults):
-                note(f"the tar archive ends at byte {reader.position:,} without an end marker and may be cut off")
+            note(f"the tar archive is damaged, so {skipped:,} bytes before byte {reader.position:,} were skipped")
+        if is_at_end:
             return
-        lost, is_cut = yield from _entries(reader)
+        lost = yield from _entries(reader)
 
 
 def _skip_zeros(reader: StreamReader) -> bool:
@@ -196,14 +196,13 @@ class _HeaderFile:
         return self.last
 
 
-def _entries(reader: StreamReader) -> Generator[ArchiveEntry, None, tuple[int, bool]]:
+def _entries(reader: StreamReader) -> Generator[ArchiveEntry, None, int]:
     """Yield the entries up to the end marker or the first damage.
 
-    The generator returns the number of bytes consumed from damaged headers, and whether the last member is cut off.
+    The generator returns the number of bytes consumed from damaged headers.
     """
     file: Any = _HeaderFile(reader)
     begin = next_header = reader.position
-    is_cut = False
     try:
         archive: Any = tarfile.TarFile(fileobj=file, encoding="utf-8", errors="backslashreplace")
         while (member := _read_plain_header(archive, reader) or archive.next()) and archive.offset >= reader.position:
@@ -215,13 +214,12 @@ def _entries(reader: StreamReader) -> Generator[ArchiveEntry, None, tuple[int, b
             content = unpack_steps(body, _fill_holes(body, member.sparse, member.size)) if member.sparse else body
             yield ArchiveEntry(_name(member.name, file.last), kind, sane_mtime(member.mtime), member.linkname, content)
             body.skip()
-            is_cut = bool(body.faults)
     except _DAMAGE:
         pass  # The caller searches for the next header from here.
     # The last block may begin an end marker or a header, so it is put back, unless that would undo all progress.
     if reader.position - len(file.last) > begin:
         reader.unread(file.last)
-    return max(reader.position - next_header, 0), is_cut
+    return max(reader.position - next_header, 0)
 
 
 def _name(name: str, header: bytes) -> str:

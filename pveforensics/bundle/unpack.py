@@ -23,11 +23,12 @@ from pveforensics.bundle.folder import open_file_stream, open_regular_file
 from pveforensics.bundle.limits import KIB, Budget, ExpansionMeter, Limits
 from pveforensics.bundle.mail import begins_mail, walk_mails
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace, defer_file
-from pveforensics.bundle.names import UnsafeNameError, normalised, shorten_for_message
+from pveforensics.bundle.names import UnsafeNameError, names_several_files, normalised, shorten_for_message
 from pveforensics.bundle.progress import InputProgress
 from pveforensics.bundle.stream import SMALL, SizeAndHash, StreamFault, StreamReader, count_and_hash
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import NotRead
+from pveforensics.model.evidence import EMPTY_ARCHIVE, TRUNCATED_ARCHIVE
 
 Result = TypeVar("Result")
 
@@ -62,7 +63,9 @@ def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> 
     """Yield the stream as one member, or its members if it is an archive. The ledger records what is not read."""
     expanded_before = ledger.budget.expanded
     head = reader.peek(HEAD)
-    if _is_plain(head):  # This spares thousands of small files the handling of layers.
+    if _is_plain(head) and not _is_blank_archive(
+        origin.path, head
+    ):  # This spares thousands of small files the handling of layers.
         first, stored = count_and_hash(reader)
         path = ledger.unique(origin.path)
         yield from _yield_then_close(BundleMember(replace(origin, path=path), first, (first, stored)))
@@ -98,12 +101,26 @@ def _unpack_layers(
             ledger.note(path, f"limit: the file has more than {ledger.limits.depth} layers of compression")
         elif kind:
             yield from _members_of_archive(ledger, origin, layers[-1], kind)
+        elif _is_blank_archive(path, head):
+            layers[-1].faults.append(StreamFault(EMPTY_ARCHIVE))
         elif name := _unsupported_format(head):
             ledger.note(path, f"{name} is not supported, so unpack it and provide the directory")
         else:
             path = ledger.unique(path)
             yield from _yield_then_close(BundleMember(replace(origin, path=path), layers[-1], (first, stored)))
-        ledger.faults(path, [fault for layer in layers for fault in layer.faults])
+        ledger.faults(path, _faults_of_layers(layers, is_archive=bool(kind) or names_several_files(path)))
+
+
+def _is_blank_archive(path: str, head: bytes) -> bool:
+    """Return whether data is named like an archive, but has no bytes or only zeros, as a tar without entries does."""
+    return head[:1] in (b"", b"\0") and names_several_files(path) and not head.strip(b"\0")
+
+
+def _faults_of_layers(layers: list[StreamReader], *, is_archive: bool) -> list[StreamFault]:
+    faults = (fault for layer in layers for fault in layer.faults)
+    return [
+        StreamFault(f"{TRUNCATED_ARCHIVE}: {each.reason}") if is_archive and each.is_cut else each for each in faults
+    ]
 
 
 def _is_plain(head: bytes) -> bool:

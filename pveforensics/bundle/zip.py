@@ -15,6 +15,7 @@ from pveforensics.bundle.folder import stream_of_file
 from pveforensics.bundle.limits import Budget
 from pveforensics.bundle.names import decode_name
 from pveforensics.bundle.stream import PIECE, SizeAndHash, StreamFault, StreamReader, limit_to_section
+from pveforensics.model.evidence import EMPTY_ARCHIVE, TRUNCATED_ARCHIVE
 
 LOCAL = b"PK\3\4"
 _HEADER = struct.Struct("<4s2x4H3L2H")
@@ -45,9 +46,17 @@ def walk_zip(file: BinaryIO, size: int, budget: Budget, note: NoteProblem) -> It
     try:
         members = sorted(zipfile.ZipFile(directory).infolist(), key=lambda member: member.header_offset)
     except _DAMAGE:
-        note("the zip directory is cut off or damaged, so the local file headers were used")
+        # A zip ends with the record that locates its directory.
+        fault = (
+            "the zip directory is damaged"
+            if zipfile.is_zipfile(file)
+            else f"{TRUNCATED_ARCHIVE}: its zip directory is cut off"
+        )
+        note(f"{fault}, so the local file headers were used")
         yield from _entries_by_headers(file, size, budget)
         return
+    if not members:
+        note(EMPTY_ARCHIVE)
     end = 0
     for member in members:
         file.seek(min(max(member.header_offset, 0), size))

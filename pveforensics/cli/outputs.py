@@ -3,7 +3,7 @@
 import codecs
 import os
 import sys
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING
 
 import typer
@@ -66,6 +66,13 @@ def print_notices(lines: Iterable[str]) -> None:
     except OSError:
         # Otherwise, flushing the buffered text would fail again at exit.
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stderr.fileno())
+
+
+def warn_about_archives(entries: Sequence["NotRead"]) -> None:
+    """Name an empty or truncated archive on standard error, for a command whose result does not."""
+    from pveforensics.report.completeness import describe_broken_archives
+
+    print_notices(filter(None, [describe_broken_archives(entries)]))
 
 
 def print_skipped(entries: Iterable["NotRead"], sources: Iterable["SourceInfo"], notes: Iterable[str] = ()) -> None:

@@ -52,6 +52,9 @@ INTERNAL_ERROR = "internal error: "
 REMARK = "note: "
 """Begins the reason of a `NotRead` entry that is only a remark on a file."""
 
+EMPTY_ARCHIVE, TRUNCATED_ARCHIVE = "the archive is empty", "the archive is truncated"
+"""These begin the reason of a `NotRead` entry for an archive that has to be copied again."""
+
 TIME_LIMIT = "the command was stopped at its time limit, so its output is incomplete"
 NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
 """This begins the remark on a manifest of `collect` that lists shortened or omitted logs."""
@@ -74,6 +77,12 @@ class NotRead(Struct, frozen=True):
     def is_internal_error(self) -> bool:
         """Whether the fault is ours, and not that of a file."""
         return self.reason.startswith(INTERNAL_ERROR)
+
+    @property
+    def archive_fault(self) -> str:
+        """`empty` or `truncated` if the file is such an archive, which explains the damage in it. Otherwise empty."""
+        known = (each for each in (EMPTY_ARCHIVE, TRUNCATED_ARCHIVE) if self.reason.startswith(each))
+        return next(known, "").rpartition(" ")[2]
 
 
 class Evidence(Struct, frozen=True, eq=False, gc=False):

@@ -15,11 +15,12 @@ from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import InputError, PveForensicsError, SubjectError, UsageError
 from pveforensics.history.guests.lookup import list_known_guests
 from pveforensics.model import Options, Summary
+from pveforensics.model.evidence import EMPTY_ARCHIVE
 from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_option
 from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.completeness import has_no_system_logs
+from pveforensics.report.completeness import describe_broken_archives, has_no_system_logs
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
@@ -55,7 +56,8 @@ from pveforensics.sources.read import NothingRecognizedError
 
 _WEB_PAGE = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?xml[^>]*>\s*)?<(?:!doctype html|html|head)\b", re.IGNORECASE)
 _ENCRYPTED = re.compile(r"\bencrypted\b")
-_BROKEN = re.compile(r"\b(?:cut off|damaged|ends early)\b")
+_EMPTY = re.compile(f"^{EMPTY_ARCHIVE}")
+_BROKEN = re.compile(r"\b(?:cut off|damaged|ends early|truncated)\b")
 _OPTION_LABELS = {
     "--guest ": "Guest ",
     "--guest-log ": "Log of guest ",
@@ -213,14 +215,17 @@ def _summarize(document: Document, summary: Summary, impact_reason: str) -> Anal
         has_system_logs=not has_no_system_logs(document),
         cluster=_one_line(document.cluster.name or "", 100) or None,
         day=local_time(summary.at, summary.clock).date().isoformat() if summary.at else None,
-        reason=_describe_damage(document),
+        reason=describe_damage(document),
     )
 
 
-def _describe_damage(document: Document) -> str | None:
+def describe_damage(document: Document) -> str | None:
+    """Return why a case is incomplete, or None if it is complete."""
     damaged = [entry for entry in document.not_read if entry.damage]
     if not damaged:
         return None
+    if archives := describe_broken_archives(damaged):
+        return _one_line(archives)
     more = f" The report lists {count_words(len(damaged) - 1, 'more problem')}." if damaged[1:] else ""
     if damaged[0].is_internal_error:
         return _one_line(f"Part of the analysis failed ({damaged[0].reason}).{more}")
@@ -265,6 +270,7 @@ def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) 
             return UploadFault(f"{name}: The file is a web page, not a bundle.", "web_page")
     damaged = [entry for entry in error.not_read if entry.damage]
     for pattern, advice, sentence in (
+        (_EMPTY, "empty", "The archive is empty."),
         (_ENCRYPTED, "password", "The archive is encrypted."),
         (_BROKEN, "cut_off", "The file is truncated or damaged."),
     ):

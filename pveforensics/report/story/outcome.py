@@ -9,7 +9,7 @@ from pveforensics.model import Status
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.report.clock import ReportClock, date_recovery
-from pveforensics.report.completeness import is_unjudged, may_lack_logs
+from pveforensics.report.completeness import describe_broken_archives, is_unjudged, may_lack_logs
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
@@ -116,12 +116,19 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
             yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, lines)
         if _status_as_told(view) == Status.NO_FAILURE and not has_rows and not view.guest:
             yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, _NOT_CHECKED)
+    yield from _tell_unread(view)
+
+
+def _tell_unread(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    report = view.report
     if may_lack_logs(report.doc):
         yield _unread("Part of the logs could not be read, so events may be missing.")
     elif report.has_internal_error:
         yield _unread("Part of the analysis failed, so events may be missing.")
     elif report.is_incomplete and view.is_lead:
         yield replace(_unread("Part of the bundle is missing or unreadable."), is_internal=True)
+    if view.is_lead and (archives := describe_broken_archives(report.doc.not_read)):
+        yield replace(_unread(archives), is_internal=True)
 
 
 def _unread(text: str) -> schema.StoryStatement:

@@ -107,9 +107,8 @@ def test_a_cut_tar_gives_the_readable_part_of_the_cut_member(tmp_path):
     data = tar_of({"a": b"a\n", "syslog": LOG})
     taken = take_bytes(tmp_path, data[: 512 * 3 + 1000])
     assert taken.files == {"a": b"a\n", "syslog": LOG[:1000]}
-    assert taken.not_read == (taken.not_read[0],)
     assert taken.reason("syslog") == f"cut off: 1,000 of {len(LOG):,} bytes are present"
-    assert taken.damage == ["syslog"]
+    assert [(each.path, each.archive_fault) for each in taken.not_read] == [("syslog", ""), ("bundle.bin", "truncated")]
 
 
 def test_a_tar_truncated_between_members_is_reported(tmp_path):
