@@ -31,6 +31,7 @@ from pveforensics.rulepack.errors import using_errors
 from pveforensics.sources.guest_logs import separate_guest_logs
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources
+from pveforensics.sources.unrelated_hosts import GivenHosts
 from pveforensics.stages.read import DatedInput, Progress, check_guest_logs, date_input, read_bundles
 
 if TYPE_CHECKING:
@@ -105,6 +106,7 @@ def make_case(
         names = name_nodes(sources.logs, sources.documents)
         options = resolve_clock_options(options, names)
         dated = date_events(sources, names, options, keeps_earlier=True)
+        GivenHosts(sources, names, dated.common.coverage).require_one_case()
         if any(log.routine for log in sources.logs):
             # The routine lines that matter are now events, and the others take more memory than the rest of the logs.
             sources = sources._replace(logs=tuple(replace(log, routine=None) for log in sources.logs))
@@ -167,6 +169,7 @@ def predict_failures(
     accepted = [finding for finding in findings if finding.accepted]
     names = name_nodes(sources.logs, sources.documents)
     given = DatedInput(sources, names, date_events(sources, names, options).common)
+    GivenHosts(sources, names, given.timeline.coverage).require_one_case()
     document = simulate(given, pack, options, fail, accepted)
     if redactor is None:
         return document

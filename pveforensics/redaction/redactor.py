@@ -11,6 +11,7 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
+from pveforensics.bundle.names import stem
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case, restore_excerpts
@@ -163,6 +164,7 @@ class Redactor:
         """
         for number, path in enumerate(inputs, 1):
             forms = {path, str(Path(path)), os.path.abspath(path), os.path.realpath(path), Path(path).name}  # noqa: PTH100
+            forms.add(stem(Path(path).name))  # The paths within one of several archives begin with it.
             for name in sorted(filter(lambda each: len(each) > 2, forms), key=len, reverse=True):
                 message = re.sub(rf"(?<!\w){re.escape(name)}(?!\w)", f"bundle{number}", message)
         for file in re.findall(r"(?<=\()[^():]+(?=: )", message):  # An example from the bundle: (path: reason).

@@ -13,6 +13,7 @@ from pveforensics.redaction.redactor import Redactor
 from pveforensics.rulepack import RulePack
 from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources
+from pveforensics.sources.unrelated_hosts import GivenHosts
 from pveforensics.timeline.kinds import label_of, list_names, select_names
 from pveforensics.timeline.line_times import LineCalendar
 from pveforensics.timeline.selection import GuestRows, TimelineRequest, make_selection, select_guest
@@ -53,6 +54,7 @@ class DatedBundle:
         self._names = name_nodes(intake.logs, intake.documents)
         self._dated = date_events(intake, self._names, options)
         common = self._dated.common
+        GivenHosts(intake, self._names, common.coverage).require_one_cluster()
         self.events = _select_kinds(common.events, request, pack, options)
         self._zone = zone_of_cluster(common.clocks)
         moments = (
