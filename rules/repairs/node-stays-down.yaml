@@ -2,6 +2,9 @@
 id: node-stays-down
 stage: quorum
 goal: If {lost} cannot come back, continue on the rest of the cluster instead.
+cautions:
+  - text: Arming HA while {lost} {lost:is|are} down starts replicated guests without the writes since their last sync. Powering on {lost} first loses nothing.
+    when: [is_disarmed, reversed]
 tested:
   extent: repair
   version: Proxmox VE 9.1.7

@@ -190,7 +190,9 @@ class _Evacuation:
             facts["newer_backup"] = backup.at.utc_words()
         if surviving.lost and is_unknown and facts["is_ha"]:
             # HA tries another node in any case, and its result shows whether the disks are there.
-            yield "recovered", facts
+            jobs = self._configuration.jobs_of(guest.vmid)
+            yield from (("reversed", {"job": job.id}) for job in jobs)
+            yield "recovered", {**facts, "is_replica": bool(jobs)}
         elif self._needs_restore(guest, surviving, backup_age_s):
             yield from self._restore(guest, {**facts, "may_have_disks": is_unknown}, surviving)
         else:

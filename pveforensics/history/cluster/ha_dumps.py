@@ -6,7 +6,13 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.cluster.ha_daemons import resource_mode, still_disarmed, times_disarmed, watchdog_armed_at
+from pveforensics.history.cluster.ha_daemons import (
+    guests_set_aside,
+    resource_mode,
+    still_disarmed,
+    times_disarmed,
+    watchdog_armed_at,
+)
 from pveforensics.history.cluster.membership import unreachable_nodes
 from pveforensics.history.cluster.outdated_copies import has_ended_without_quorum, is_outdated_status
 from pveforensics.history.episodes import end_of_logs_us, events_about, newest_of
@@ -163,7 +169,9 @@ def _left_by_disarmed_ha(
     homes = nodes_of_services(view)
     mode = resource_mode(view)
     logged = {sid: last.evidence for sid, last in states.items() if last.to not in _NOT_TO_RUN}
-    for sid, lines in sorted((logged | _services_listed_to_run(view)).items()):
+    # The manager logs no change of state for the services that it stops tracking.
+    set_aside = dict.fromkeys(guests_set_aside(view) - states.keys(), ())
+    for sid, lines in sorted((set_aside | logged | _services_listed_to_run(view)).items()):
         if lost := missing.get(homes.get(sid, "")):
             fields = {
                 "guest": sid,
@@ -215,9 +223,11 @@ def _node_of_running_service(changes: Sequence[GuestChange]) -> str:
 
 
 def _services_listed_to_run(view: TimelineIndex) -> dict[str, tuple[Evidence, ...]]:
-    """Return the services in `ha-manager status` that armed HA would recover, with their lines."""
-    rows = ((dump, row) for dump in view.dumps("ha_status") for row in dump.rows if row["type"] == "service")
-    return {row["name"]: lines_of_rows(dump, row) for dump, row in rows if row["status"] not in _NOT_TO_RUN}
+    """Return the services in a status of the manager that armed HA would recover, with their lines."""
+    dumps = view.dumps("manager_status", "ha_status")
+    rows = ((dump, row) for dump in dumps for row in dump.rows if row.get("type") == "service")
+    wanted = ((dump, row) for dump, row in rows if (row.get("status") or row.get("state")) not in _NOT_TO_RUN)
+    return {row.get("name") or row["sid"]: lines_of_rows(dump, row) for dump, row in wanted}
 
 
 def nodes_of_services(view: TimelineIndex) -> dict[str, str]:
