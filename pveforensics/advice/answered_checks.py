@@ -90,7 +90,7 @@ def without_search_for_known_causes(steps: Sequence[AdvisedStep], context: State
     explained = {
         finding.id
         for incident in context.incidents
-        if incident.status is Status.RECOVERED
+        if incident.shown_status is Status.RECOVERED
         for finding in incident.view.findings
         if not context.gate.is_open(finding) and _is_explained(finding, incident)
     }

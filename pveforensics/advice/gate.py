@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import fill_shell
-from pveforensics.incidents.failures import is_failed_container_migration, is_likely_overwritten, storage_waited_for
+from pveforensics.incidents.failures import has_left_data, is_failed_container_migration, storage_waited_for
 from pveforensics.incidents.health import is_shown_working
 from pveforensics.model import (
     AdvisedStep,
@@ -86,7 +86,7 @@ class RepairGate:
 
     def _ended_with_incident(self, finding: Finding) -> bool:
         """Return whether a finding is part of a recovered outage. That does not make up for a backup that it cost."""
-        if is_likely_overwritten(finding):
+        if has_left_data(finding):
             return False  # Only proof ends the attempt to save the data.
         if is_failed_container_migration(finding):
             return False  # Its container comes back although the obstacle remains.

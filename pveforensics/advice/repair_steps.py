@@ -260,6 +260,7 @@ def _fill_step(template: StepTemplate, facts: RepairFacts) -> list[RepairStep]:
         return []
     node = fill_text(template.on, facts)
     step = RepairStep(template.role, text, _UNNAMED_NODE if node is None else node, None, expect, otherwise)
+    step = replace(step, decides=template.decides)
     return [replace(step, command=command) for command in commands] or [step]
 
 

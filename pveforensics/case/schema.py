@@ -296,6 +296,7 @@ class RepairStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     expect: str = ""
     otherwise: str = ""
     continues: bool = False
+    decides: bool = False
 
 
 class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -741,6 +742,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     detection: str = ""
     resolution: str = ""
     earlier: str = ""
+    hazard: str = ""
     opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False

@@ -23,6 +23,7 @@ from pveforensics.incidents.causes.root_cause import (
 )
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
 from pveforensics.incidents.circumstances.particulars import find_particulars
+from pveforensics.incidents.endings.left_data import find_recovery_of_guests, show_status
 from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
 from pveforensics.incidents.failures import (
@@ -243,10 +244,11 @@ def assess_incident(
     totals = _sum_incident(view, rows, missed, main_end)
     recovery = _find_recovery(index, view, rows, totals, has_only_rows=is_stored or bool(missed))
     status = confirm_status(status, recovery)
+    shown = show_status(status, recovery, find_recovery_of_guests(index, view, impact, rows, totals.end))
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
     ongoing = find_lasting_failures(index, view)
-    response = None if missed else find_response(index, view, outages, rows, status)
+    response = None if missed else find_response(index, view, outages, rows, shown.status)
     origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
     cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
@@ -257,7 +259,9 @@ def assess_incident(
         view=view,
         category=category,
         status=status,
-        outcome=decide_outcome(status, category, view.head, rows, recovery, [match.ticket for match in tickets]),
+        outcome=decide_outcome(
+            shown.status, category, view.head, rows, shown.recovery, [match.ticket for match in tickets]
+        ),
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
@@ -265,7 +269,7 @@ def assess_incident(
         is_without_downtime=may_deny_downtime and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=_end_with_recovery(view, totals, status, recovery),
+        totals=_end_with_recovery(view, totals, shown.status, shown.recovery),
         rating=rate_impact(index, view.findings, rated, status, is_reported=bool(tickets)),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
@@ -273,7 +277,7 @@ def assess_incident(
         is_main_failure_over=has_recovered(index, view.head),
         is_unconfirmed=view.head.id in index.case.at_end.unconfirmed,
         ongoing=ongoing,
-        graver_effects=find_graver_effects(view, ongoing),
+        graver_effects=find_graver_effects(view, shown.select_lasting(ongoing)),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),

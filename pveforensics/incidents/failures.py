@@ -200,6 +200,6 @@ def interrupts_web_interface(failure: Finding) -> bool:
     return any(match.first.fields.get("user", "").startswith(_WEB_FUNCTIONS) for match in failure.facts[:1])
 
 
-def is_likely_overwritten(finding: Finding) -> bool:
-    """Return whether replication has likely run back over all the newer data that a failover left behind."""
-    return bool(finding.facts) and all(match.first.fields.get("ran_back_by") for match in finding.facts)
+def has_left_data(finding: Finding) -> bool:
+    """Return whether a guest was started on an older replica, and its newer data is not known to be saved or gone."""
+    return finding.rule == "came-back-with-old-data"

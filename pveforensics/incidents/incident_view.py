@@ -109,6 +109,12 @@ class IncidentView:
         is_long_before = end.us - start.us > _LONGEST_REBOOT_US and end.us <= self.start.us
         return is_long_before and is_problem(self.head) and not is_linked and not has_stopped_guest
 
+    def without(self, findings: Sequence[Finding]) -> "IncidentView | None":
+        """Return the view of the other findings, if any of them is a problem."""
+        left_out = {finding.id for finding in findings}
+        others = [finding for finding in self.findings if finding.id not in left_out]
+        return IncidentView(self.incident, others, self._depths) if any(map(is_problem, others)) else None
+
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]

@@ -5,6 +5,7 @@ from collections.abc import Collection, Iterable, Sequence
 
 from msgspec import Struct
 
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.subjects import aspects_of
 from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.causes.aggravations import Aggravation
@@ -17,6 +18,7 @@ from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.circumstances.particulars import Particulars
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
+    has_left_data,
     is_failed_start,
     is_failure,
     is_lasting_stop,
@@ -45,8 +47,9 @@ from pveforensics.model import (
     Status,
 )
 from pveforensics.model.actions import Action, Delivery, Notification
+from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.outages import Outage
-from pveforensics.model.outcomes import IncidentOutcome
+from pveforensics.model.outcomes import IncidentOutcome, OutcomeStatus
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -157,6 +160,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return any(match.ticket.subject == subject for match in self.tickets)
 
     @property
+    def shown_status(self) -> Status:
+        """Whether the guests work again. It differs from `status` only while data on an old node may need saving."""
+        return Status.RECOVERED if self.outcome.status is OutcomeStatus.RECOVERED else self.status
+
+    @property
     def id(self) -> str:
         """The ID of the incident."""
         return self.view.incident.id
@@ -170,6 +178,22 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         )
         faults = (self.cause.finding, *find_ancestors(view), *view.group, *self.graver_effects, *independent)
         return list({fault.id: fault for fault in faults}.values())
+
+    @property
+    def is_over_for_guests(self) -> bool:
+        """Whether only the data on an old node keeps it open."""
+        return self.shown_status is not self.status
+
+    @property
+    def lasting_failures(self) -> Sequence[Finding]:
+        """The ongoing failures, unless they only concern that data."""
+        return () if self.is_over_for_guests else self.ongoing
+
+    @property
+    def has_only_precaution(self) -> bool:
+        """Whether it is over for its guests, and that data may be gone. Its box then says all, and the lead nothing."""
+        recoveries = matches_of(list(filter(has_left_data, self.view.findings)), "back")
+        return self.is_over_for_guests and all(each.fields["newer_data"] in IN_DOUBT for each in recoveries)
 
     @property
     def aftermath(self) -> Sequence[Finding]:

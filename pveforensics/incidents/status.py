@@ -9,7 +9,6 @@ from pveforensics.incidents.failures import (
     HARMLESS_CLASSES,
     is_failed_container_migration,
     is_failure,
-    is_likely_overwritten,
     is_orderly_shutdown,
     is_undone_stop,
     storage_waited_for,
@@ -108,7 +107,7 @@ def _list_awaited(view: IncidentView) -> list[Finding]:
 
 def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow]) -> bool:
     """Return whether a failure is over. A migration that stopped its container need not be repeated to end that outage."""
-    if has_recovered(index, failure) or is_likely_overwritten(failure):
+    if has_recovered(index, failure):
         return True
     if not is_failed_container_migration(failure) and not storage_waited_for(failure):
         return False
@@ -118,8 +117,7 @@ def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow])
 
 def _leaves_data_in_doubt(finding: Finding) -> bool:
     """Return whether nothing shows what became of a guest's newest data, so that its return is no all-clear."""
-    is_untraced_loss = finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE
-    return is_untraced_loss and not is_likely_overwritten(finding)
+    return finding.impact.effect == "data_lost" and finding.ending is Ending.SILENCE
 
 
 def _last_recurrences(view: IncidentView) -> Iterable[Finding]:

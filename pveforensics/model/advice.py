@@ -172,6 +172,8 @@ class RepairStep(Struct, frozen=True, gc=False):
     otherwise: str = ""
     continues: bool = False
     """True for a further command of the previous step. It has the same text, and gets no number of its own."""
+    decides: bool = False
+    """True for the check that shows whether there is any data to save."""
 
 
 FOR_EVERY_ROW = (
@@ -205,7 +207,7 @@ class Repair(Struct, frozen=True, kw_only=True):
     alternative_to: str | None = None
     """The goal of the repair that this one replaces if its condition holds."""
     precaution: bool = False
-    """Whether the data that it saves has likely been overwritten already."""
+    """Whether the bundle does not show that the data which it saves still exists."""
     untested: bool = False
     """Whether it has a risky step and has never been run against the real programs."""
     manual: str = ""

@@ -297,6 +297,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     fix: str = ""
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome | None = None
+    hazard: str = ""
 
 
 class OtherProblem(Struct, frozen=True):

@@ -13,6 +13,7 @@ UNJUDGED = "Outage not ruled out"
 
 LEADS = "Leads"
 QUESTIONS = "Still unknown"
+FINISH_REPAIR = "Then finish the repair, which saves any such data and enables replication again."
 STATEMENTS = {"cause": "Cause, as stated by the administrator", "fix": "Fix, as stated by the administrator"}
 KNOWN_PROBLEMS = "Known problems"
 OTHER_PROBLEMS = "Also wrong now"

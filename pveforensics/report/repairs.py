@@ -33,6 +33,7 @@ class DisplayedStep(NamedTuple):
 
     text: str
     parts: list[StepPart]
+    decides: bool = False
 
 
 class DisplayedRepair(NamedTuple):
@@ -121,6 +122,12 @@ class RepairSelection(NamedTuple):
             rest = f"Continue in the report, which has {count_words(omitted, 'more step')} of this repair."
             whole[-1] = last._replace(steps=steps, afterward=rest)
         return RepairSelection(whole, [*self.whole[len(whole) :], *self.by_goal])
+
+    def through_decision(self) -> "RepairSelection":
+        """Return the steps up to the last check that shows whether there is any data to save."""
+        steps = (step for _, repair in self.plan for step in repair.steps)
+        deciding = [number for number, step in enumerate(steps, 1) if step.decides]
+        return self.beginning(deciding[-1]) if deciding else self
 
     def introduce_goals(self, where: str) -> str:
         """Return the sentence before the goals, which says where the steps are."""
@@ -222,7 +229,7 @@ def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:
         expected = _labeled("Expected", step.expect)
         outcomes = f"{expected} {_labeled('Otherwise', step.otherwise)}".strip()
         if not (displayed and step.continues and step.command):
-            displayed.append(DisplayedStep(_instruction(step), []))
+            displayed.append(DisplayedStep(_instruction(step), [], step.decides))
         displayed[-1].parts.append(StepPart(name_guests(step.node), show_command(step.command or ""), outcomes))
     return [step._replace(parts=_without_repeats(step.parts)) for step in displayed]
 

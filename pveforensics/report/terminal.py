@@ -63,7 +63,7 @@ def terminal_answer(
         counted = others if most > _FEW else []
         return _count_rows(join_blocks(screen.answer(most, [], counted)), screen.width) <= free_rows
 
-    repair = screen.repair(screen.reading.repairs.without_alternatives())
+    repair = screen.repair(screen.reading.brief_repairs)
     return join_blocks(screen.answer(next(filter(fits, LIST_LENGTHS), 0), repair, others))
 
 

@@ -146,6 +146,13 @@ class TextReading(TeamReading):
         return [self._passage([note.text], label) for note, label in zip(self.notes, labels, strict=True)]
 
     @property
+    def brief_repairs(self) -> RepairSelection:
+        """The repairs for a text with a limit. It leaves to the report what that folds."""
+        repairs = self.repairs.without_alternatives()
+        # A further step may be safe only after the whole repair.
+        return repairs.through_decision() if self.is_repair_folded and not self.actions else repairs
+
+    @property
     def further_steps(self) -> list[DisplayedStep]:
         """The steps that continue the numbered list of the repairs."""
         return list(map(_display, self.actions))

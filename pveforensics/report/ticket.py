@@ -42,7 +42,7 @@ def write_ticket(report: ToldReport, markup: TextMarkup, footer: str = "") -> st
     ticket = _TicketText(reading, markup)
     ending = [footer] if footer else []
     blocks: list[str] = []
-    for layout in _layouts(reading.repairs):
+    for layout in _layouts(reading.brief_repairs):
         blocks = list(filter(None, ticket.blocks(layout)))
         if _fits(blocks + ending):
             break

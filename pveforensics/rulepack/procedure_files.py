@@ -99,7 +99,7 @@ _STEP: Table = {
     "risks": fields.parse_one_or_more(fields.parse_member(RepairRisk)),
     "allow": fields.parse_named_texts,
     **dict.fromkeys(("needs", "changes"), fields.parse_one_or_more(_parse_plan_condition)),
-    **dict.fromkeys(("last", "hands_over"), fields.parse_flag),
+    **dict.fromkeys(("last", "hands_over", "decides"), fields.parse_flag),
 }
 _TRIAL: Table = {
     "extent": Required(fields.parse_member(TrialExtent)),

@@ -92,6 +92,7 @@ class StepTemplate(ConditionalText, frozen=True, kw_only=True):
     changes: tuple[PlanCondition, ...] = ()
     risks: tuple[RepairRisk, ...] = ()
     hands_over: bool = False
+    decides: bool = False
     allow: Mapping[str, str] = NO_FIELDS
     last: bool = False
     include: str = ""

@@ -24,6 +24,7 @@ from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.circumstances.extent import find_time_of_collection
 from pveforensics.incidents.circumstances.listed_changes import mark_relevant_changes
+from pveforensics.incidents.endings.left_data import find_left_data
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.incident_view import view_alone
@@ -39,6 +40,7 @@ from pveforensics.model import (
     Case,
     Criticality,
     Finding,
+    ImpactRow,
     IncidentCategory,
     IncidentSummary,
     KeyFact,
@@ -183,8 +185,9 @@ def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     statement, *details = write_status(index, of_lead, leading, case.impact)
     detail = " ".join((*details, accepted)).strip()
     dated_news = news.without_ongoing(_findings_of_idle_guests(incidents, lead))
-    brief = " ".join((*write_status(dated_news, news_status or status, leading, case.impact, stated), accepted)).strip()
-    lead_status = lead.status if lead else opening.status
+    below_status = _write_below_status(dated_news, news_status or status, lead, leading, case.impact, stated)
+    brief = " ".join((*below_status, accepted)).strip()
+    lead_status = lead.shown_status if lead else opening.status
     steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
     steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))
     return replace(
@@ -193,6 +196,21 @@ def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         at_end=replace(index.case.at_end, statement=statement, detail=detail, brief=brief),
         steps=defer_steps(steps, old) if old else steps,
     )
+
+
+def _write_below_status(
+    index: CaseIndex,
+    status: Status,
+    lead: AssessedIncident | None,
+    leading: Sequence[Finding],
+    impact: Sequence[ImpactRow],
+    stated: StatedFacts | None,
+) -> list[str]:
+    """Return what follows the displayed status. It leaves the data on an old node to the box about that hazard."""
+    of_data = {finding.id for finding in find_left_data(leading)} if lead else set()
+    others = [finding for finding in leading if finding.id not in of_data]
+    shown = Status.RECOVERED if lead and lead.is_over_for_guests else status
+    return write_status(index.without_ongoing(of_data), shown, others, impact, stated)
 
 
 def _findings_of_idle_guests(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:

@@ -64,8 +64,8 @@ def _can_matter(entry: NotRead, node: str, incident: AssessedIncident) -> bool:
     """Return False for a command that timed out, unless it could have answered an open question of the incident."""
     if not is_unfinished_query(entry.path, entry.reason):
         return True
-    has_open_cause = incident.status is Status.ONGOING and incident.cause.basis is CauseBasis.UNKNOWN
-    if incident.status is not Status.UNKNOWN and not has_open_cause:
+    has_open_cause = incident.shown_status is Status.ONGOING and incident.cause.basis is CauseBasis.UNKNOWN
+    if incident.shown_status is not Status.UNKNOWN and not has_open_cause:
         return False
     failures = (failure for failure in incident.view.problems if node in failure.nodes)
     return any(can_show_failure(entry.path, failure.class_) for failure in failures)

@@ -125,7 +125,7 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
     view = incident.view
     repaired = view.failures_under_repair
     since = repaired[0].start if repaired else None
-    if since is None or incident.ongoing or incident.has_relapsed or doubt_about(view.head):
+    if since is None or incident.lasting_failures or incident.has_relapsed or doubt_about(view.head):
         return None
     first = Phrase(without_parentheses(describe(repaired, logs)), strong=True)
     second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
@@ -140,7 +140,7 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
 def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> HeadlinePart | None:
     """Return a failure, followed by the end of its node, unless there is none or something worse has followed."""
     view, fault = incident.view, incident.interrupted_fault
-    if fault is None or incident.ongoing or doubt_about(view.head) or any(map(is_grave, incident.impact)):
+    if fault is None or incident.lasting_failures or doubt_about(view.head) or any(map(is_grave, incident.impact)):
         return None
     first = state_failure(logs, [fault], times).followed_by(".").telling(fault)
     consequence = fault.headline.consequence

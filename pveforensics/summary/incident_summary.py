@@ -38,6 +38,7 @@ from pveforensics.summary.impact import (
     describe_unproven_effects,
 )
 from pveforensics.summary.known_problems import write_own_headline
+from pveforensics.summary.newer_data import describe_left_data
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
 
@@ -93,6 +94,7 @@ def summarize_incident(
         long_standing=incident.long_standing,
         is_of_unknown_age=incident.is_of_unknown_age,
         outcome=incident.outcome,
+        hazard=describe_left_data(view.findings),
     )
     if incident.response is None:
         return summary

@@ -1,50 +1,73 @@
-"""The status of the data that a failover left on the old node, where nothing proves whether it is still there."""
+"""The hazard of a failover: which data a guest lacks, where that is, and how sure it is to be still there."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
+from pveforensics.incidents.failures import has_left_data
 from pveforensics.model import Finding, SentenceBasis
 from pveforensics.model.hedges import hedge
+from pveforensics.model.newer_data import IN_DOUBT, NewerData
 from pveforensics.model.wording import list_guests, list_nodes
 
+_Recovery = Mapping[str, str]
 
-def find_unproven_overwrites(findings: Sequence[Finding]) -> list[Mapping[str, str]]:
-    """Return the fields of the recoveries after which replication can have run back to the old node."""
-    failovers = (finding for finding in findings if finding.rule == "came-back-with-old-data")
-    return [match.fields for match in matches_of(failovers, "back") if match.fields["overwritten"] == "possibly"]
-
-
-def describe_unproven_overwrites(findings: Sequence[Finding]) -> Iterator[str]:
-    """Yield why there is newer data, what may or has likely become of it, and how to check."""
-    recoveries = find_unproven_overwrites(findings)
-    for basis, alike in group_by_key((recovery["job_basis"], recovery) for recovery in recoveries).items():
-        if basis != "own_disks":
-            yield _describe_starts(alike, is_assumed=basis == "assumed")
-    by_likelihood = group_by_key((bool(recovery["ran_back_by"]), recovery) for recovery in recoveries)
-    if at_risk := by_likelihood.get(False):
-        yield f"The next replication overwrites {_name_data(at_risk)}, unless one already has."
-    if likely_lost := by_likelihood.get(True):
-        yield f"Replication has {hedge(SentenceBasis.LIKELY)}overwritten {_name_data(likely_lost)}."
-    if recoveries:
-        sources = list_nodes(recovery["node_after"] for recovery in recoveries)
-        yield f"To check, run `pvesr status` on {sources}."
-    if likely_lost:
-        targets = list_nodes(recovery["node_before"] for recovery in likely_lost)
-        yield f"If it shows a sync to {targets} after the failover, the data was overwritten."
+_ONLY_THERE = "The newer data of {guests} exists only on {nodes}, and the next replication overwrites it."
+_FATES: Mapping[str, str] = {
+    NewerData.SHOWN: _ONLY_THERE,
+    NewerData.PRESUMED: _ONLY_THERE,
+    NewerData.MAY_BE_GONE: "The next replication overwrites the newer data of {guests} on {nodes}, unless one already has.",
+    NewerData.ROLLED_BACK: (
+        "A replication that failed during its transfer may have discarded the newer data of {guests} on {nodes}. "
+        "The next one overwrites whatever is left."
+    ),
+    NewerData.LIKELY_GONE: "Replication has {likely}overwritten the newer data of {guests} on {nodes}.",
+}
+_MAYBE_COPIED = "The next replication overwrites any newer data of {guests} on {nodes}."
+_BLOCKED = (
+    "The newer data of {guests} exists only on {nodes}. "
+    "Replication fails without a common snapshot, and deleting or recreating its job destroys that data."
+)
 
 
-def _describe_starts(recoveries: Sequence[Mapping[str, str]], *, is_assumed: bool) -> str:
-    guests = {recovery["guest"] for recovery in recoveries}
-    nodes = list_nodes(recovery["node_after"] for recovery in recoveries)
-    is_one = len(guests) == 1
-    verb, their, replica = ("was", "its", "its replica") if is_one else ("were", "their", "their replicas")
-    origin = f"a local copy of {their} disks, {hedge(SentenceBasis.LIKELY)}{replica}" if is_assumed else replica
-    start = f"{list_guests(guests)} {verb} started on {nodes} from {origin}"
-    return f"{start}, so any writes after the last sync are missing."
+def describe_left_data(findings: Sequence[Finding]) -> str:
+    """Return the sentences on the data that the failovers among these findings left behind, if any did."""
+    recoveries = [match.fields for match in matches_of(list(filter(has_left_data, findings)), "back")]
+    return " ".join((*_describe_starts(recoveries), *_describe_fates(recoveries)))
 
 
-def _name_data(recoveries: Sequence[Mapping[str, str]]) -> str:
-    guests = list_guests(recovery["guest"] for recovery in recoveries)
-    nodes = list_nodes(recovery["node_before"] for recovery in recoveries)
-    return f"the newer data of {guests} on {nodes}"
+def _describe_starts(recoveries: Sequence[_Recovery]) -> Iterator[str]:
+    on_replicas = (recovery for recovery in recoveries if recovery["job_basis"] != "own_disks")
+    by_certainty = group_by_key(((each["job_basis"], bool(each["maybe_copied_at"])), each) for each in on_replicas)
+    for (basis, may_be_copied), alike in by_certainty.items():
+        guests = {recovery["guest"] for recovery in alike}
+        verb, their, replica = (
+            ("was", "its", "its replica") if len(guests) == 1 else ("were", "their", "their replicas")
+        )
+        origin = (
+            f"a local copy of {their} disks, {hedge(SentenceBasis.LIKELY)}{replica}" if basis == "assumed" else replica
+        )
+        nodes = list_nodes(recovery["node_after"] for recovery in alike)
+        missing = f"{_name_changes(alike)} {'may be' if may_be_copied else 'are'} missing"
+        yield f"{list_guests(guests)} {verb} started on {nodes} from {origin}, so {missing}."
+
+
+def _name_changes(recoveries: Sequence[_Recovery]) -> str:
+    if not all(recovery["age"] for recovery in recoveries):
+        return "any writes after the last sync"
+    oldest = max(recoveries, key=lambda recovery: int(recovery["age_s"]))
+    return f"up to {oldest['age']} of changes"
+
+
+def _describe_fates(recoveries: Sequence[_Recovery]) -> Iterator[str]:
+    for pattern, alike in group_by_key((_choose_pattern(recovery), recovery) for recovery in recoveries).items():
+        guests = list_guests(recovery["guest"] for recovery in alike)
+        nodes = list_nodes(recovery["node_before"] for recovery in alike)
+        yield pattern.format(guests=guests, nodes=nodes, likely=hedge(SentenceBasis.LIKELY))
+
+
+def _choose_pattern(recovery: _Recovery) -> str:
+    if recovery["blocked"] == "yes" and recovery["newer_data"] not in IN_DOUBT:
+        return _BLOCKED
+    pattern = _FATES[recovery["newer_data"]]
+    return _MAYBE_COPIED if pattern == _ONLY_THERE and recovery["maybe_copied_at"] else pattern

@@ -57,7 +57,7 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
     """Return the sentences that are worth more than the reason: guests are still down, or data is lost or in danger."""
     impact = incident.impact
     on_guests = remarks_on_guests(logs, incident) if any(map(is_grave, impact)) else []
-    if has_old_data(impact) or not find_threats_to_data(incident.ongoing):
+    if has_old_data(impact) or not _is_data_at_risk(incident):
         return on_guests
     on_threat = list(_remaining_failure(logs, incident))
     if any(row.ongoing and row.effect == "down" for row in impact):
@@ -66,11 +66,15 @@ def urgent_remarks(logs: LogContext, incident: AssessedIncident) -> list[Headlin
     return on_guests[:1] + on_threat if on_threat else on_guests
 
 
+def _is_data_at_risk(incident: AssessedIncident) -> bool:
+    return not incident.has_only_precaution and bool(find_threats_to_data(incident.ongoing))
+
+
 def _has_more_urgent_harm(incident: AssessedIncident, failures: Sequence[Finding]) -> bool:
     """Return whether guests are down that these failures do not explain, or data is at risk while they are over."""
     still_down = {row.guest for row in incident.impact if row.ongoing and row.effect == "down"}
     if not still_down:
-        return failures[0] not in incident.ongoing and bool(find_threats_to_data(incident.ongoing))
+        return failures[0] not in incident.ongoing and _is_data_at_risk(incident)
     not_recovered = {guest for failure in failures for guest in failure.guests if failure.class_ in HA_CLASSES}
     return still_down.isdisjoint(not_recovered)
 
@@ -213,7 +217,7 @@ def _kept_down(incident: AssessedIncident) -> Iterator[HeadlinePart]:
         return
     # A second instance, and data that is old or can still be saved, matter more than a guest that needs a start.
     has_run_twice = any(row.restart == "doubled" for row in incident.impact)
-    if not (has_run_twice or has_old_data(incident.impact) or find_threats_to_data(incident.ongoing)):
+    if not (has_run_twice or has_old_data(incident.impact) or _is_data_at_risk(incident)):
         yield from _remarks_on_guests_down(incident, down)
 
 
@@ -355,6 +359,8 @@ def _restates(effect: Finding, head: Finding) -> bool:
 
 
 def _remaining_group(incident: AssessedIncident) -> list[Finding]:
+    if incident.has_only_precaution:
+        return []
     reason = incident.cause.reason
     stated = (reason.finding if reason else None, incident.later_fault if incident.is_led_by_later_fault else None)
     others = [failure for failure in incident.aftermath if failure not in stated]

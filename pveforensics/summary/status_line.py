@@ -21,7 +21,7 @@ from pveforensics.incidents.circumstances.final_state import (
 )
 from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
 from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
-from pveforensics.incidents.failures import is_failed_start, is_failure, is_lasting_stop, is_only_ticket
+from pveforensics.incidents.failures import has_left_data, is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest
@@ -52,7 +52,7 @@ from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
-from pveforensics.summary.newer_data import describe_unproven_overwrites, find_unproven_overwrites
+from pveforensics.summary.newer_data import describe_left_data
 from pveforensics.timebase import duration_words
 
 _MOST_FAILURES = 2
@@ -137,7 +137,7 @@ def write_status(
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
     bad += _describe_guests_of_absent_nodes(index, status)
-    bad += describe_unproven_overwrites(leading)
+    bad += filter(None, [describe_left_data(leading)] if status is Status.UNKNOWN else [])
     bad += doubt if stated is None else _without_heading(doubt)
     parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
@@ -327,7 +327,7 @@ def _describe_doubt(
         return []
     if find_missing_nodes(index):
         return []  # The sentence about that node is the reason.
-    if find_unproven_overwrites(leading):
+    if any(map(has_left_data, leading)):
         return []  # The sentence about that data is the reason.
     losses = (finding for finding in leading if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not has_recovered(index, loss) for guest in loss.guests}:

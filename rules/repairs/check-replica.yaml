@@ -12,5 +12,5 @@ steps:
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: "{target}"
     command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
-    expect: "each disk on {target} has 0 in the second column (`WRITTEN`), and its newest snapshot is from replication. Volumes whose names begin with `old-` do not count."
+    expect: "each disk on {target} has 0 in the second column (`WRITTEN`), and the source also has its newest snapshot. Volumes whose names begin with `old-` do not count."
     otherwise: Stop, and disable the job with `pvesr disable`. Enable it again once you have saved the data of the replica.

@@ -5,17 +5,13 @@ goal_many: Save any newer data that is left of {subjects}.
 goal_when:
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_target} {every_target:returns|return}, because HA restarts {every_guest} from older data. Then save the newer data on {every_target}."
     when: [enabled_jobs, awaits_recovery]
-  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}. Enable {every_enabled_jobs:the job|the jobs} again once that data is saved or shown to be gone."
-    when: [enabled_jobs, ran_back_by]
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and then save the data of {every_guest} that exists only on {every_target}."
     when: enabled_jobs
-    unless: [is_possibly_overwritten, maybe_copied_at]
+    unless: may_be_gone
   # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
   - text: "Save any newer data that is left of {subjects}."
-    when: is_possibly_overwritten
-  - text: "Save any newer data that is left of {subjects}."
-    when: maybe_copied_at
+    when: may_be_gone
 forbids:
   - {text: "pvesr enable {item}", each: jobs}
   - {text: "pvesr schedule-now {item}", each: jobs}
@@ -29,7 +25,9 @@ afterward:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7 with zfs-fuse 0.7.0
-  limits: The skip after a run that has reached the target was not tested.
+  limits: >-
+    The check for data, its skip and the rename also ran on OpenZFS 2.1.11 for a VM and a container, with the data
+    still there, only in an unsent snapshot, and overwritten. Each run of the job was typed as its ZFS commands there.
   stopped_when: the job was still syncing
 steps:
   - {include: hold-replication}
@@ -72,7 +70,7 @@ examples:
         - zfs rename rpool/data/vm-100-disk-1 rpool/data/old-vm-100-disk-1
         - pvesr enable 100-0
       never: [vm-100-disk-2, schedule-now]
-      says: [Bring alpha back online, is still trying to, now a current replica, the pool's]
+      says: [Bring alpha back online, is still trying to, nothing to save, the pool's]
   - name: automatic rebalancing
     base: recovered-onto-replica
     files:

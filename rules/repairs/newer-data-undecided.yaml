@@ -6,12 +6,10 @@ goal_many: Keep replication from overwriting the newest data of {subjects}.
 goal_when:
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_target} {every_target:returns|return}, because HA restarts {every_guest} from older data. Then save the newer data on {every_target}."
     when: [enabled_jobs, awaits_recovery]
-  - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}. Enable {every_enabled_jobs:the job|the jobs} again once that data is saved or shown to be gone."
-    when: [enabled_jobs, ran_back_by]
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs}, and save any newer data that is left of {subjects}."
-    when: [enabled_jobs, is_possibly_overwritten]
+    when: [enabled_jobs, may_be_gone]
   - text: "Disable the replication of {every_guest}, and save any newer data that is left on {every_target}."
-    when: is_possibly_overwritten
+    when: may_be_gone
   # This goal needs no condition. It applies as soon as one of the subjects has an enabled job.
   - text: "Disable replication {every_enabled_jobs:job|jobs} {every_enabled_jobs} before {every_enabled_jobs:it overwrites|they overwrite} the newest data of {subjects}."
 forbids:
@@ -28,16 +26,24 @@ tested:
   stopped_when: the job was still syncing
 steps:
   - {include: hold-replication}
+  - {include: check-replica-unused, when: can_compare}
   - role: check
-    when: [was_recovered, source]
-    unless: [source_is_down, target_is_down]
-    text: Check that no run has reached {target} since {data_since}.
-    on: "{source}"
-    command: pvesr status --guest {vmid}
-    expect: "`LastSync` of the job to {target} is `-` or earlier than that."
-    otherwise: The disks on {target} are now a current replica, so rename nothing. Run `pvesr enable` for that job, undo any changes to HA, and stop.
+    decides: true
+    when: can_compare
+    text: >-
+      Check whether {target} has data of its own. It does if a disk there has a `WRITTEN` above 0,
+      or a snapshot with a `GUID` that {source} lacks.
+    on: both nodes
+    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-disk-
+    expect: >-
+      {target} has such data. Only if the guest is running on {source} and not on {target},
+      rename all of its disks on {target} with the prefix `old-`.
+    otherwise: >-
+      If either node lists no volume, stop and collect again, because its pool may not be imported.
+      If every disk on {target} has a `WRITTEN` of 0 and only snapshots that {source} has too,
+      there is nothing to save. Rename nothing, run `pvesr enable` for the job, undo any changes to HA, and stop.
   - role: check
-    unless: target_is_down
+    unless: [can_compare, target_is_down]
     text: Check which disks on {target} hold data that was never replicated.
     on: "{target}"
     command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-disk-

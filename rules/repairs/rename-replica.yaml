@@ -1,4 +1,3 @@
-# `pvesr status` lists only the jobs of local guests, so it also shows that the disks on the target are not in use.
 id: rename-replica
 steps:
   - {include: before-power-on, when: brings_target_back}
@@ -14,16 +13,21 @@ steps:
     command: "{tool} status {vmid}"
     expect: "`status: running`."
     otherwise: Stop, and collect again. The disks on {target} may be the only usable ones.
-  # The run that has overwritten the disks has also made them the only current replica.
+  - {include: check-replica-unused}
+  # A sync discards only what was written before it, so its time proves nothing. Data in a snapshot that was never sent
+  # does not count as `WRITTEN` of the disk.
   - role: check
-    text: Check that the guest has not moved, and that no run has reached {target} since {data_since}.
-    on: "{source}"
-    command: pvesr status --guest {vmid}
-    expect: "`Target` is `local/{target}`, `Enabled` is `No`, the state is not `SYNCING`, and `LastSync` is `-` or earlier than that."
+    decides: true
+    text: >-
+      Check whether {target} has data of its own. It does if a disk there has a `WRITTEN` above 0,
+      or a snapshot with a `GUID` that {source} lacks.
+    on: both nodes
+    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-disk-
+    expect: "{target} has such data. Ignore the `WRITTEN` of snapshots, and the volumes with the prefix `old-`."
     otherwise: >-
-      If the job is missing or has another target, stop and collect again, because the disks on {target} may be in use.
-      If it is enabled or syncing, disable it, let the run end, and repeat this check.
-      If only `LastSync` is later, the disks are now a current replica. Rename nothing, and skip to {next_step}.
+      If either node lists no volume, stop and collect again, because its pool may not be imported.
+      If every disk on {target} has a `WRITTEN` of 0 and only snapshots that {source} has too,
+      there is nothing to save. Rename nothing, and skip to {next_step}.
     skip_past: check-space
   - role: change
     each: disks

@@ -9,7 +9,7 @@ from support.checks.source_counts import count_conditions, count_named_durations
 from support.package_sources import syntax_trees
 
 LIMITS = {
-    "predicates": 879,
+    "predicates": 882,
     "named_durations": 506,
     "rule_ids": 335,
 }

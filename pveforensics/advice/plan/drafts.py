@@ -109,7 +109,7 @@ class RepairDraft:
             guests=tuple(self.guests),
             requires=tuple(draft.id for draft in self.requires),
             manual=self._manual() if self.shown.ends_with_decision else "",
-            precaution=all(need.facts.get("ran_back_by") for need in self.needs),
+            precaution=all(need.facts.get("is_data_unseen") for need in self.needs),
             untested=not self.procedure.is_tested and any(planned.is_risky for planned in self.shown.steps),
         )
 

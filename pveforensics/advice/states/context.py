@@ -37,7 +37,7 @@ class StateContext:
         self.nodes = {node.name: node for node in self.case.at_end.nodes}
         self._versions = self.case.history.major_versions()
         self._incidents = {finding.id: incident for incident in incidents for finding in incident.view.findings}
-        recovered = {key for key, incident in self._incidents.items() if incident.status is Status.RECOVERED}
+        recovered = {key for key, incident in self._incidents.items() if incident.shown_status is Status.RECOVERED}
         self.gate = RepairGate(self.case.at_end, index.outages, recovered)
 
     @cached_property

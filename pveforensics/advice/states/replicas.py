@@ -21,9 +21,11 @@ from pveforensics.advice.states.transfers import jobs_of_closed_nodes
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.replicas.diverged_replicas import DATA_ONLY_ON_TARGET
+from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.jobs.replication import last_failure_of_job
 from pveforensics.incidents.endings.unconfirmed_jobs import find_unrepaired_divergences
 from pveforensics.model import Finding, GuestState, Interval, NodeState
+from pveforensics.model.newer_data import IN_DOUBT, NewerData
 from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets, set_aside_datasets
 from pveforensics.timebase import FOREVER_US
@@ -148,6 +150,8 @@ class _ReplicaStates:
         states = {node.state for node in nodes if not node.is_unavailable}
         if NodeState.NO_QUORUM in states and NodeState.ONLINE not in states:
             return  # Without quorum, HA recovers nothing, and no job can be disabled.
+        if still_disarmed(self._context.view):
+            return  # Disarmed HA recovers nothing, so a node that returns starts its guests with all their data.
         lost = {node.name for node in nodes if self._is_down(node.name) and node.state is not NodeState.SHUT_DOWN}
         for guest in sorted(self._configuration.sids_to_keep_running):
             home = self._context.node_of(guest)
@@ -162,19 +166,11 @@ class _ReplicaStates:
         findings = (*self._findings_by_guest.get(route.guest, ()), *of_jobs)
         was_recovered = any(finding.rule == "came-back-with-old-data" for finding in findings)
         facts["next_run"] = self._next_run(route)
-        restart = self._last_recoveries.get((route.guest, route.target))
-        recovery = restart.fields if restart else {}
-        facts["was_due"] = recovery.get("was_due", "")
-        facts["ran_back_by"] = recovery.get("ran_back_by", "")
-        facts["maybe_copied_at"] = recovery.get("maybe_copied_at", "")
-        facts["is_possibly_overwritten"] = recovery.get("overwritten") == "possibly"
-        if restart and restart.start:
-            # A reader who wrongly takes `LastSync` for later would skip the step that saves the data.
-            facts["data_since"] = f"the recovery at {restart.start.utc_words()}"
-        elif restart or route.awaits_recovery:
-            facts["data_since"] = "the recovery"
+        facts |= self._facts_of_recovery(route)
         facts["is_blocked"] = route.guest in self._blocked
         facts["was_recovered"] = was_recovered
+        are_nodes_up = bool(route.source) and not (facts["source_is_down"] or facts["target_is_down"])
+        facts["can_compare"] = was_recovered and are_nodes_up
         facts["newer_backup"] = self._newer_backups.get(route.guest, "") if was_recovered else ""
         facts["is_start_unproven"] = was_recovered and self._guest_states.get(route.guest) is not GuestState.RUNNING
         facts["is_in_error"] = route.guest in self._in_error
@@ -185,6 +181,23 @@ class _ReplicaStates:
         subject = f"{route.guest} on {route.target}"
         unsaved = self._unsaved_data(route, facts)
         return Need(procedure, subject, facts, findings, guests=(route.guest,), settles=started_by_ha, unsaved=unsaved)
+
+    def _facts_of_recovery(self, route: ReplicaRoute) -> dict[str, Fact]:
+        """Return how sure the data on the target is. Data that a listing shows always counts."""
+        restart = self._last_recoveries.get((route.guest, route.target))
+        if restart is None or (route.guest, route.target) in self._listed_with_data:
+            return {}
+        recovery = restart.fields
+        return {
+            "was_due": recovery["was_due"],
+            "ran_back_by": recovery["ran_back_by"],
+            "may_be_gone": recovery["newer_data"] in IN_DOUBT or bool(recovery["maybe_copied_at"]),
+            "is_data_unseen": recovery["newer_data"] != NewerData.SHOWN,
+        }
+
+    @cached_property
+    def _listed_with_data(self) -> set[tuple[str, str]]:
+        return {(route.guest, route.target) for route in self._modified()}
 
     def _unsaved_data(self, route: ReplicaRoute, facts: RepairFacts) -> UnsavedData:
         return UnsavedData(
@@ -327,7 +340,6 @@ class _ReplicaStates:
         datasets = self._datasets(route)
         listing = self._configuration.listing(route.target)
         lacks_quorum = route.source in self._context.without_quorum
-        end = self._context.index.end
         return {
             "vmid": route.job.partition("-")[0],
             **(self._context.guest_facts(route.guest) if route.guest else {}),
@@ -344,7 +356,6 @@ class _ReplicaStates:
             # Without quorum, the job can be disabled only after the repair of the cluster has brought the target back.
             "brings_target_back": self._is_down(route.target) and not lacks_quorum,
             "awaits_recovery": route.awaits_recovery,
-            "data_since": f"the logs ended at {end.utc_words()}" if end else "the bundle was collected",
             "datasets": datasets,
             "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
         }

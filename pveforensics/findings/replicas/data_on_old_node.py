@@ -4,13 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
-from pveforensics.findings.replicas.reversed_runs import (
-    LoginSeries,
-    due_from,
-    find_likely_run,
-    find_login_series,
-    possible_from,
-)
+from pveforensics.findings.replicas.reversed_runs import due_from, possible_from
 from pveforensics.history.guests.data_ages import RecoveredGuest
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.retries import PASS_S
@@ -103,10 +97,9 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     silence after a run was due can mean either. Without the log of the new node, not even a failed
     run would show, so it is enough that another log continues for a few minutes.
     """
-    job = found.job
     if found.back_at or (has_no_job_left(configuration, found) and _has_lost_volumes(configuration, found)):
         return True
-    if found.returned is None or job.disabled or _would_a_file_show_run(configuration, found):
+    if found.returned is None or is_shown_intact(configuration, found):
         return False
     soon = found.returned, found.returned.plus(_FIRST_RUN_S)
     if not view.boots_of(found.after):
@@ -114,20 +107,20 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     possible = possible_from(view, found)
     if possible is None:
         return False
-    # A request to run the job before its retry is due leaves no line either, but the run still logs in.
-    if find_login_series(view, configuration, found, possible) is not None:
-        return True
     due = due_from(view, found) or possible
     return _has_pass_followed(view, found.after, possible) and _has_pass_followed(view, found.after, due)
 
 
-def find_likely_run_back(
-    view: TimelineIndex, configuration: Configuration, found: RecoveredGuest
-) -> LoginSeries | None:
-    """Return the logins of a run that has likely overwritten the old node, unless there is better evidence."""
-    if found.back_at or _would_a_file_show_run(configuration, found) or was_replicated_back(view, configuration, found):
-        return None
-    return find_likely_run(view, configuration, found)
+def is_shown_intact(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the collected state would show a run back, or rules one out."""
+    return found.returned is None or found.job.disabled or _would_a_file_show_run(configuration, found)
+
+
+def has_listed_writes(configuration: Configuration, found: RecoveredGuest) -> bool:
+    """Return whether the old node lists every disk of the job with data that is newer than its last snapshot."""
+    listing = configuration.listing(found.before)
+    written = [listing.datasets.get(name, {}).get("written") for name in listing.datasets_of_job(found.job.id)]
+    return bool(written) and not {None, "0", "0B"}.intersection(written)
 
 
 def _would_a_file_show_run(configuration: Configuration, found: RecoveredGuest) -> bool:
@@ -137,8 +130,8 @@ def _would_a_file_show_run(configuration: Configuration, found: RecoveredGuest) 
 
 
 def _has_pass_followed(view: TimelineIndex, node: str, since: Instant) -> bool:
-    """Return whether the log of a node covers a whole pass of the scheduler after a time."""
-    return view.covered(node, since.plus(PASS_S), since.plus(2 * PASS_S))
+    """Return whether the log of a node reaches the first pass of the scheduler after a time."""
+    return view.covered(node, since.plus(PASS_S), since.plus(PASS_S))
 
 
 def find_saved_volumes(configuration: Configuration, found: RecoveredGuest, *, is_replaced: bool) -> SavedVolumes:

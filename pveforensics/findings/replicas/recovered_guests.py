@@ -7,14 +7,16 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.replicas.data_on_old_node import (
-    find_likely_run_back,
     find_overwriting_migration,
     find_saved_volumes,
+    has_listed_writes,
     has_no_job_left,
+    is_shown_intact,
     may_have_run_unseen,
     was_replicated_back,
 )
-from pveforensics.findings.replicas.reversed_runs import due_from, find_login_before_recovery
+from pveforensics.findings.replicas.reversed_runs import due_from, find_failed_import
+from pveforensics.findings.replicas.run_traces import find_likely_run, find_run_before_recovery, has_logged_in
 from pveforensics.history.guests.data_ages import (
     RecoveredGuest,
     Recovery,
@@ -32,6 +34,7 @@ from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Evidence, Interval, join_names
+from pveforensics.model.newer_data import NewerData
 from pveforensics.outages.symptoms.replication_runs import GRACE_S, INTERVALS
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.earlier.guests import RESTORES, tasks_since
@@ -49,8 +52,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     The state is `restored` for a replica and `left_over` for a disk that no job updates. It ends if the guest is later
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
-    `ran_back_by` is set if logins make that run likely. They are no proof, so `overwritten` stays `possibly`.
-    `maybe_copied_at` is set if logins suggest that the old node ran the job once more before the recovery.
+    `newer_data` is the `NewerData` that words the hazard. Logins affect only that, `ran_back_by` and `maybe_copied_at`.
     The state is `ran_on_replica` instead if the guest is proven to have returned to its intact disks.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
@@ -69,16 +71,15 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 fields = {name: fields[name] for name in _LEFT_OVER_FIELDS}
                 yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
-        run = find_likely_run_back(view, configuration, found)
-        if run:
-            fields |= {"overwritten": "possibly", "ran_back_by": run.last.utc_words(), "was_due": ""}
+        newer_data, traces = _judge_newer_data(view, configuration, found, fields["overwritten"])
+        fields |= newer_data
         is_intact = fields["overwritten"] == "no"
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
         fields["outlook"] = _outlook(fields)
         if fields["overwritten"] == "possibly" and end is None:
             end = found.back_at or max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
-        lines = (*_lines_of_job(configuration, found), *down.evidence, *(run.evidence if run else ()))
+        lines = (*_lines_of_job(configuration, found), *down.evidence, *traces)
         if migration := find_overwriting_migration(view, found):
             migrated_at, event = migration
             fields["migrated_at"] = migrated_at.utc_words()
@@ -86,11 +87,30 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         yield Interval(subject, "restored", down.end, end, fields, lines)
 
 
+def _judge_newer_data(
+    view: TimelineIndex, configuration: Configuration, found: RecoveredGuest, overwritten: str
+) -> tuple[dict[str, str], Sequence[Evidence]]:
+    """Return the fields that say how sure the data on the old node is, and the lines that put it in doubt."""
+    if overwritten == "yes":
+        return {"newer_data": NewerData.GONE}, ()
+    if overwritten == "no" and is_shown_intact(configuration, found):
+        return {"newer_data": NewerData.SHOWN}, ()
+    if error := find_failed_import(view, found):
+        return {"newer_data": NewerData.ROLLED_BACK, "was_due": ""}, error.evidence[:1]
+    if not found.back_at and (run := find_likely_run(view, configuration, found)):
+        return {"newer_data": NewerData.LIKELY_GONE, "ran_back_by": run.last.utc_words(), "was_due": ""}, run.evidence
+    is_in_doubt = overwritten == "possibly" or has_logged_in(view, found)
+    return {"newer_data": NewerData.MAY_BE_GONE if is_in_doubt else NewerData.PRESUMED}, ()
+
+
 def _outlook(fields: dict[str, str]) -> str:
-    """Return the value of `blocked`, or a weaker one if the replica may have received the newest data."""
-    if not fields["maybe_copied_at"] or fields["blocked"] == "yes":
-        return fields["blocked"]
-    return "may_lose" if fields["blocked"] == "no" else "may_lack"
+    """Return the value of `blocked`, or a weaker one if the newest data may have been copied or overwritten."""
+    if fields["blocked"] == "no" and fields["newer_data"] == NewerData.LIKELY_GONE:
+        return "may_lack" if fields["maybe_copied_at"] else "likely_lost"
+    is_in_doubt = fields["maybe_copied_at"] or fields["newer_data"] == NewerData.MAY_BE_GONE
+    if fields["blocked"] == "no" and is_in_doubt:
+        return "may_lose"
+    return "may_lack" if fields["maybe_copied_at"] and fields["blocked"] == "unknown" else fields["blocked"]
 
 
 def _lines_of_job(configuration: Configuration, found: RecoveredGuest) -> Sequence[Evidence]:
@@ -182,18 +202,22 @@ def _shared_volumes(configuration: Configuration, sid: str) -> Iterator[str]:
             yield f"{disk.storage}:{disk.volume}"
 
 
+def _was_overwritten(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> str:
+    if was_replicated_back(view, configuration, found):
+        return "yes"
+    may_be_rolled_back = find_failed_import(view, found) and not has_listed_writes(configuration, found)
+    return "possibly" if may_be_rolled_back or may_have_run_unseen(view, configuration, found) else "no"
+
+
 def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> dict[str, str]:
     """Return whether the old node is back, and what became of the newer data on it."""
-    is_replaced = was_replicated_back(view, configuration, found)
-    overwritten = "yes" if is_replaced else "no"
-    if not is_replaced and may_have_run_unseen(view, configuration, found):
-        overwritten = "possibly"
-    volumes = find_saved_volumes(configuration, found, is_replaced=is_replaced)
+    overwritten = _was_overwritten(view, configuration, found)
+    volumes = find_saved_volumes(configuration, found, is_replaced=overwritten == "yes")
     old_volumes = configuration.listing(found.before)
     due = due_from(view, found) if overwritten == "possibly" and not found.back_at else None
     next_pass = due.plus(PASS_S) if due else None
     has_passed = next_pass is not None and next_pass <= (end_of_logs(view) or next_pass)
-    login = find_login_before_recovery(view, found)
+    login = find_run_before_recovery(view, configuration, found)
     return {
         "maybe_copied_at": login.utc_words() if login else "",
         "was_due": next_pass.utc_words() if next_pass and has_passed else "",

@@ -33,7 +33,7 @@ _MOVING_STATES = ("migrate", "relocate")
 _MIGRATION_OUTCOMES = (GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED)
 _STOPPING_STATES = ("request_stop", "stopped")
 _ENDED_BOOTS = (BootManner.CLEAN, BootManner.UNCLEAN)
-_MIGRATION_TASKS = ("qmigrate", "vzmigrate")
+MIGRATION_TASKS = ("qmigrate", "vzmigrate")
 _BOOT_AND_MIGRATION_S = 90
 """A failed node needs longer than this to boot, regain its HA lock and migrate a guest."""
 _TASK_END_S = 60
@@ -248,7 +248,7 @@ class GuestMoves:
         """Yield the logged migrations, and those that only their task shows."""
         yield from logged
         by_time = TimeSequence(logged, lambda move: move.at)
-        for task in finished_tasks(self._view, *_MIGRATION_TASKS).get(self._guest.partition(":")[2], ()):
+        for task in finished_tasks(self._view, *MIGRATION_TASKS).get(self._guest.partition(":")[2], ()):
             if all(move.source != task.node for move in by_time.between(task.start.us, task.end.us + MINUTE)):
                 yield Move(self._guest, MoveKind.MIGRATION, task.node, self._target_of(task), task.end, task.evidence)
 
@@ -367,7 +367,7 @@ class GuestMoves:
 
 @remembered
 def _migration_attempts(view: TimelineIndex, node: str) -> dict[str, SortedTimes]:
-    tasks = (task for task in tasks_of_node(view, node) if task.type in _MIGRATION_TASKS)
+    tasks = (task for task in tasks_of_node(view, node) if task.type in MIGRATION_TASKS)
     return sort_times_by_name((task.guest, task.start) for task in tasks if task.start)
 
 

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.logins import nodes_by_address
+from pveforensics.history.actions.node_logins import find_connections
 from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
@@ -23,7 +24,7 @@ from pveforensics.model.outages import LONGEST_RETRY_US
 from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed, is_specific, is_vague, ssh_target
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.replication_jobs import JOB_PREFIX
-from pveforensics.timebase import FOREVER_US, HOUR, SECOND, Instant
+from pveforensics.timebase import HOUR, SECOND, Instant
 
 FAILED = "replication.job_failed"
 REFUSED = (
@@ -119,18 +120,10 @@ def _with_proof_of_no_run(view: TimelineIndex, failed: Interval) -> Interval:
     if target not in view.nodes or not view.covered(target, last, max(last, end.plus(-PASS_S))):
         return failed
     # Only the login of the failed run shows that runs are logged there, and come from a known address of the source.
-    logins = list(_logins_of_root(view, failed.node, target, last.plus(-RUN_S).us))
-    if not logins or logins[-1] > last:
+    logins = find_connections(view, failed.node, target, last.plus(-RUN_S).us)
+    if not logins or logins[-1].start > last:
         return failed
     return replace(failed, fields={**failed.fields, "no_run_since": "yes"})
-
-
-def _logins_of_root(view: TimelineIndex, source: str, target: str, since_us: int) -> Iterator[Instant]:
-    """Yield when one node logged in to another."""
-    for at, login in view.events_between(target, since_us, FOREVER_US, "session.opened"):
-        is_of_source = nodes_by_address(view).get(login.fields.get("address", "")) == source
-        if is_of_source and login.fields.get("user") == "root":
-            yield at
 
 
 def _awaits_retry(view: TimelineIndex, failed: Interval, unfinished: Sequence[Interval]) -> bool:
@@ -213,7 +206,7 @@ def _find_admission(view: TimelineIndex, failed: Interval, peer: str) -> Instant
     """Return when the target first accepted root from the source after the last failure and its own last refusal."""
     refusals = (refusal.last or at for at, refusal in view.dated_events(peer, "ssh_root_refused"))
     since_us = max(at.us for at in (last_failure_of_job(failed), *refusals) if at)
-    return next(_logins_of_root(view, failed.node, peer, since_us), None)
+    return next((login.start for login in find_connections(view, failed.node, peer, since_us)), None)
 
 
 def _can_be_of_node(view: TimelineIndex, refusal: Event, node: str) -> bool:

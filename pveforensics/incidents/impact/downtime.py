@@ -10,6 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.incidents import LOSSY
+from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.wording import list_nodes
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -159,7 +160,7 @@ def with_newer_data(row: ImpactRow, rollbacks: Sequence[Mapping[str, str]]) -> I
         return replace(row, newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
     if rollback.get("job_basis") == "own_disks":
         return row
-    if rollback.get("overwritten") == "possibly":
+    if rollback.get("newer_data") in IN_DOUBT:
         return replace(row, newer_data_possibly_on=rollback["node_before"])
     return replace(row, newer_data_left_on=rollback["node_before"]) if rollback.get("overwritten") == "no" else row
 

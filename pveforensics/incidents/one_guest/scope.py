@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.endings.left_data import find_recovery_of_guests, show_status
 from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_level import rate_impact
@@ -66,6 +67,7 @@ def _restrict_incident(
     own = _without_other_guests(incident.rows, guest)
     recovery = _recovery_of_guest(scope, incident, own)
     status = confirm_status(status_of_incident(scope, incident.view, rows), recovery)
+    shown = show_status(status, recovery, find_recovery_of_guests(scope, incident.view, rows, own, None))
     return replace(
         incident,
         rows=own,
@@ -73,7 +75,7 @@ def _restrict_incident(
         guests=tuple(outage for outage in incident.guests if outage.guest == guest),
         impact=rows,
         status=status,
-        outcome=decide_outcome(status, incident.category, incident.view.head, own, recovery),
+        outcome=decide_outcome(shown.status, incident.category, incident.view.head, own, shown.recovery),
         rating=rate_impact(scope, problems, rows, status),
         ongoing=[failure for failure in incident.ongoing if failure.id in of_guest],
         milestones=[milestone for milestone in incident.milestones if milestone.guest in ("", guest)],

@@ -11,13 +11,14 @@ from pveforensics.report.content import AnyDocument, ReportContent
 from pveforensics.report.incidents import incidents_in_full
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
+from pveforensics.report.story.hazard import tell_hazard
 from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
 from pveforensics.report.story.mentions import PrivateNames
 from pveforensics.report.story.narration import narrate
 from pveforensics.report.story.other_matters import tell_other_matters
 from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
-from pveforensics.report.story.repair import choose_repair, tell_precautions, tell_repair
+from pveforensics.report.story.repair import choose_repair, tell_repair
 from pveforensics.report.story.scope import tell_scope
 from pveforensics.report.story.statements import StoryPart
 from pveforensics.report.story.steps import name_steps, tell_annotations, tell_steps
@@ -82,17 +83,15 @@ def _write_story(view: Viewpoint) -> schema.Story:
     at = view.incident.start or view.incident.end
     table = write_table(view)
     clock = _choose_clock(view.report, view.id, at, shows_seconds=table.shows_seconds)
-    alerts = list(tell_alerts(view))
+    repair = choose_repair(view)
+    alerts = [*tell_alerts(view), *tell_hazard(view, repair)]
     narration = narrate(view)
     has_question = any(statement.part == StoryPart.QUESTIONS for statement in narration)
     follow_ups = choose_follow_ups(view, has_question=has_question)
-    must_save_data = any(goal.is_next and goal.protects_data for goal in follow_ups)
-    repair = choose_repair(view)
     statements = (
         *narration,
         *tell_state(view, has_rows=bool(table.rows)),
         *alerts,
-        *tell_precautions(view, repair),
         *tell_other_matters(view, clock, repair.ids),
         *tell_effects(view, table, has_alert=bool(alerts)),
         *tell_other_downtimes(view),
@@ -107,7 +106,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
         subject=guest_label(view.guest.guest, view.guest.name) if view.guest else "".join(view.report.subject),
         at=at,
         shows_seconds=table.shows_seconds,
-        outcome=word_outcome(view, must_save_data=must_save_data),
+        outcome=word_outcome(view),
         statements=sorted(statements, key=lambda statement: _ORDER[statement.part]),
         impact=table.rows,
         steps_title=name_steps(view),

@@ -101,11 +101,17 @@ def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
         names = join_names(sort_names(guest_label(row.guest, row.name) for row in lasting), _MOST_NAMED_GUESTS)
         yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", lasting[0].evidence)
     is_critical = view.incident.impact_level == ImpactLevel.CRITICAL and not view.is_old_news
-    if losses := list(filter(has_lost_data, view.impact)):
+    # The box about the hazard has the data that may still be on an old node.
+    others = view.impact if not view.incident.hazard else [row for row in view.impact if not _has_left_data(row)]
+    if losses := list(filter(has_lost_data, others)):
         yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), losses[0].evidence)
-    elif is_critical and not lasting and view.incident.impact_reason:
+    elif is_critical and not (lasting or view.incident.hazard) and view.incident.impact_reason:
         lines = view.proof_of([view.incident.head])
         yield _alert("Critical", StatementKind.EFFECT, view.incident.impact_reason, lines)
+
+
+def _has_left_data(row: schema.ImpactRow) -> bool:
+    return bool(row.newer_data_left_on or row.newer_data_possibly_on)
 
 
 def _alert(label: str, kind: StatementKind, text: str, lines: Sequence[str]) -> schema.StoryStatement:

@@ -33,7 +33,6 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.RISK: "Risk",
 }
 _STATUSES_OF_FAILURES = {**STATUSES, Status.UNKNOWN.value: _NAMES[OutcomeStatus.UNCONFIRMED]}
-_WITH_DATA_AT_RISK = "Running again, but with data at risk"
 _ENDED = (
     OutcomeStatus.RECOVERED,
     OutcomeStatus.GUEST_REMOVED,
@@ -49,7 +48,7 @@ def name_outcome(outcome: schema.IncidentOutcome) -> str:
     return _NAMES.get(outcome.status, _NAMES[OutcomeStatus.UNCONFIRMED])
 
 
-def word_outcome(view: Viewpoint, *, must_save_data: bool) -> schema.StoryOutcome:
+def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name. Without a failure, the lead has the report's status."""
     outcome = view.report.outcome_of(view.incident)
     if view.is_lead and not view.is_failure:
@@ -58,10 +57,8 @@ def word_outcome(view: Viewpoint, *, must_save_data: bool) -> schema.StoryOutcom
     if outcome.status in _WITHOUT_TIME:
         return schema.StoryOutcome(status=view.status, name=name)
     # The owner of a guest also sees what another incident still costs them.
-    if view.status != view.incident.status and outcome.basis != OutcomeBasis.REPORTED:
+    if not view.has_status_of_incident and outcome.basis != OutcomeBasis.REPORTED:
         return _of_whole_report(view, outcome)
-    if must_save_data and outcome.status == OutcomeStatus.PARTLY_CONFIRMED:
-        name = _WITH_DATA_AT_RISK
     return _ended(view, name, outcome) if outcome.status in _ENDED else _without_end(view, name)
 
 

@@ -29,7 +29,9 @@ class StoryReading:
         self.title = parts[StoryPart.TITLE][0]
         self.lead = parts[StoryPart.LEAD]
         self.state = parts[StoryPart.STATUS]
-        self.alerts = parts[StoryPart.ALERT]
+        self.alerts = [alert for alert in parts[StoryPart.ALERT] if alert.kind != StatementKind.ACTION]
+        self.first_steps = [step for step in parts[StoryPart.ALERT] if step.kind == StatementKind.ACTION]
+        """The commands in the box about a hazard to data."""
         self.other_matters = parts[StoryPart.OTHER_MATTERS]
         self.effects = parts[StoryPart.IMPACT]
         self.events = [event for event in parts[StoryPart.EVENTS] if event.kind != StatementKind.STATED_CAUSE]
@@ -66,9 +68,8 @@ class TeamReading(StoryReading):
         super().__init__(report, story, (statement for statement in story.statements if not statement.in_repair))
         self.repairs = RepairSelection([repair for repair in report.repairs if repair.id in story.repairs])
         self.has_repair = bool(self.repairs.whole or self.actions or self.cautions)
-        are_precautions = bool(self.repairs.whole) and all(repair.is_precaution for repair in self.repairs.whole)
-        self.is_repair_precaution = story.outcome.is_over and are_precautions
-        saves_data = any(repair.protects_data for repair in self.repairs.whole) and not self.is_repair_precaution
+        self.is_repair_folded = bool(self.first_steps) and all(repair.is_precaution for repair in self.repairs.whole)
+        saves_data = any(repair.protects_data for repair in self.repairs.whole) and not self.first_steps
         self.is_repair_urgent = self.has_repair and (saves_data or not story.outcome.is_over)
         self.columns = filled_columns(self.rows, ("start", "until", "duration", "last_backup"))
 

@@ -7,7 +7,6 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import Purpose, Status
-from pveforensics.model.wording import list_guests
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.what_to_do import AdvisedAction, without_repeated_conditions
@@ -81,17 +80,6 @@ def _choose_steps(view: Viewpoint, actions: Sequence[AdvisedAction]) -> list[Adv
     # If the headline is about a risk, its correction is all that there is to do.
     purposes = (Purpose.DIAGNOSE, Purpose.PREVENT) if view.head and not view.has_happened else (Purpose.DIAGNOSE,)
     return steps + [action for action in actions if action.purpose in purposes and not action.is_caution]
-
-
-def tell_precautions(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StoryStatement]:
-    """Yield that data which is likely overwritten may still be saved. It is an alert, so that no output drops it."""
-    precautions = [each for each in view.report.doc.repairs or () if each.precaution and each.id in repair.ids]
-    if not precautions:
-        return
-    guests = list_guests({guest for precaution in precautions for guest in precaution.guests})
-    text = f"If no replication has reached the former node yet, save the newer data of {guests} at once."
-    lines = view.proof_of(precautions[0].findings[:1])
-    yield replace(state(StoryPart.ALERT, StatementKind.CAUTION, StoryBasis.DERIVED, text, lines), label="Caution")
 
 
 def tell_repair(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StoryStatement]:

@@ -38,7 +38,7 @@ def tell_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 def name_steps(view: Viewpoint) -> str:
     """Return the heading of the steps."""
-    is_unfinished = _has_response(view) and not (_is_repaired(view.incident) or view.is_only_reported)
+    is_unfinished = _has_response(view) and not (_is_repaired(view) or view.is_only_reported)
     return "Actions so far" if is_unfinished else "What was done"
 
 
@@ -47,13 +47,14 @@ def _has_response(view: Viewpoint) -> bool:
     incident = view.incident
     if incident.long_standing or (incident.category == IncidentCategory.PLANNED and not view.is_requested_stop):
         return False
-    is_past_outage = _is_repaired(incident) and incident.category == IncidentCategory.OUTAGE
+    is_past_outage = _is_repaired(view) and incident.category == IncidentCategory.OUTAGE
     return is_past_outage or any(not step.automatic for step in incident.response)
 
 
-def _is_repaired(incident: schema.IncidentSummary) -> bool:
-    has_repair = incident.status != Status.ONGOING and any(map(is_credited, incident.response))
-    return has_repair or incident.status == Status.RECOVERED
+def _is_repaired(view: Viewpoint) -> bool:
+    status = view.status if view.has_status_of_incident else view.incident.status
+    has_repair = status != Status.ONGOING and any(map(is_credited, view.incident.response))
+    return has_repair or status == Status.RECOVERED
 
 
 def _importance(step: schema.ResponseStep) -> tuple[bool, ...]:

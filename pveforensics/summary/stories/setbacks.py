@@ -21,7 +21,7 @@ def tell_failure_under_repair(logs: LogContext, incident: AssessedIncident) -> I
     group = incident.view.failures_under_repair
     if group and (at := group[0].start):
         clause = in_mid_sentence(describe(group, logs), logs.nodes)
-        kind = kinds.EARLIER_FAULT if incident.ongoing else kinds.FAILURE
+        kind = kinds.EARLIER_FAULT if incident.lasting_failures else kinds.FAILURE
         text = as_sentence(f"{opening_time(at)}, {clause}")
         yield Statement(kind, text, lines_of(group), at=at)
 

@@ -18,6 +18,7 @@ phrases:
     "yes": "has newer data on {back.fields.node_before}, and its two copies have no common snapshot"
     "no": "will lose its newest data if replication runs"
     may_lose: "may lose its newest data if replication runs"
+    likely_lost: "has likely lost its newest data"
     may_lack: "may be missing its newest data"
     "*": "is missing its newest data"
   newest.fields.maybe_copied_at: {"": "has been", "*": "may have been"}
@@ -27,7 +28,7 @@ phrases:
     assumed: "using its disks in a local ZFS pool on {back.fields.node_after}. Those are likely a replica, although the bundle shows no replication before the failure"
   back.fields.overwritten:
     "no": "Until that data is backed up, keep the replication job[[ {back.fields.jobid}]] disabled, and do not let the guest migrate back to {back.fields.node_before}."
-    possibly: "Nothing proves whether the job has run since {back.fields.node_before} returned, because a successful run is not logged in the journal. `pvesr status` on {back.fields.node_after} would show it."
+    possibly: "Only the disks on {back.fields.node_before} show whether that data is still there. A successful run is not logged in the journal, and a failed transfer discards the data too."
 check: "Data age after HA recovery"
 component: replication
 course: fault
@@ -46,7 +47,7 @@ find:
 jobs: "{back.fields.jobid}"
 diagnose:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from its last minutes on {back.fields.node_before}"
-    where: {back.fields.ran_back_by: {not: ""}}
+    where: {back.fields.overwritten: possibly}
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
   returns, regardless of its schedule, unless it is waiting to retry. That run rolls back the disks there and discards everything written between the

@@ -33,11 +33,7 @@ fix:
   - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
     aim: protect_data
     urgency: doubtful
-    where: {replica.fields.overwritten: {not: "yes"}, replica.fields.ran_back_by: ""}
-  - text: "Check the file systems and databases on {replica.fields.shared_disks}, which both instances had open. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
-    aim: protect_data
-    urgency: doubtful
-    where: {replica.fields.ran_back_by: {not: ""}, replica.fields.shared_disks: {not: ""}}
+    where: {replica.fields.overwritten: {not: "yes"}}
   - text: "Check the file systems and databases on {replica.fields.shared_disks}, which both instances had open. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
     aim: protect_data
     urgency: doubtful

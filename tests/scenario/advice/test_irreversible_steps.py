@@ -258,14 +258,16 @@ def test_the_fixes_of_a_fault_without_a_repair_precede_the_start_of_its_guests(m
 
 
 @pytest.mark.parametrize("procedure", ["newer-data-on-replica", "diverged-replica"])
-def test_a_replica_that_a_run_has_reached_is_not_renamed(procedure):
+def test_only_the_disks_and_their_snapshots_can_skip_the_rename(procedure):
     repair = repair_of(example_case(procedure), procedure)
     commands = [step.command or "" for step in repair.steps]
     decision = repair.steps[next(at for at, command in enumerate(commands) if "zfs rename" in command) - 1]
     enabling = repair.steps[commands.index("pvesr enable 100-0")]
     assert next(command for command in commands if not command.startswith("pvesr status")) == "pvesr disable 100-0"
-    assert "LastSync" in decision.expect
-    assert re.search(r"\d\d:\d\d:\d\d UTC", decision.text), "The reader needs the time with which to compare it."
+    assert decision.decides
+    assert decision.command.startswith("zfs list -t all -o name,written,guid ")
+    assert [step for step in repair.steps if "skip to the step “Enable" in step.otherwise] == [decision]
+    assert repair.steps[repair.steps.index(decision) - 1].command == "pvesr status --guest 100"
     assert f"skip to the step “{enabling.text.partition('.')[0]}”" in decision.otherwise
     assert IF_INTERRUPTED in repair.cautions
 

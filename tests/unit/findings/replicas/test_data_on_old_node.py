@@ -3,7 +3,6 @@
 import msgspec
 import pytest
 from support.bundles.pve import EPOCH, case, job, snap, tree, vm
-from support.shared_cases import recording_case
 
 from pveforensics.case.document import case_document, make_document
 from pveforensics.case.schema import Document
@@ -198,9 +197,26 @@ SHELL = "Mar 14 01:20:20 beta sshd[78]: Accepted publickey for root from 192.0.2
 SCHEDULER_STOPPED = "Mar 14 01:15:00 beta systemd[1]: Stopped pvescheduler.service - Proxmox VE scheduler.\n"
 
 
-def logins(minute="01:21", seconds=(2, 5, 7), origin="root from 192.0.2.2"):
-    line = "Mar 14 {}:{:02} alpha sshd[9{}]: Accepted publickey for {} port 4002 ssh2: RSA SHA256:abc\n"
-    return "".join(line.format(minute, second, second, origin) for second in seconds)
+def logins(minute="01:21", seconds=(2, 5, 7), origin="root from 192.0.2.2", still_open=()):
+    start = "Mar 14 {0}:{1:02} alpha sshd[9{1}]: "
+    login = start + "Accepted publickey for {2} port 4002 ssh2: RSA SHA256:abc\n"
+    logout = start + "pam_unix(sshd:session): session closed for user root\n"
+    lines = (login if second in still_open else login + logout for second in seconds)
+    return "".join(line.format(minute, second, origin) for line, second in zip(lines, seconds, strict=True))
+
+
+def migration(first, last):
+    upid = f"UPID:beta:000F4240:05F5E100:{EPOCH + 21 * 60 + first:08X}:qmigrate:120:root@pam:"
+    line = "Mar 14 01:21:{:02} beta pvedaemon[9]: <root@pam> {}\n"
+    return line.format(first, f"starting task {upid}") + line.format(last, f"end task {upid} OK")
+
+
+def failed_import(time="01:21:09"):
+    export = f"pvesm export local-zfs:vm-100-disk-0 zfs - -snapshot __replicate_100-0_{EPOCH + 1261}__"
+    error = f"command '{export} | /usr/bin/ssh root@192.0.2.1 -- pvesm import local-zfs:vm-100-disk-0 zfs -' failed"
+    return (
+        f"Mar 14 {time} beta pvescheduler[1501]: 100-0: got unexpected replication job error - {error}: exit code 1\n"
+    )
 
 
 def after_return(on_old_node, on_new_node="", until="01:23:00", job_options=""):
@@ -219,7 +235,20 @@ def with_second_job(files):
     return {**files, **copies, "alpha/etc/pve/replication.cfg": f"{jobs}\n{jobs.replace('100', '101')}"}
 
 
+def with_second_disk(files):
+    (path,) = (path for path in files if path.endswith("100.conf"))
+    return {**files, path: vm(scsi0="local-zfs:vm-100-disk-0", scsi1="local-zfs:vm-100-disk-1")}
+
+
+def with_network(files):
+    return {**files, "alpha/etc/pve/datacenter.cfg": "migration: secure,network=192.0.2.0/24\n"}
+
+
 LIKELY_RUNS = {
+    "two disks": with_second_disk(after_return(logins(seconds=range(2, 6)))),
+    "migration network": with_network(after_return(logins(seconds=range(2, 6)))),
+    "a migration afterward": after_return(logins(seconds=(2, 5, 7, 31, 32)), migration(30, 40)),
+    "a shell afterward": after_return(logins(seconds=(2, 5, 7, 50), still_open=[50])),
     "due": after_return(logins()),
     "collected soon afterward": after_return(logins(), until="01:21:30"),
     "retry due": after_return(logins("01:25"), FAILED_BEFORE_RETURN, "01:27:00"),
@@ -229,6 +258,10 @@ LIKELY_RUNS = {
 }
 UNLIKELY_RUNS = {
     "due without logins": after_return(""),
+    "one disk of two": with_second_disk(after_return(logins())),
+    "too few for a migration network": with_network(after_return(logins())),
+    "a transfer is still open": after_return(logins(seconds=(2, 5, 7, 30, 31), still_open=[5])),
+    "logins of a migration": after_return(logins(), migration(1, 9)),
     "two logins": after_return(logins(seconds=(2, 5))),
     "logins before the next pass": after_return(logins("01:20", (30, 35, 40))),
     "logins of a workstation": after_return(logins(origin="root from 192.0.2.90")),
@@ -248,14 +281,57 @@ def test_a_run_back_is_likely_only_if_it_was_due_logged_in_and_did_not_fail(name
     report = case((LIKELY_RUNS | UNLIKELY_RUNS)[name])
     (recovery,) = (state.fields for state in report.history.intervals if state.state == "restored")
     assert bool(recovery["ran_back_by"]) is (name in LIKELY_RUNS)
-    assert report.summary.status != ("ongoing" if name in LIKELY_RUNS else "recovered")
+    assert report.summary.status != "recovered"
     assert recovery["overwritten"] != "yes"
     assert report.repairs[0].stage == "data"
     assert name == "disabled" or report.repairs[0].steps[0].command == "pvesr disable 100-0"
 
 
-def test_logins_before_a_retry_is_due_leave_open_whether_the_data_exists():
-    assert restored(after_return(logins(), FAILED_BEFORE_RETURN + SHELL))["overwritten"] == "possibly"
+def decisions(files):
+    """Return all that logins must not decide."""
+    report = case(files)
+    reading = TeamReading(tell_report(make_document(report)))
+    return (
+        report.summary.status,
+        [(finding.rule, finding.criticality) for finding in report.findings],
+        [(repair.precaution, repair.steps) for repair in report.repairs],
+        (reading.story.outcome.status, reading.is_repair_folded, reading.is_repair_urgent),
+    )
+
+
+@pytest.mark.parametrize("name", LIKELY_RUNS)
+def test_logins_decide_no_status_fold_or_step(name):
+    files = LIKELY_RUNS[name]
+    lines = files["alpha/var/log/syslog"].splitlines(keepends=True)
+    of_others = "".join(line.replace("192.0.2.2", "192.0.2.3") for line in lines)
+    assert decisions(files) == decisions({**files, "alpha/var/log/syslog": of_others})
+
+
+@pytest.mark.parametrize(("on_old_node", "newer_data"), [(logins(), "may_be_gone"), ("", "presumed")])
+def test_logins_before_a_retry_is_due_only_weaken_the_words(on_old_node, newer_data):
+    recovery = restored(after_return(on_old_node, FAILED_BEFORE_RETURN + SHELL))
+    assert (recovery["overwritten"], recovery["newer_data"]) == ("no", newer_data)
+
+
+WRITTEN = f"NAME WRITTEN\n{DISK} {{}}\n{DISK}@__replicate_100-0_{EPOCH}__ 1G\n"
+
+
+@pytest.mark.parametrize(
+    ("error", "listing", "newer_data"),
+    [
+        (failed_import(), "", "rolled_back"),
+        (failed_import(), WRITTEN.format("0"), "rolled_back"),
+        (failed_import(), WRITTEN.format("700M"), "shown"),
+        (failed_run("01:21:09", "100-0"), "", "presumed"),
+    ],
+    ids=["failed transfer", "nothing written", "data listed", "failed before the transfer"],
+)
+def test_a_failed_transfer_may_have_discarded_the_data_and_keeps_the_repair(error, listing, newer_data):
+    files = after_return(logins(seconds=(2, 5)), error) | ({"alpha/zfs": listing} if listing else {})
+    report = case(files)
+    assert restored(files)["newer_data"] == newer_data
+    assert ("exists only on" in report.repairs[0].goal) is (newer_data != "rolled_back")
+    assert f"zfs rename {DISK} rpool/data/old-vm-100-disk-0" in [step.command for step in report.repairs[0].steps]
 
 
 def test_the_data_is_still_at_risk_while_a_failed_job_waits_for_its_retry():
@@ -300,29 +376,8 @@ def test_a_job_can_run_back_at_once_to_a_node_that_never_went_down(on_old_node, 
     report = case(after_manual_move(on_old_node, on_new_node))
     (recovery,) = (state.fields for state in report.history.intervals if state.state == "restored")
     assert (recovery["overwritten"], bool(recovery["ran_back_by"])) == (overwritten, is_likely)
-    assert is_likely or report.summary.status != "recovered"
+    assert report.summary.status != "recovered"
     assert report.repairs[0].steps[0].command == "pvesr disable 100-0"
-
-
-@pytest.mark.parametrize(
-    ("name", "is_precaution"),
-    [("due", True), ("due without logins", False), ("error", False), ("retry not due, with a root shell", False)],
-)
-def test_the_repair_is_a_precaution_only_after_a_likely_run(name, is_precaution):
-    assert case((LIKELY_RUNS | UNLIKELY_RUNS)[name]).repairs[0].precaution is is_precaution
-
-
-def test_a_precaution_is_folded_below_the_story_only_if_the_outage_is_over():
-    recovered, in_doubt = recording_case("both-copies-run"), case(LIKELY_RUNS["due"])
-    readings = [TeamReading(tell_report(make_document(each))) for each in (recovered, in_doubt)]
-    assert [(reading.has_repair, reading.is_repair_urgent) for reading in readings] == [(True, False), (True, True)]
-
-
-@pytest.mark.parametrize(("name", "has_warning"), [("due", True), ("error", False)])
-def test_the_story_has_the_warning_of_a_precaution_as_an_alert(name, has_warning):
-    story = tell_report(make_document(case((LIKELY_RUNS | UNLIKELY_RUNS)[name]))).story
-    warnings = [each for each in story.statements if (each.part, each.kind) == ("alert", "caution")]
-    assert [each.is_internal for each in warnings] == [False] * has_warning
 
 
 @pytest.mark.parametrize(("name", "interval"), [("due", "15 min"), ("disabled", "")])

@@ -1,0 +1,49 @@
+"""The box about data that a failover left behind. It stands apart from the status, which tells whether the guests work."""
+
+from collections.abc import Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.model import RepairStage, Status, StepRole
+from pveforensics.report.story.repair import StoryRepair
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
+from pveforensics.report.story.viewpoint import Viewpoint
+
+_MOST_COMMANDS = 6
+
+
+def tell_hazard(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StoryStatement]:
+    """Yield the hazard and, once the outage is over, its first steps. Until then, the whole repair follows at once."""
+    text = " ".join(filter(view.concerns_reader, split_sentences(view.incident.hazard)))
+    if not text:
+        return
+    failovers = (
+        each.id for each in view.report.look_up(sorted(view.findings)) if each.class_ == "ha_replication_mismatch"
+    )
+    hazard = state(StoryPart.ALERT, StatementKind.HAZARD, StoryBasis.DERIVED, text, view.proof_of(failovers))
+    yield replace(hazard, label="Data at risk")
+    if view.status == Status.RECOVERED:
+        yield from _tell_first_steps([each for each in view.report.doc.repairs or () if each.id in repair.ids])
+
+
+def _tell_first_steps(repairs: Sequence[schema.Repair]) -> list[schema.StoryStatement]:
+    """Return the commands that protect the data and those that look for it, unless that would be no short list."""
+    saving = [each for each in repairs if each.stage == RepairStage.DATA]
+    has_checks = all(any(step.decides for step in each.steps) for each in saving)
+    if not has_checks or any(each.requires for each in saving):
+        return []
+    steps = [(each, step) for each in saving for step in each.steps if step.decides or _is_protection(step)]
+    if len(steps) > _MOST_COMMANDS:
+        return []
+    return [_state_step(each, step) for each, step in steps]
+
+
+def _is_protection(step: schema.RepairStep) -> bool:
+    return step.role == StepRole.PROTECT and bool(step.command)
+
+
+def _state_step(repair: schema.Repair, step: schema.RepairStep) -> schema.StoryStatement:
+    statement = state(StoryPart.ALERT, StatementKind.ACTION, StoryBasis.DERIVED, step.text)
+    command = schema.StoryCommand(node=step.node, line=step.command or "")
+    return replace(statement, command=command, repair=repair.id, is_internal=True)

@@ -1,0 +1,107 @@
+"""The data that a failover left behind has a box of its own, and the status tells whether the guests work."""
+
+import pytest
+from support.bundles.pve import case, job, tree, vm
+from support.shared_cases import recording_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.story.compose import tell_report
+from pveforensics.report.story.reading import TeamReading
+from pveforensics.report.text_reading import TextReading
+
+
+def read(analyzed, reading=TeamReading):
+    return reading(tell_report(make_document(analyzed)))
+
+
+def programs(steps):
+    return [" ".join(step.command.line.split()[:2]) for step in steps]
+
+
+@pytest.mark.parametrize(
+    ("name", "status", "is_folded"),
+    [
+        ("both-copies-run", "unknown", True),
+        ("ha-local-directory", "ongoing", False),
+        ("seven-outages", "ongoing", False),
+    ],
+)
+def test_guests_that_work_have_recovered_while_their_data_keeps_the_report_open(name, status, is_folded):
+    analyzed = recording_case(name)
+    reading = read(analyzed)
+    assert analyzed.summary.status == status
+    assert (reading.story.outcome.status, reading.story.outcome.is_over) == ("recovered", True)
+    assert [alert.kind for alert in reading.alerts] == ["hazard"]
+    assert programs(reading.first_steps) == ["pvesr disable", "zfs list"]
+    assert (reading.is_repair_urgent, reading.is_repair_folded) == (False, is_folded)
+
+
+def test_a_folded_repair_ends_with_its_deciding_check_in_a_short_text():
+    (repair,) = read(recording_case("both-copies-run"), TextReading).brief_repairs.whole
+    assert [step.decides for step in repair.steps] == [False, False, True]
+
+
+def test_the_brief_has_the_hazard_without_its_commands():
+    alerts = (each for each in read(recording_case("both-copies-run")).story.statements if each.part == "alert")
+    assert [alert.kind for alert in alerts if not alert.is_internal] == ["hazard"]
+
+
+LOSS = """\
+Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)
+Mar 14 01:10:00 beta corosync[1532]:   [QUORUM] Sync members[2]: 2 3
+Mar 14 01:10:00 beta corosync[1532]:   [QUORUM] Sync left[1]: 1
+Mar 14 01:10:00 beta corosync[1532]:   [TOTEM ] A new membership (2.1e) was formed. Members left: 1
+Mar 14 01:10:00 beta corosync[1532]:   [TOTEM ] Failed to receive the leave message. failed: 1
+Mar 14 01:10:00 beta corosync[1532]:   [QUORUM] Members[2]: 2 3
+Mar 14 01:10:05 beta pve-ha-crm[2061]: node 'alpha': state changed from 'online' => 'unknown'
+Mar 14 01:30:00 beta CRON[2101]: (root) CMD (true)
+"""
+RECOVERY = """\
+Mar 14 01:10:50 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'started' to 'fence'
+Mar 14 01:12:00 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'
+Mar 14 01:12:00 beta pve-ha-crm[2061]: service 'vm:100': state changed from 'recovery' to 'started'  (node = beta)
+Mar 14 01:12:12 beta pve-ha-lrm[2062]: service status vm:100 started
+"""
+DISARMED = "Mar 14 01:05:20 beta pve-ha-crm[2061]: HA stack fully disarmed, releasing CRM watchdog\n"
+SET_ASIDE = "Mar 14 01:05:00 beta pve-ha-crm[2061]: disarm: suspending HA tracking for service 'vm:100'\n"
+MANAGER_STATUS = """{"master_node": "beta", "timestamp": 1773451800, "disarm": {"mode": "freeze", "state": "disarmed"},
+"node_status": {"alpha": "unknown", "beta": "online"}, "service_status": {"vm:100": {"node": "alpha", "state": "%s"}}}"""
+
+
+def after_loss(lines, home="alpha", **files):
+    log = "".join(sorted((LOSS + lines).splitlines(keepends=True), key=lambda line: line[:15]))
+    return case(
+        tree(vm(scsi0="local-zfs:vm-100-disk-0"), home=home, jobs=job(), **files) | {"beta/var/log/syslog": log}
+    )
+
+
+def test_while_the_old_node_is_down_the_whole_repair_follows_the_hazard():
+    reading = read(after_loss(RECOVERY, home="beta"))
+    assert reading.story.outcome.status == "ongoing"
+    assert "hazard" in [alert.kind for alert in reading.alerts]
+    assert (reading.first_steps, reading.is_repair_urgent, reading.is_repair_folded) == ([], True, False)
+
+
+@pytest.mark.parametrize(
+    ("lines", "files"),
+    [(SET_ASIDE + DISARMED, {}), (DISARMED, {"beta__etc__pve__ha__manager_status": MANAGER_STATUS % "freeze"})],
+    ids=["log", "manager_status"],
+)
+def test_disarmed_ha_gets_its_node_back_first_and_the_replica_only_as_an_alternative(lines, files):
+    analyzed = after_loss(lines, **files)
+    assert "not-recovered-while-disarmed" in [finding.rule for finding in analyzed.findings]
+    planned = [repair for repair in analyzed.repairs if repair.immediate and not repair.alternative_to]
+    assert [repair.procedure for repair in planned] == ["node-down"]
+    assert planned[0].steps[-1].command == "ha-manager crm-command arm-ha"
+    (alternative,) = (repair for repair in analyzed.repairs if repair.alternative_to)
+    commands = [step.command for step in alternative.steps]
+    assert commands.index("pvesr disable 100-0") < commands.index("ha-manager crm-command arm-ha")
+
+
+def test_a_guest_that_was_stopped_does_not_wait_for_disarmed_ha():
+    analyzed = after_loss(DISARMED, beta__etc__pve__ha__manager_status=MANAGER_STATUS % "stopped")
+    assert "not-recovered-while-disarmed" not in [finding.rule for finding in analyzed.findings]
+
+
+def test_armed_ha_is_expected_to_recover_the_guest():
+    assert after_loss("").repairs[0].procedure == "newer-data-on-replica"
