@@ -20,6 +20,8 @@ _NODE_SERIES = ("node", "host", "member")
 
 def assign_pseudonyms(collector: Collector, name_map: NameMap) -> None:
     """Add the collected names to the map. Names that it already has keep their pseudonyms."""
+    for domain in list(collector.found["domain"]):  # Its first label may have turned out to be a host.
+        collector.add("domain", domain)
     _add_users_of_logins(collector)
     _add_parts_of_names(collector)
     # A name such as `node2` that only stands for a corosync id reveals nothing and is kept.

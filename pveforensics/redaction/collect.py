@@ -21,7 +21,8 @@ RESOURCE = re.compile(r"(?P<kind>[a-z_]+):(?P<name>.+?)(?:@(?P<node>[^@]+))?")
 RESOURCE_FIELDS = ("user", "needs", "chain")
 """In a requirement, these hold resources such as `bridge:dmz@pve1`, one in each line."""
 
-_MOST_REMEMBERED = 2**14
+_MOST_REMEMBERED = 2**17
+_COUNTERS = re.compile(FORMS["counters"], re.VERBOSE)
 _NAME = re.compile(r"\w[\w.+$-]*")
 _USER_NAME = re.compile(r"\w[\w.+$'|#=~-]*")
 _LONGEST_UID = 10
@@ -84,13 +85,12 @@ class Collector:
         }
 
     def is_repeated(self, *reading: Hashable) -> bool:
-        """Return whether the same was read before, and remember it. A new host can give a text another meaning."""
-        entry = (*reading, len(self.nodes), len(self.found.get("host", ())))
-        if entry in self._already_read:
+        """Return whether the same was read before, and remember it."""
+        if reading in self._already_read:
             return True
         if len(self._already_read) >= _MOST_REMEMBERED:
             self._already_read.clear()
-        self._already_read.add(entry)
+        self._already_read.add(reading)
         return False
 
     def add(self, kind: str, value: str) -> None:
@@ -205,7 +205,7 @@ class Collector:
 
         If the text is quoted from a file, also collect the words that stand where a known message has a name.
         """
-        if len(text) < 6 or self.is_repeated("text", text, is_quoted):
+        if len(text) < 6 or self.is_repeated("text", _COUNTERS.sub("0", text), is_quoted):
             return
         for address in addresses.find_in_command(text):
             self._add_address(address)

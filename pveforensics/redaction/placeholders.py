@@ -13,7 +13,7 @@ from pveforensics import model
 from pveforensics.metrics.store import MetricStore
 from pveforensics.redaction import words
 from pveforensics.redaction.name_map import NameMap
-from pveforensics.redaction.replace import Context, Replacer
+from pveforensics.redaction.replace import Context, Replacer, any_of
 from pveforensics.redaction.sentences import SUFFIX
 from pveforensics.redaction.values import WORD_FIELDS, Rewriter
 
@@ -64,10 +64,12 @@ class Marker(Rewriter):
         super().__init__(_MarkingReplacer(name_map), name_map)
         names = (name for kind in _KINDS_IN_FACTS for name in name_map.names.get(kind, {}))
         self._names = frozenset(filter(words.is_ordinary, names))
-        self._spellings = {*self._names, *self._replacer.ordinary_spellings()}
+        self._spellings = any_of({*self._names, *self._replacer.ordinary_spellings()})
 
     def value(self, value: Any, owner: Any = None, key: str = "") -> Any:
         """Return the copy of any value with placeholders."""
+        if isinstance(value, str) and not self._spellings.search(value.lower()):
+            return value
         if isinstance(value, MetricStore):
             return value.renamed(self._mark_items, self._path)
         if isinstance(value, model.Event) and not self._has_ordinary_name(_texts_of_event(value)):
@@ -76,7 +78,7 @@ class Marker(Rewriter):
 
     def _has_ordinary_name(self, texts: Iterable[str]) -> bool:
         """Search a part of the facts at once, because most have no such name and copying them takes long."""
-        return any(map("\n".join(texts).lower().__contains__, self._spellings))
+        return self._spellings.search("\n".join(texts).lower()) is not None
 
     def text(self, text: str, owner: Any, key: str) -> str:
         """Return the text of the field `key` of the struct `owner` with placeholders."""
@@ -105,7 +107,7 @@ class Marker(Rewriter):
         return {name: self.value(value, owner, key) for name, value in mapping.items()}
 
     def _field(self, key: str, text: str) -> str:
-        if key in WORD_FIELDS or key == "key":
+        if key in WORD_FIELDS or key == "key" or not self._spellings.search(text.lower()):
             return text
         marked = super()._field(key, text)
         return marked if " " in marked else self._mark_items(marked)

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.masking import MASK
 from pveforensics.redaction import words
 from pveforensics.redaction.assign import KINDS
@@ -78,6 +79,12 @@ def _spellings(kind: str, name: str, pseudonym: str) -> Iterator[tuple[str, str]
         yield f"{name[:7]}+", pseudonym
 
 
+def any_of(texts: Iterable[str]) -> re.Pattern[str]:
+    """Return an expression for any of the texts. They are grouped by their first character, which `re` does not do."""
+    rests = group_by_key((text[0], re.escape(text[1:])) for text in texts)
+    return re.compile("|".join(f"{re.escape(first)}(?:{'|'.join(each)})" for first, each in rests.items()) or "(?!)")
+
+
 class Replacer:
     """Replaces in one pass, the longest original first, so that no pseudonym is taken for an original."""
 
@@ -95,7 +102,7 @@ class Replacer:
         short = range(1, _PREFIX)
         self._lengths = {start: sorted(each.union(short), reverse=True) for start, each in lengths.items()}
         self._short_lengths = short[::-1]
-        self._starts = re.compile("|".join(map(re.escape, lengths)) or r"(?!)")
+        self._starts = any_of(lengths)
         self._places = functools.lru_cache(maxsize=2**4)(lambda text, kind: [*find_places(text, kind, is_quoted=True)])
         self.replace = functools.lru_cache(maxsize=2**14)(self._replace)
 

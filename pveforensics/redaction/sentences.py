@@ -2,9 +2,12 @@
 
 import re
 from collections.abc import Iterator, Mapping
+from itertools import repeat
+from operator import itemgetter
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import astuple
 
 from pveforensics import model
 from pveforensics.case import schema
@@ -30,7 +33,7 @@ class Sentences:
 
     def learn(self, value: object) -> None:
         """Remember the texts in a result that was made from facts with placeholders."""
-        for key, marked in dict.fromkeys(_texts_in(value, "")):
+        for key, marked in dict.fromkeys(_texts_in(value)):
             plain = _SUFFIX_IN_ANY_CASE.sub("", marked)
             # If the same text was written with a name and with a word, the doubt is decided for the pseudonym.
             self._by_field[key, plain] = max(marked, self._by_field.get((key, plain), ""), key=len)
@@ -52,16 +55,16 @@ class Sentences:
         )
 
 
-def _texts_in(value: Any, key: str) -> Iterator[tuple[str, str]]:
+def _texts_in(value: Any) -> Iterator[tuple[str, str]]:
     """Yield each text in a nested value with the name of its field. Quoted lines are left out."""
-    if isinstance(value, str):
-        yield key, value
-    elif isinstance(value, Mapping):
-        for name, item in value.items():
-            yield from _texts_in(item, name)
-    elif isinstance(value, list | tuple | frozenset):
-        for item in value:
-            yield from _texts_in(item, key)
-    elif isinstance(value, Struct) and not isinstance(value, _WITHOUT_SENTENCES):
-        for name in value.__struct_fields__:
-            yield from _texts_in(getattr(value, name), name)
+    waiting = [("", value)]
+    while waiting:
+        key, value = waiting.pop()
+        if isinstance(value, str):
+            yield key, value
+        elif isinstance(value, list | tuple | frozenset):
+            waiting += zip(repeat(key), value)
+        elif isinstance(value, Struct) and not isinstance(value, _WITHOUT_SENTENCES):
+            waiting += filter(itemgetter(1), zip(value.__struct_fields__, astuple(value), strict=True))
+        elif isinstance(value, Mapping):
+            waiting += value.items()

@@ -2,11 +2,11 @@
 
 import enum
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 from msgspec import Struct
-from msgspec.structs import replace
+from msgspec.structs import astuple, replace
 
 from pveforensics import model
 from pveforensics.case import schema
@@ -46,6 +46,7 @@ _HASH_LENGTHS = {"sha256": 64, "machine_id": 32}
 _ID = re.compile(r"(e|ev|f|i|r)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
 _WITHOUT_TEXT = (int, float, type(None), Instant)
+_UNCHANGED = (*_WITHOUT_TEXT, enum.Enum)
 _SEQUENCES = (list, tuple, frozenset)
 _CHANGES = (schema.Change, model.Change)
 _FAILURE_TARGET = re.compile(r"(?<=[:@])(?!\d+(?:@| |$))[^\s@]+")
@@ -56,10 +57,10 @@ _SUBJECT = re.compile(
 )
 
 
-def _fields_of(value: Any) -> Iterator[tuple[str, Any]]:
-    """Yield the name and value of each field of a struct. An `Instant` holds no names, so it yields nothing."""
-    if isinstance(value, Struct) and not isinstance(value, Instant):
-        yield from ((name, getattr(value, name)) for name in value.__struct_fields__)
+def _fields_of(value: Struct) -> list[tuple[str, Any]]:
+    """Return the name and value of each field of a struct that can hold a text."""
+    fields = zip(value.__struct_fields__, astuple(value), strict=True)
+    return [(name, each) for name, each in fields if each and not isinstance(each, _WITHOUT_TEXT)]
 
 
 def _context(origin: TextOrigin, text: str) -> Context:
@@ -88,11 +89,11 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
         # The name of a guest is read together with its ID, and any other text alone.
         if value and not collector.is_repeated(origin_of(owner, key), value, getattr(owner, "guest", "")):
             _collect_text(value, collector, owner, key)
-        return
-    if isinstance(value, _WITHOUT_TEXT):
-        return
-    if isinstance(value, _CHANGES):
-        collect_from_change(value, collector)
+    elif isinstance(value, Struct):
+        if isinstance(value, _CHANGES):
+            collect_from_change(value, collector)
+        for name, each in _fields_of(value):
+            collect_names(each, collector, value, name)
     elif origin_of(owner, key) is TextOrigin.FIELDS:
         collector.read_fields(value)
     elif isinstance(value, _SEQUENCES):
@@ -101,8 +102,6 @@ def collect_names(value: Any, collector: Collector, owner: Any = None, key: str 
     elif isinstance(value, Mapping):
         for each in value.values():
             collect_names(each, collector, owner, key)
-    for name, each in _fields_of(value):
-        collect_names(each, collector, value, name)
 
 
 def _collect_text(text: str, collector: Collector, owner: Any, key: str) -> None:
@@ -139,17 +138,15 @@ class Rewriter:
 
     def value(self, value: Any, owner: Any = None, key: str = "") -> Any:
         """Return the redacted copy of any value."""
-        if isinstance(value, (*_WITHOUT_TEXT, enum.Enum)):
+        if isinstance(value, _UNCHANGED):
             return value
         if isinstance(value, str):
-            return self.text(value, owner, key)
+            return value and self.text(value, owner, key)
+        if isinstance(value, _SEQUENCES):
+            return type(value)([self.value(each, owner, key) for each in value])
         if isinstance(value, Struct):
             return self._struct(value)
-        if isinstance(value, Mapping):
-            return self._mapping(value, owner, key)
-        if isinstance(value, _SEQUENCES):
-            return type(value)(self.value(each, owner, key) for each in value)
-        return value
+        return self._mapping(value, owner, key) if isinstance(value, Mapping) else value
 
     def text(self, text: str, owner: Any, key: str) -> str:
         """Return the redacted text of the field `key` of the struct `owner`."""
@@ -164,7 +161,7 @@ class Rewriter:
             return self._replacer.replace(text, Context.OUTPUT)
         match origin:
             case TextOrigin.HASH:
-                return text and self._map.digest(text)[: _HASH_LENGTHS[key]]
+                return self._map.digest(text)[: _HASH_LENGTHS[key]]
             # A cluster can share its name with a node, so its own pseudonym is looked up first.
             case TextOrigin.CLUSTER if pseudonym := self._map.names.get("cluster", {}).get(text.lower()):
                 return pseudonym
@@ -225,7 +222,7 @@ class Rewriter:
             changed["match"] = self._replacer.move(value.text, value.match)
         if isinstance(value, schema.Evidence | model.Evidence) and self._neighbors:
             for side in ("before", "after"):
-                changed[side] = tuple(map(self._neighbors.show, changed[side]))
+                changed[side] = tuple(map(self._neighbors.show, changed.get(side, ())))
         # The file name of a bundle can contain anything, so all of it is replaced.
         if isinstance(value, model.BundleInfo):
             bundles = self._map.names.setdefault("bundle", {})
