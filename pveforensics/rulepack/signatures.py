@@ -4,11 +4,11 @@ import functools
 import re
 from collections import deque
 from collections.abc import Mapping, Sequence
-from itertools import compress, count
 from typing import NamedTuple
 
 from msgspec import Struct
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.rulepack.required_literals import DIGIT, occurs_in, required_literals
 
 LONGEST_MESSAGE = 2048
@@ -173,13 +173,16 @@ class SignatureIndex:
 
     def numbers_by_text(self, text: str) -> list[int]:
         """Return the numbers of the signatures with an anchor that occurs in `text`, in pack order."""
-        candidates = compress(count(), map(text.__contains__, self._fixed_parts))
+        by_piece = self._anchors_by_piece
+        pieces = by_piece.keys() & {(), *zip(text, text[1:], text[2:], text[3:], strict=False)}
+        candidates = (number for piece in pieces for number, part in by_piece[piece] if part in text)
         return self.numbers_by_literal({number for number in candidates if occurs_in(self.texts[number], text)})
 
     @functools.cached_property
-    def _fixed_parts(self) -> tuple[str, ...]:
-        """The longest part of each anchor that has no placeholder for a digit."""
-        return tuple(max(anchor.split(DIGIT), key=len) for anchor in self.texts)
+    def _anchors_by_piece(self) -> Mapping[tuple[str, ...], list[tuple[int, str]]]:
+        """Each anchor's number and longest part without a placeholder, by its last four characters if it has as many."""
+        parts = enumerate(max(anchor.split(DIGIT), key=len) for anchor in self.texts)
+        return group_by_key((tuple(part[-4:]) if len(part) >= 4 else (), (number, part)) for number, part in parts)
 
     def numbers_by_literal(self, found: set[int]) -> list[int]:
         """Return the numbers of the signatures that have the anchors with these indexes, in pack order."""
