@@ -14,7 +14,7 @@ _LEADING_LINES = 20
 
 
 def last_lines(pieces: Iterable[bytes]) -> NewestPart:
-    """Return as many complete lines from the end of a text as fit on a page."""
+    """Return a text that fits on a page, or else complete lines from its end."""
     end = bytearray()
     line_ends = 0
     for piece in pieces:
@@ -24,8 +24,9 @@ def last_lines(pieces: Iterable[bytes]) -> NewestPart:
     data = bytes(end)
     if page.fits_on_page(data):
         return NewestPart(data)
+    data = data[-page.LONGEST_DOCUMENT // page.OVERSIZED_DIVISOR :]
     # The first line may have lost its beginning, so it is always dropped.
-    surplus = max(1, end.count(b"\n") - page.MOST_LINES)
+    surplus = max(1, data.count(b"\n") - page.MOST_LINES // page.OVERSIZED_DIVISOR)
     data = data.replace(b"\n", b" ", surplus - 1).partition(b"\n")[2]
     skipped = line_ends - data.count(b"\n")
     return NewestPart(data, f"limit: the file is too long, so its oldest {skipped:,} lines were not read", skipped)
@@ -38,7 +39,7 @@ def first_and_last_lines(pieces: Iterable[bytes]) -> NewestPart:
     end = last_lines(itertools.chain([first], rest))
     if not end.problem:
         return end
-    *leading, _ = first[: page.LONGEST_DOCUMENT // 10].split(b"\n", _LEADING_LINES)
+    *leading, _ = first[: len(end.data) // 10].split(b"\n", _LEADING_LINES)
     beginning = b"".join(line + b"\n" for line in leading)
     # The end gives up as many bytes and lines as the beginning takes.
     ending = end.data[len(beginning) :].split(b"\n", len(leading) + 1)[-1]

@@ -16,7 +16,9 @@ LONGEST_LINE = 4096
 
 MOST_LINES = 1_000_000
 LONGEST_DOCUMENT = 32 << 20
-"""A configuration file or command output is read up to so many lines and bytes, and is then marked as cut."""
+"""A configuration file or command output is read completely up to so many lines and bytes."""
+OVERSIZED_DIVISOR = 16
+"""Of a larger one, so many times less is read. It proves no absence anyway, and each line can take 1 KB of memory."""
 
 LARGEST_JSON = 16 << 20
 _LARGEST_YAML = 256 << 10
@@ -157,12 +159,11 @@ def fits_on_page(data: bytes) -> bool:
 
 
 def within_page_limits(data: bytes) -> bytes:
-    """Return the data cut to `LONGEST_DOCUMENT` bytes and `MOST_LINES` lines. The cut is at the end of a line."""
-    if len(data) >= LONGEST_DOCUMENT:
-        data = data[: data.rfind(b"\n", 0, LONGEST_DOCUMENT - 1) + 1]
-    if data.count(b"\n") > MOST_LINES:
-        data = data.removesuffix(data.split(b"\n", MOST_LINES)[-1])
-    return data
+    """Return the data, or only its beginning if it does not fit on a page. The cut is at the end of a line."""
+    if fits_on_page(data):
+        return data
+    data = data[: LONGEST_DOCUMENT // OVERSIZED_DIVISOR]
+    return data.removesuffix(data.split(b"\n", MOST_LINES // OVERSIZED_DIVISOR)[-1])
 
 
 def exceeds_parser_limit(data: bytes) -> bool:

@@ -23,9 +23,9 @@ def test_the_list_of_an_unfinished_command_is_cut(end, is_cut):
     assert bool(document.problems) is is_cut
 
 
-def test_a_list_with_too_many_lines_is_read_up_to_the_limit(monkeypatch):
-    monkeypatch.setattr(page, "MOST_LINES", 8)
-    document = read_document("zfs-long.txt", HEADING + SNAPSHOTS + ended("ok"), None)
+def test_a_list_with_too_many_lines_is_read_up_to_a_part_of_the_limit(monkeypatch):
+    monkeypatch.setattr(page, "MOST_LINES", 8 * page.OVERSIZED_DIVISOR)
+    document = read_document("zfs-long.txt", HEADING + SNAPSHOTS * 30 + ended("ok"), None)
     assert len(document.snapshots[0].rows) == 5
     assert "is_cut" in document.snapshots[0].fields
     assert "only its first 8 lines" in document.problems[-1]

@@ -25,6 +25,7 @@ ENTRIES = {
 @pytest.fixture(autouse=True)
 def small_pages(monkeypatch):
     monkeypatch.setattr(page, "LONGEST_DOCUMENT", 10_000)
+    monkeypatch.setattr(page, "OVERSIZED_DIVISOR", 2)
     monkeypatch.setattr(member_reader, "LONGEST_DOCUMENT", 10_000)
 
 
