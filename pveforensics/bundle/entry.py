@@ -14,7 +14,7 @@ NoteProblem: TypeAlias = Callable[..., None]
 
 
 class ArchiveEntry(Struct, frozen=True):
-    """One entry. `body` is set for files, and `problem` explains why an entry cannot be read."""
+    """One entry. `body` is set for files, and `problem` explains why an entry cannot be read. `size` is as stated."""
 
     name: str
     kind: str
@@ -22,6 +22,7 @@ class ArchiveEntry(Struct, frozen=True):
     link: str = ""
     body: StreamReader | None = None
     problem: str = ""
+    size: int = 0
 
 
 def sane_mtime(seconds: float) -> float | None:

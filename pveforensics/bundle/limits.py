@@ -13,7 +13,8 @@ class Limits(Struct, frozen=True):
     """The limits for one run. Sizes are in bytes. Exceeding a limit adds a `NotRead` entry that names it.
 
     `depth` limits nested archives and layers of compression. The first `members` entries of all inputs are always read.
-    After that, up to as many logs again are read, and the walk ends after `entries` in total.
+    After that, up to as many logs again are read, and the walk ends after `entries` in total. After `unknown` files
+    of no known kind or name, the small ones among such names are skipped.
 
     `total` limits all decompressed bytes, and `member` the bytes of one file. The compression `ratio` is checked only
     after a stream has produced `ratio_from` bytes, because preallocated journals and sparse files legitimately consist
@@ -24,6 +25,7 @@ class Limits(Struct, frozen=True):
 
     depth: int = 5
     members: int = 200_000
+    unknown: int = 5_000
     entries: int = 2_000_000
     total: int = 64 * GIB
     member: int = 8 * GIB
@@ -50,6 +52,7 @@ class Budget(Struct):
     expanded: int = 0
     members: int = 0
     late_members: int = 0
+    unknown: int = 0
     exhausted: str = ""
     progress: InputProgress = field(default_factory=InputProgress)
 
@@ -75,8 +78,8 @@ class Budget(Struct):
         return self.members > self.limits.members
 
     def admit_late(self) -> None:
-        """Count a file that is read although the bundle is crowded."""
-        self.late_members += 1
+        """Count a file that is read although others are skipped, if the bundle is crowded."""
+        self.late_members += self.is_crowded
         if self.late_members >= self.limits.members:
             self._stop_after(self.members)
 

@@ -69,7 +69,8 @@ class BundleMember:
         self.link_target = link_target
         self._origin = origin
         self._reader = reader
-        self._limit = reader.meter.budget.limits.member
+        self.budget = reader.meter.budget
+        self._limit = self.budget.limits.member
         self._stored, self._tally = stored
         self._size = 0
         self._head = b""
@@ -128,7 +129,7 @@ class BundleMember:
         if not self.deferrable_size:
             raise ValueError(f"{self.path}: reading cannot be deferred")
         self._open = False
-        return defer_file(self._origin, self._tally, self._reader.meter.budget), self._tally
+        return defer_file(self._origin, self._tally, self.budget), self._tally
 
     def leave_stream(self) -> None:
         """Complete the size and hash, and never touch the stream again. A forked process shares its file position."""

@@ -42,7 +42,7 @@ class SizeAndHash:
         self.counts = True
         self.size = 0
         self._digest = hashlib.sha256()
-        self._given_hash = ""
+        self._given_hash: str | None = None
 
     def add(self, data: bytes) -> None:
         """Count the next bytes. They are not hashed if `counts` is False, which saves time if no hash is needed."""
@@ -51,13 +51,13 @@ class SizeAndHash:
         self.size += len(data)
 
     def tell(self, size: int, sha256: str) -> None:
-        """Store the size and hash that another reader computed."""
+        """Store the size and hash that another reader computed. A file that was not read has an empty hash."""
         self.size, self._given_hash = size, sha256
 
     @property
     def sha256(self) -> str:
         """The hash of the counted bytes, in hexadecimal."""
-        return self._given_hash or self._digest.hexdigest()
+        return self._digest.hexdigest() if self._given_hash is None else self._given_hash
 
 
 class StreamReader:
@@ -127,6 +127,12 @@ class StreamReader:
         """Discard up to `size` bytes, or by default the rest of the stream."""
         while size > 0 and (piece := self.take(min(size, PIECE))):
             size -= len(piece)
+
+    def discard(self) -> None:
+        """End the stream without reading its rest, which leaves a file on disk without a hash."""
+        self._pieces, self._buffer, self._at = iter(()), b"", 0
+        if self.tally is not None:
+            self.tally.tell(self.tally.stated, "")
 
     def close(self) -> None:
         """Stop producing data. If a thread decompresses the stream, it has ended when this returns."""

@@ -212,7 +212,8 @@ def _entries(reader: StreamReader) -> Generator[ArchiveEntry, None, int]:
             stored_size = next_header - reader.position if member.sparse else member.size
             body = limit_to_section(reader, stored_size if kind == FILE else 0)
             content = unpack_steps(body, _fill_holes(body, member.sparse, member.size)) if member.sparse else body
-            yield ArchiveEntry(_name(member.name, file.last), kind, sane_mtime(member.mtime), member.linkname, content)
+            name = _name(member.name, file.last)
+            yield ArchiveEntry(name, kind, sane_mtime(member.mtime), member.linkname, content, size=member.size)
             body.skip()
     except _DAMAGE:
         pass  # The caller searches for the next header from here.

@@ -20,7 +20,7 @@ from pveforensics.bundle.cluster_parts import has_parts, open_part, stated_parts
 from pveforensics.bundle.compression import PIECE, codec_of, decompressed
 from pveforensics.bundle.entry import DIRECTORY, FILE, HARDLINK, SPECIAL, SYMLINK, ArchiveEntry
 from pveforensics.bundle.folder import open_file_stream, open_regular_file
-from pveforensics.bundle.limits import KIB, Budget, ExpansionMeter, Limits
+from pveforensics.bundle.limits import KIB, Budget, ExpansionMeter, Limits, size_words
 from pveforensics.bundle.mail import begins_mail, walk_mails
 from pveforensics.bundle.member import HEAD, BundleMember, ReadJob, StreamPlace, defer_file
 from pveforensics.bundle.names import UnsafeNameError, names_several_files, normalised, shorten_for_message
@@ -51,19 +51,23 @@ _UNSUPPORTED_HEADS = tuple(magic for magic, _ in UNSUPPORTED)
 
 _TASK_LOG = LazyPattern(r"(?:^|/)(?:tasks/[0-9A-F]/|UPID[:_][^/]*$)")
 _IMPORTANT_NAME = LazyPattern(
-    r"(?:^|/)(?:etc|commands)/"
-    r"|(?:syslog|messages|journal|dmesg|corosync|kern|daemon|pvereport|wtmp|config\.db)[^/]*$"
-    r"|\.(?:tar|zip)$",
-    re.IGNORECASE,
+    r"/(?:etc|collect|(?:sos_)?commands|var/l(?:ib|og)/(?:pve|rrd|vzdump)[^/]*)/"
+    r"|(?:syslog|messages|journal|dmesg|corosync|kern|daemon|pve|ceph|zpool|zfs|status|wtmp|config\.db)[^/]*$"
+    r"|\.(?:tar|zip|cfg|conf)$"
 )
 _STAMPED_LINE = re.compile(rb"^.{0,40}\d\d:\d\d:\d\d\S* (?:\S+ ){1,2}(?:kernel|[\w.-]+\[\d+\]): ", re.MULTILINE)
 
 
-def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader) -> Iterator[BundleMember]:
-    """Yield the stream as one member, or its members if it is an archive. The ledger records what is not read."""
+def unpack(ledger: ReadingRecord, origin: StreamPlace, reader: StreamReader, size: int = 0) -> Iterator[BundleMember]:
+    """Yield the stream as one member, or its members if it is an archive. `size` is what its own archive states."""
     expanded_before = ledger.budget.expanded
     head = reader.peek(HEAD)
-    if _is_plain(head) and not _is_blank_archive(
+    size = reader.tally.stated if reader.tally else size
+    if size > ledger.limits.member and _is_plain(head):
+        limit = size_words(ledger.limits.member)
+        ledger.note(origin.path, f"limit: the file is larger than {limit}, so it was not read; provide only its end")
+        reader.discard()
+    elif _is_plain(head) and not _is_blank_archive(
         origin.path, head
     ):  # This spares thousands of small files the handling of layers.
         first, stored = count_and_hash(reader)
@@ -261,7 +265,7 @@ def walk(
             ledger.note(path, entry.problem, damage=not entry.problem.startswith("note: "))
         inside = StreamPlace(path, path + "/", origin.bundle_name, entry.mtime, origin.depth + 1)
         if entry.kind == FILE and entry.body is not None:
-            yield from unpack(ledger, inside, entry.body)
+            yield from unpack(ledger, inside, entry.body, entry.size)
         elif entry.kind == SYMLINK:
             nothing = StreamReader(iter(()), [], ExpansionMeter(ledger.budget))
             link = replace(inside, path=ledger.unique(path))
@@ -283,7 +287,7 @@ def _within_member_limits(
         if budget.exhausted or budget.enter():
             ledger.note(origin.path, budget.exhausted)
             break
-        if not budget.is_crowded or entry.problem:
+        if entry.problem or not (budget.is_crowded or _is_excess(entry, budget)):
             yield entry
         elif goes_first(entry):
             yield entry
@@ -291,11 +295,26 @@ def _within_member_limits(
         elif entry.kind != DIRECTORY:
             left_out += 1
     if left_out:
+        limit = f"{ledger.limits.unknown:,} files of an unknown type, so other"
+        if budget.is_crowded:
+            limit = f"{ledger.limits.members:,} files, so task logs and other"
         ledger.note(
-            origin.path,
-            f"limit: the bundle has more than {ledger.limits.members:,} files, "
-            f"so task logs and other small files were not read ({left_out:,} in total)",
+            origin.path, f"limit: the bundle has more than {limit} small files were not read ({left_out:,} in total)"
         )
+
+
+def count_unknown(member: BundleMember) -> None:
+    """Record that no reader recognized a file. A copy of /etc has many of these, so an important name is not counted."""
+    member.budget.unknown += not _is_important(member.path)
+
+
+def _is_excess(entry: ArchiveEntry, budget: Budget) -> bool:
+    """Return whether so many files were unknown that this one has to show that it is worth reading."""
+    return budget.unknown > budget.limits.unknown and entry.kind == FILE and not _TASK_LOG.search(entry.name)
+
+
+def _is_important(name: str) -> bool:
+    return _IMPORTANT_NAME.search(f"/{name.lower()}") is not None
 
 
 def read_deferred_file(
@@ -334,6 +353,7 @@ class RecordedUse(Struct, frozen=True):
 
     expanded: int
     members: int
+    unknown: int
     paths: dict[str, int]
     listed: Counter[bool]
     not_read: list[NotRead]
@@ -358,7 +378,8 @@ class ReadingRecord:
 
     def use(self) -> RecordedUse:
         """Return what has been recorded, in a form that another process can add to its own record."""
-        return RecordedUse(self.budget.expanded, self.budget.members, self.paths, self._listed, self.not_read)
+        budget = self.budget
+        return RecordedUse(budget.expanded, budget.members, budget.unknown, self.paths, self._listed, self.not_read)
 
     def can_add(self, use: RecordedUse) -> bool:
         """Return whether an archive that was read on its own would have been read the same way with this record."""
@@ -367,6 +388,7 @@ class ReadingRecord:
             not budget.exhausted
             and budget.expanded + use.expanded <= limits.total
             and budget.members + use.members <= min(limits.members, limits.entries)
+            and budget.unknown + use.unknown <= limits.unknown
             and all(self._listed[damage] + count <= limits.notes for damage, count in use.listed.items())
             and self.paths.keys().isdisjoint(use.paths)
         )
@@ -375,6 +397,7 @@ class ReadingRecord:
         """Record an archive that was read on its own. Check `can_add` first."""
         self.budget.expanded += use.expanded
         self.budget.members += use.members
+        self.budget.unknown += use.unknown
         self.paths |= use.paths
         self._listed += use.listed
         self.not_read += use.not_read
@@ -429,5 +452,9 @@ def goes_first(entry: ArchiveEntry) -> bool:
     head = entry.body.peek(SMALL)
     if not head:
         return False
-    is_named = _IMPORTANT_NAME.search(entry.name) is not None
-    return is_named or len(head) >= SMALL or codec_of(head) is not None or _STAMPED_LINE.search(head) is not None
+    return (
+        _is_important(entry.name)
+        or len(head) >= SMALL
+        or codec_of(head) is not None
+        or _STAMPED_LINE.search(head) is not None
+    )

@@ -131,7 +131,8 @@ def _entry(file: BinaryIO, member: zipfile.ZipInfo, start: int, length: int, bud
     body = decompressed(packed, _CODECS[method], chains=False) if method else packed
     if member.create_system in _FROM_UNIX and stat.S_ISLNK(member.external_attr >> 16):
         return ArchiveEntry(_name(member), SYMLINK, _mtime(member), link=decode_name(body.read(budget.limits.name)))
-    return ArchiveEntry(_name(member), FILE, _mtime(member), body=_with_checksum_test(body, packed, member))
+    body = _with_checksum_test(body, packed, member)
+    return ArchiveEntry(_name(member), FILE, _mtime(member), body=body, size=member.file_size)
 
 
 def _unreadable_entry(member: zipfile.ZipInfo, problem: str) -> ArchiveEntry:

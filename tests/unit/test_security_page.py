@@ -20,6 +20,7 @@ def test_the_stated_limits_equal_the_constants():
     assert dict(rows[1:]) == {
         "Files of any kind in a run": f"{limits.members:,}",
         "Logs, archives and configuration files beyond those": f"{limits.members:,}",
+        "Files of an unknown type, before small files like them are skipped": f"{limits.unknown:,}",
         "Archive and directory entries examined": f"{limits.entries:,}",
         "Unpacked data in total": size_words(limits.total),
         "One file": size_words(limits.member),

@@ -54,11 +54,30 @@ def test_a_file_that_changes_is_read_to_its_first_size_and_reported(tmp_path, si
         assert [(word in each.reason, each.damage) for each in bundle.not_read] == [(True, True)]
 
 
-def test_bytes_of_a_member(tmp_path):
-    taken = take_bytes(tmp_path, tar_of({"a": b"a" * 5000, "b": b"b\n"}), limits=Limits(member=1000))
+def test_bytes_of_a_member_whose_size_is_not_stated(tmp_path):
+    taken = take_bytes(tmp_path, tar_of({"a": gzip.compress(b"a" * 5000), "b": b"b\n"}), limits=Limits(member=1000))
     assert taken.files == {"a": b"a" * 1000, "b": b"b\n"}
     assert taken.reason("a") == "limit: the file is larger than 1000 bytes, so the rest was not read"
     assert take_bytes(tmp_path, b"a" * 1000, limits=Limits(member=1000)).not_read == ()
+
+
+@pytest.mark.parametrize("pack", [tar_of, zip_of])
+def test_a_member_that_states_too_many_bytes_is_refused(tmp_path, pack):
+    taken = take_bytes(tmp_path, pack({"a": b"a" * 3 * MIB, "b": b"b\n"}), limits=Limits(member=MIB))
+    assert (taken.files, taken.damage) == ({"b": b"b\n"}, ["a"])
+    assert taken.reason("a").startswith("limit: the file is larger than 1 MiB, so it was not read")
+
+
+@pytest.mark.parametrize("given", ["", "disk.raw"])
+def test_a_huge_file_is_neither_read_nor_hashed(tmp_path, given):
+    with (tmp_path / "disk.raw").open("wb") as file:
+        file.truncate(9 << 30)
+    read = []
+    with open_bundles([str(tmp_path / given)], show_bytes=lambda done, _: read.append(done)) as bundle:
+        assert list(bundle.members()) == []
+        assert [(each.path, each.damage) for each in bundle.not_read] == [("disk.raw", True)]
+        assert (bundle.infos[0].size, bundle.infos[0].sha256 == "") == (9 << 30, bool(given))
+    assert max(read) <= MIB
 
 
 def test_bytes_in_total(tmp_path):
