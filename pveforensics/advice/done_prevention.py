@@ -9,6 +9,7 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.model import Case, Finding, Remedy, join_names
 from pveforensics.model.advice import DoneMeasure
 from pveforensics.model.wording import list_guests, list_nodes
+from pveforensics.outlook.placement.checks import PlacementRow
 from pveforensics.setup.backup_scopes import scope_of_options
 from pveforensics.setup.dependencies.listings import ListedRow, listing_of, sections_of
 from pveforensics.timebase import SECOND
@@ -53,18 +54,28 @@ def _bonded_uplinks(context: StateContext) -> Iterator[DoneMeasure]:
             yield DoneMeasure(incident.id, f"The uplink of {nodes} is configured as a bond.", BONDED_UPLINK)
 
 
-def _second_link(context: StateContext, finding: Finding) -> str:
-    history = context.case.history
-    since = history.settings_since.get("corosync.conf")
-    is_newer = since and finding.start and since.us > finding.start.us
-    return f"Corosync has {history.cluster.links} links." if history.cluster.links > 1 and is_newer else ""
+def _second_link(context: StateContext, _: Finding) -> str:
+    links = context.case.history.cluster.links
+    return f"Corosync has {links} links." if links > 1 else ""
 
 
 def _disks_on_all_targets(context: StateContext, finding: Finding) -> str:
-    verdicts = {verdict for guest in finding.guests for verdict in context.placement_verdicts.get(guest) or ["unknown"]}
-    if not verdicts or not verdicts <= {"ok", "stale"}:
+    placements = [context.placements.get(guest, ()) for guest in finding.guests]
+    if not placements or not all(placements):
         return ""
-    return f"Every node on which HA may start {list_guests(finding.guests, _MOST_NAMED)} has the disks or a replica."
+    guests = list_guests(finding.guests, _MOST_NAMED)
+    unproven = [each for of_guest in placements for each in of_guest if each.verdict not in ("ok", "stale")]
+    if not unproven:
+        return f"Every node on which HA may start {guests} has the disks or a replica."
+    # A plain bundle shows the job, but not its replica. A job to the node that lacked the disk may never have run.
+    has_jobs = all(each.row == PlacementRow.REPLICATED and each.node not in finding.nodes for each in unproven)
+    return f"HA may start {guests} only on nodes that have the disks or a replication job." if has_jobs else ""
+
+
+def _protection(context: StateContext, finding: Finding) -> str:
+    guests = [context.configuration.guests.get(sid) for sid in finding.guests]
+    is_enabled = guests and all(guest and guest.options.get("protection") == "1" for guest in guests)
+    return f"The Protection option of {list_guests(finding.guests, _MOST_NAMED)} is enabled." if is_enabled else ""
 
 
 def _backup_jobs(context: StateContext) -> list[ListedRow]:
@@ -98,9 +109,10 @@ def _pinned_names(context: StateContext, finding: Finding) -> str:
 
 _TESTS: dict[str, Callable[[StateContext, Finding], str]] = {
     SECOND_LINK: _second_link,
-    "backup-server-offline": _fleecing,
+    "fleecing": _fleecing,
     "bridge-without-port": _pinned_names,
     "container-frozen-by-backup": _stop_mode,
+    "guest-deleted-and-restored": _protection,
     "ha-start-without-disk": _disks_on_all_targets,
     "nic-name-changed": _pinned_names,
     "runs-from-left-over-disk": _disks_on_all_targets,

@@ -13,6 +13,7 @@ from pveforensics.model.wording import sort_names
 ANY_NODE = "any node"
 
 _REFERS_TO_ONE_NODE = LazyPattern(r"\b(?:[Ii]ts?|is|has|was|which|where)\b")
+_BEGINS_CONDITION = LazyPattern(r" (?:before|until) ")
 _GUEST = re.compile(r"\b(?:VM |CT |vm:|ct:)\d+\b(?! \()")
 _TIME_IN_COMMAND = LazyPattern(r"\d{4}-\d\d-\d\d \d\d:\d\d(?::\d\d)?")
 
@@ -144,13 +145,13 @@ def _on_all_nodes(group: Sequence[AdvisedStep], nodes: Sequence[Sequence[str]]) 
     own = nodes[0]
     if remedy.step != "look":  # The texts differ only in their nodes, so the first node by name can lead.
         remedy, own = next((each.remedy, names) for each, names in zip(group, nodes, strict=True) if every[0] in names)
-    remedy = replace(remedy, text=_naming_all(remedy.text, own, every))
+    remedy = replace(remedy, text=_naming_all(remedy.text, own, every, is_caution=remedy.step == "hold"))
     if remedy.node:
         remedy = replace(remedy, node=join_names(every, None))
     return replace(step, remedy=remedy)
 
 
-def _naming_all(text: str, own: Sequence[str], every: Sequence[str]) -> str:
+def _naming_all(text: str, own: Sequence[str], every: Sequence[str], *, is_caution: bool = False) -> str:
     """Return a text about the nodes `own` as one about `every` node. "Each of" keeps a following verb in the singular."""
     name = name_pattern(own).pattern
     first, *rest = re.split(f"{name}(?:(?:, | and ){name})*", text)
@@ -160,4 +161,7 @@ def _naming_all(text: str, own: Sequence[str], every: Sequence[str]) -> str:
     is_object = len(rest) == 1 and not _REFERS_TO_ONE_NODE.search(rest[0]) and first.endswith((" of ", " on "))
     is_plain_list = len(own) > 1 or rest == [""] or is_object
     subject = names if is_plain_list else f"each of {names}"
+    # A prohibition holds for any one of the nodes, but its end needs all of them.
+    if is_caution and not is_plain_list and not _BEGINS_CONDITION.search(first):
+        subject = f"{', '.join(every[:-1])} or {every[-1]}"
     return first + subject + ("these nodes" if len(own) > 1 else "that node").join(rest)

@@ -36,8 +36,8 @@ steps:
   - role: change
     when: stopped_peers
     text: >-
-      Power on {stopped_peers}, which left the cluster in a requested stop, but not a node that was removed from the
-      cluster. If one is running but stays disconnected, check its corosync service and its network. Quorum returns automatically.
+      Power on {stopped_peers}, unless {stopped_peers:it was|they were} removed from the cluster. If {stopped_peers:it|a node} is already
+      running, check its corosync service and its network. Quorum returns automatically.
     acts: [reconnect nodes]
     changes: [quorum]
   - role: change

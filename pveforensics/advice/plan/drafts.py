@@ -150,6 +150,8 @@ def _name_subjects(needs: Sequence[Need]) -> list[str]:
     nodes_by_name = group_by_key((name, node) for name, _, node in parts)
     places = {name: f" on {list_nodes(nodes)}" if all(nodes) else "" for name, nodes in nodes_by_name.items()}
     if len(set(places.values())) > 1 or len(places) > MOST_NAMED:
-        return [name + on_nodes for name, on_nodes in places.items()]
+        # Without parentheses, the last node of one subject would read like the next subject.
+        has_lists = any(len(set(nodes)) > 1 for nodes in nodes_by_name.values())
+        return [f"{name} ({on.strip()})" if on and has_lists else name + on for name, on in places.items()]
     *first_names, last_name = places
     return [*first_names, last_name + places[last_name]]

@@ -16,6 +16,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Finding, NodeState, Status
+from pveforensics.model.history import Placement
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.outages.symptoms.backup_freezes import allows_fuse
 from pveforensics.setup.collected.build import configuration_of_view
@@ -67,9 +68,9 @@ class StateContext:
         return RestartObstacles(self.index, self.configuration, self.without_quorum)
 
     @cached_property
-    def placement_verdicts(self) -> Mapping[str, Sequence[str]]:
+    def placements(self) -> Mapping[str, Sequence[Placement]]:
         """Whether each HA guest would start, for each node that HA may choose."""
-        return group_by_key((placement.guest, placement.verdict) for placement in self.case.history.placement)
+        return group_by_key((placement.guest, placement) for placement in self.case.history.placement)
 
     def nodes_in(self, *states: NodeState) -> list[str]:
         """Return the nodes that are in one of these states at the end of the logs."""

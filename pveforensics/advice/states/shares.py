@@ -2,6 +2,8 @@
 
 from collections.abc import Iterator
 
+from msgspec.structs import replace
+
 from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
@@ -13,10 +15,11 @@ from pveforensics.advice.states.storage_facts import (
     unguarded_storages,
     users_of_mount,
 )
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.requirements.storages_and_jobs import server_of
 from pveforensics.incidents.failures import REQUIREMENT_RULE
-from pveforensics.model import Finding, StepMatch, join_names
+from pveforensics.model import Finding, StepMatch
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.parts import Storage, split_words
 
@@ -30,10 +33,10 @@ _LOCAL_FAULTS = ("pool-missing", "pool-of-another-host", "volume-group-twice", "
 
 def find_unavailable_shares(context: StateContext) -> Iterator[Need]:
     """Yield a need for each share that a node cannot use."""
-    offline = {need.subject: need for need in (*_lost_targets(context), *_offline_shares(context))}
-    hung = {need.subject: need for need in _hung_shares(context)}
-    # A hang shows what the processes wait for, which the status of the storage does not.
-    yield from (offline | hung).values()
+    needs = (*_lost_targets(context), *_offline_shares(context), *_hung_shares(context))
+    for of_share in group_by_key((need.subject, need) for need in needs).values():
+        # A hang shows what the processes wait for, which the status of the storage does not.
+        yield replace(of_share[-1], findings=[finding for need in of_share for finding in need.findings])
 
 
 def _offline_shares(context: StateContext) -> Iterator[Need]:
@@ -50,7 +53,7 @@ def _offline_shares(context: StateContext) -> Iterator[Need]:
         if outage.fields["how"] == "stale" or _may_be_stale(context, outage):
             yield _stale_mount(context, outage, findings, running)
         elif not is_explained and not has_responded:
-            yield _unavailable_share(context, outage, findings)
+            yield from _unavailable_shares(context, outage, findings)
 
 
 def _lost_targets(context: StateContext) -> Iterator[Need]:
@@ -59,13 +62,13 @@ def _lost_targets(context: StateContext) -> Iterator[Need]:
     for outage, findings in open_faults(context, "iscsi-lost"):
         if outage.fields["kind"] == "iscsi" and server_of(context.view, outage.fields["storage"], outage.node):
             listed = (session for session in sessions if outage.node in session.nodes)
-            yield _unavailable_share(context, outage, (*findings, *listed))
+            yield from _unavailable_shares(context, outage, (*findings, *listed))
 
 
 def _hung_shares(context: StateContext) -> Iterator[Need]:
     for hang, findings in open_faults(context, "storage-hangs"):
         if hang.fields["layer"] in _SHARE_LAYERS:
-            yield _unavailable_share(context, hang, findings)
+            yield from _unavailable_shares(context, hang, findings)
 
 
 def _may_be_stale(context: StateContext, outage: StepMatch) -> bool:
@@ -88,16 +91,23 @@ def _has_stale_files(context: StateContext, node: str) -> bool:
     return bool(context.view.events_of(node, _FILES_REPLACED, "storage.nfs_stale"))
 
 
-def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple[Finding, ...]) -> Need:
+def _unavailable_shares(context: StateContext, outage: StepMatch, findings: tuple[Finding, ...]) -> Iterator[Need]:
+    """Yield a need for each storage of an outage. The kernel reports all shares of a server as one."""
+    for storage_id in outage.fields.get("ids", outage.fields["storage"]).split() or [""]:
+        yield _unavailable_share(context, outage, findings, storage_id)
+
+
+def _unavailable_share(
+    context: StateContext, outage: StepMatch, findings: tuple[Finding, ...], storage_id: str
+) -> Need:
     fields = outage.fields
-    ids = fields.get("ids", fields["storage"]).split()
-    storage = context.configuration.storage(ids[0]) if ids else None
+    storage = context.configuration.storage(storage_id)
     kind = fields.get("layer") or fields["kind"]
-    name = join_names(ids) or fields.get("name", "")
+    name = storage_id or fields.get("name", "")
     facts: RepairFacts = {
         "node": outage.node,
         "storage": name,
-        "ids": ids,
+        "ids": [storage_id] if storage_id else [],
         "kind": kind,
         "is_not_activated": fields.get("how") == "not_activated",
         "has_error": bool(fields.get("error")),
@@ -106,7 +116,7 @@ def _unavailable_share(context: StateContext, outage: StepMatch, findings: tuple
         "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
         "users": [guest for guest in fields.get("guests", "").split() if not context.index.record_of(guest).unstarted],
         "hung_backup": _guest_with_hung_backup(outage),
-        "has_no_disks": len(ids) == 1 and not fields.get("guests") and not _may_hold_disks(storage),
+        "has_no_disks": not fields.get("guests") and not _may_hold_disks(storage),
     }
     return Need(
         "share-unavailable", subject=name_on_node(name or "a share", outage.node), facts=facts, findings=findings

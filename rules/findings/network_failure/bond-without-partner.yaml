@@ -33,6 +33,7 @@ fix:
     while: lasting
 prevent:
   - text: "If corosync has only one link, add a redundant link on a separate NIC and switch"
+    goal: redundant link
     caution: "Do not use a port of the bond. A bond to a single switch fails with that switch."
 why: |
   An 802.3ad bond relies on LACP responses from the switch. Without them, the links stay up but the switch may drop all

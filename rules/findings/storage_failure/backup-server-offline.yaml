@@ -38,6 +38,7 @@ fix:
     explained: false
 prevent:
   - text: "Enable fleecing for the backup jobs (Proxmox VE 8.2 or later), so that guest writes do not wait for the backup server during a backup"
+    goal: fleecing
     where: {backing_up: {not: ""}}
 why: |
   Backups fail while the backup server is unavailable. Guests normally keep running, but a guest that is being backed

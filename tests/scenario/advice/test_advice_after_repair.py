@@ -11,12 +11,14 @@ from support.recordings.index import recording_path
 from support.recordings.repaired_recordings import recorded_case
 from support.recordings.unpacking import unpack
 
+from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import load_pack
+from pveforensics.rulepack.procedures import RepairExample
 from pveforensics.summary.migration import lead_with_time
 
 
@@ -91,3 +93,27 @@ def test_a_measure_that_was_taken_before_the_collection_is_not_asked_for(tmp_pat
     case = analyze([str(tmp_path)], load_pack(examples=False), Options(logs=False))
     assert any(done in measure.text for measure in case.prevention_done)
     assert [step.remedy.text for step in case.steps if advice in step.remedy.text] == []
+
+
+@pytest.mark.parametrize(
+    ("nodes", "job_target", "is_done"),
+    [("alpha,gamma", "gamma", True), ("alpha,beta", "gamma", False), ("alpha,beta", "beta", False)],
+    ids=["only replication targets", "a node without a job", "the node that lacked the disk"],
+)
+def test_a_plain_bundle_shows_that_a_strict_rule_already_exists(nodes, job_target, is_done):
+    upid = "UPID:beta:00001000:00002000:69B4C4A0:qmstart:100:root@pam:"
+    log = (
+        "Mar 14 02:14:50 beta pve-ha-crm[2061]: recover service 'vm:100' from fenced node 'alpha' to node 'beta'\n"
+        f"Mar 14 02:14:56 beta pve-ha-lrm[2300]: <root@pam> starting task {upid}\n"
+        f"Mar 14 02:14:58 beta pve-ha-lrm[2300]: <root@pam> end task {upid} "
+        "timeout: no zvol device link for 'vm-100-disk-0' found after 300 sec found.\n"
+    )
+    files = {
+        "alpha/etc/pve/replication.cfg": f"local: 100-0\n\ttarget {job_target}\n\tsource alpha\n",
+        "alpha/etc/pve/ha/rules.cfg": f"node-affinity: a\n\tnodes {nodes}\n\tresources vm:100\n\tstrict 1\n",
+    }
+    example = RepairExample("a failover", fires=True, base="ha-guest-on-zfs", lines={"beta": log}, files=files)
+    case = case_of_example(example, load_pack())
+    assert any("only on nodes" in measure.text for measure in case.prevention_done) is is_done
+    rule = next(finding for finding in case.findings if finding.rule == "started-without-its-disk")
+    assert any("to restrict" in remedy.text for remedy in rule.remedies) is not is_done

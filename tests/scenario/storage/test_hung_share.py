@@ -3,6 +3,7 @@
 import re
 
 import pytest
+from support.bundles.storage_logs import CFG, END, analyzed, polls
 from support.checks.case_facts import main_failure
 from support.checks.invariants import find_contradictions
 from support.recordings.index import recording_path
@@ -96,3 +97,11 @@ def test_the_startup_excuses_an_error_only_if_it_stops(node, pack, times, is_cle
     case = analyze_with_signs(node, pack)
     assert case.summary.status == "no_failure"  # The message is unknown, and nothing shows an effect.
     assert any("frobnicate" in line.text for finding in case.background for line in finding.evidence) is not is_clear
+
+
+def test_each_share_of_a_hung_server_is_repaired_once():
+    shares = "".join(f"nfs: {name}\n\tserver 192.0.2.3\n\texport /{name}\n\tcontent backup\n\n" for name in ("a", "b"))
+    errors = [line for name in ("a", "b") for line in polls(f"storage '{name}' is not online", 5000, END)]
+    hang = [(second, "kernel: nfs: server 192.0.2.3 not responding, still trying") for second in (5010, 5900)]
+    (repair,) = analyzed(*errors, *hang, files={CFG: shares}).repairs
+    assert repair.goal.endswith(" storages a and b on alpha.")

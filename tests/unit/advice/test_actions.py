@@ -220,6 +220,18 @@ def test_a_step_for_several_nodes_names_them_in_one_sentence():
     assert texts(order(on("beta"), on("alpha"))) == ["Check that each of alpha and beta is connected"]
 
 
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("Do not reset {} for this error", "alpha or beta"),
+        ("Do not go on until {} is back", "each of alpha and beta"),
+    ],
+)
+def test_a_prohibition_holds_for_any_node_until_all_have_met_its_condition(text, names):
+    findings = (finding("a", Remedy(text.format(node), "hold"), node=node) for node in ("beta", "alpha"))
+    assert texts(order(*findings)) == [text.format(names)]
+
+
 def test_a_long_list_keeps_one_check_for_past_failures_of_a_kind_and_none_for_planned_work():
     def past(rule, number, **more):
         return finding(rule, Remedy(f"{rule} {number}", "look", f"{rule} {number}"), start=number, **more)

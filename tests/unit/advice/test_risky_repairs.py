@@ -14,6 +14,7 @@ from support.recordings.repaired_recordings import recorded_case
 from support.shared_cases import recording_case
 
 from pveforensics.advice.needs import Need
+from pveforensics.advice.plan.drafts import write_goal
 from pveforensics.advice.repair_steps import StepWriter
 from pveforensics.advice.states.undo import prefer_undos
 from pveforensics.authoring.run_examples import case_of_example
@@ -387,3 +388,16 @@ def test_an_undo_replaces_a_correction_for_every_finding_that_asks_for_it():
     for_guest = replace(for_storage, findings=(of_guest,), guests=("ct:233",))
     (remaining,) = prefer_undos([undo], [for_storage, for_guest])
     assert (remaining.procedure, list(remaining.guests)) == ("undo-zfs-command", ["ct:233"])
+
+
+@pytest.mark.parametrize(
+    ("subjects", "names"),
+    [
+        (["a on alpha", "a on beta", "b on alpha", "b on beta"], "a and b on alpha and beta"),
+        (["a on alpha", "b on beta"], "a on alpha and b on beta"),
+        (["a on alpha", "a on beta", "b on alpha"], "a (on alpha and beta) and b (on alpha)"),
+    ],
+)
+def test_a_goal_names_each_storage_once_with_its_nodes(subjects, names):
+    procedure = next(each for each in PACK.procedures if each.id == "share-unavailable")
+    assert write_goal(procedure, [Need(procedure.id, subject, {}) for subject in subjects]).endswith(f" {names}.")
