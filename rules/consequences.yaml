@@ -868,9 +868,35 @@
   within: 5m
   because: a task or replication job fails when a storage that it uses has failed
 
+- causes: service_failure
+  effects: service_failure
+  cause_rules: guest-process-crashed
+  effect_rules: outage-of-guest
+  shared: guest
+  within: 15s
+  after_recovery: 15s
+  because: a VM goes down with its QEMU process
+
+- causes: hardware_error
+  effects: service_failure
+  cause_rules: passed-device-stuck
+  effect_rules: [guest-process-crashed, guest-halted-by-kvm, guest-stopped-by-kvm]
+  shared: same
+  within: 1m
+  only_related: true
+  because: QEMU can fail when a device that is passed through stops responding
+
+- causes: storage_failure
+  effects: storage_failure
+  cause_rules: lun-errors
+  effect_rules: [filesystem-damaged, guest-paused, path-, pool-, slow-storage, thin-pool-damaged]
+  shared: dependency
+  within: 10m
+  because: whatever is stored on a LUN fails with its requests
+
 - causes: [hardware_error, storage_failure]
   effects: [task_failure, replication_failure]
-  cause_rules: [disk-errors, disk-vanished, disks-fail, several-disks, pool-found, filesystem-damaged]
+  cause_rules: [disk-errors, disk-vanished, disks-fail, several-disks, lun-errors, pool-found, filesystem-damaged]
   effect_error: io_error
   shared: same
   within: 2m

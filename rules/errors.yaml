@@ -1047,6 +1047,16 @@
   fix:
     - text: "Install the packages pve-edk2-firmware-ovmf and pve-edk2-firmware-legacy again[[ on {node}]]"
 
+# `helper_failed` keeps an exit code that would be too vague, because its program shows which part of the VM failed.
+- id: tpm-not-set-up
+  means: helper_failed
+  match: 'command ''(?:/\S*/)?swtpm(?:_setup)? .*'' failed|failed to start swtpm'
+  because: "its TPM could not be set up"
+  sample: "start failed: command 'swtpm_setup --tpmstate file:///dev/zvol/tank/vm-101-disk-2 --tpm2' failed: exit code 1"
+  fix:
+    - text: "Check that the TPM state volume[[ {error.fields.named_volume}]] (`tpmstate0`) exists, and that its storage can activate and write it"
+      caution: "Do not delete or recreate that volume, because the guest may need its keys, as for BitLocker."
+
 - id: virtiofsd-missing
   means: missing
   match: 'virtiofsd is not installed'

@@ -260,6 +260,7 @@ states:
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
+    kvm_error: {fields: guest closed_by}
     left_paused: {fields: guest status closed_by}
     down_for_backup: {fields: guest limit crawls closed_by}
     frozen_by_backup: {fields: guest why closed_by}
@@ -328,7 +329,7 @@ states:
     damaged: {fields: dev listed_as owner volume ids place unchecked clean_at metadata how condition count closed_by guests lying guest_io mount storages}
 
   disk:
-    failing: {fields: dev count lost remote phase pool together closed_by path port zfs_name osds writing guests lying guest_io mount storages}
+    failing: {fields: dev count lost transport lun_storage portal remote phase pool together closed_by path port zfs_name osds writing guests lying guest_io mount storages}
     unhealthy: {fields: dev how detail serial count closed_by path port osds}
     failing_together: {fields: dev devs number count closed_by}
 
@@ -375,7 +376,7 @@ states:
     unfinished: {fields: guest operation}
     partial: {fields: guest error}
     left_guest_off: {fields: left_stopped restart_reason guest reason error}
-    failed: {fields: type how guest error reason further_reason volume lacks lacked_name left_on left_storage left_why unreplicated_disk detached_as started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume named_volume lacks lacked_name left_on left_storage left_why unreplicated_disk detached_as started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

@@ -17,6 +17,7 @@ from pveforensics.rulepack.errors import IO_ERROR
 from pveforensics.setup.dependencies.block_devices import disk_resource
 
 _GUARD = "guard-heavy-read"
+_OF_DISKS = ("hardware_error", "storage_failure")
 _READABLE = ("hot", "worn", "silent")
 """The SMART warnings that do not show a failed request."""
 _AFTER_IO_ERROR = (
@@ -30,7 +31,7 @@ class ReadHazards:
 
     def __init__(self, context: StateContext) -> None:
         self._context = context
-        faults = (finding for finding in context.case.findings if finding.class_ == "hardware_error")
+        faults = (finding for finding in context.case.findings if finding.class_ in _OF_DISKS)
         matches = (match.first for fault in filter(context.gate.is_open, faults) for match in fault.facts)
         disks = (disk for disk in matches if disk.is_about("disk") and disk.fields.get("how") not in _READABLE)
         self._disks = group_by_key((disk.node, disk) for disk in disks if not disk.fields.get("lost"))

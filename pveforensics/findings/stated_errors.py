@@ -140,6 +140,7 @@ def _error_of(source: ErrorSource, draft: FindingDraft, values: Mapping[str, str
     own = next(iter(draft.bound.values())).fields
     fields.setdefault("unit", own.get("unit", "").removesuffix(".service"))
     fields.setdefault("archive", own.get("archive", ""))
+    fields.setdefault("named_volume", own.get("named_volume", ""))
     own_node = "" if source.during in _BETWEEN_NODES else values["node"]
     error = StatedError(
         text=reason.text,

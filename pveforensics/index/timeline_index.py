@@ -14,6 +14,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import index_intervals
 from pveforensics.index.evidence import whole_number
+from pveforensics.index.process_owners import with_owning_vms
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Member, Snapshot, Timeline, is_id_name
@@ -507,7 +508,7 @@ def index_timeline(
     """Build the index of a timeline."""
     chosen = cluster or Cluster()
     logs: dict[str, NodeEvents] = defaultdict(NodeEvents)
-    for event in with_failed_backups(timeline.events):
+    for event in with_owning_vms(with_failed_backups(timeline.events), timeline.snapshots):
         logs[event.node].add(event)
     seen = {*logs, *(c.node for c in timeline.coverage), *(s.node for s in timeline.snapshots)} - {""}
     return TimelineIndex(

@@ -261,6 +261,11 @@ def names_failed_step(reason: str) -> bool:
     return _FAILED_STEP.match(reason) is not None
 
 
+def names_helper(reason: str) -> bool:
+    """Return whether an error is the exit of a program whose job the table of errors knows."""
+    return what_error_means(reason) == "helper_failed"
+
+
 def is_relayed(line: str) -> bool:
     """Return whether a line repeats what another node answered. The errors of the local ssh client have this form too."""
     return bool(_RELAYED.match(line) or _PASSED_ON.search(line)) and not _SSH_CLIENT.search(line)

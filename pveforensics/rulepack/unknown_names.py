@@ -11,7 +11,7 @@ from msgspec import Struct
 from pveforensics.rulepack import clauses
 from pveforensics.rulepack.clauses import BenignRule, Clause, Question, Rule, all_clauses, placeholders
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.rulepack.vocabulary import KINDS_WITH_PROGRAM, fields_of_state, state_problem
+from pveforensics.rulepack.vocabulary import KINDS_WITH_PROGRAM, KINDS_WITH_VM, fields_of_state, state_problem
 
 SYNTHETIC: Mapping[str, frozenset[str]] = {
     "syslog_nul_bytes": frozenset({"length"}),
@@ -88,6 +88,8 @@ class KnownNames(Struct, frozen=True):
         added = frozenset() if KINDS_WITH_SENDER.isdisjoint(kinds) else frozenset({"sender"})
         if not KINDS_WITH_PROGRAM.isdisjoint(kinds):
             added |= {"program"}
+        if not KINDS_WITH_VM.isdisjoint(kinds):
+            added |= {"vm"}
         return added.union(*(self.kinds.get(kind, frozenset()) for kind in kinds))
 
     def fields_of(self, clause: Clause) -> frozenset[str] | None:

@@ -9,6 +9,8 @@ from msgspec import Struct
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack.older_fields import older_fields
 
+KINDS_WITH_VM = frozenset({"guest.vcpu_stopped", "host.oom_detail", "oom_kill", "process.segfault", "process.trap"})
+"""These events get the field `vm`, such as `vm:100`, if their PID is that of a known VM."""
 KINDS_WITH_PROGRAM = frozenset({"service.daemon_error", "service.proxy_error", "corosync_fatal_exit", "pmxcfs_stopped"})
 """The errors of daemons whose text does not name them. Rules read the name as the field `program`."""
 

@@ -22,6 +22,7 @@ from pveforensics.incidents.earlier_failures import (
 )
 from pveforensics.incidents.linking import KnownLinks
 from pveforensics.incidents.unexplained_outages import report_unexplained_outages
+from pveforensics.index.process_owners import with_owning_vms
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Facts, History, Timeline, Verdicts
@@ -77,8 +78,9 @@ def _run_earlier_stages(earlier: Iterable[EarlierCollection]) -> list[EarlierCol
 
 def facts_of(names: NodeNames, timeline: Timeline, history: History, signatures: Sequence[Signature] = ()) -> Facts:
     """Return everything that rules can examine."""
+    events = with_failed_backups(add_shadowed_events(timeline.events, signatures))
     return Facts(
-        events=tuple(with_failed_backups(add_shadowed_events(timeline.events, signatures))),
+        events=tuple(with_owning_vms(events, timeline.snapshots)),
         history=history,
         coverage=timeline.coverage,
         snapshots=timeline.snapshots,

@@ -294,6 +294,25 @@
         driver: 'ahci'
   not:
     - 'Mar  4 02:14:31 alpha kernel: scsi 4:0:0:0: Direct-Access     ATA      WDC WD40EFRX-68N 0A82 PQ: 0 ANSI: 5'
+- id: scsi-host-of-san
+  kind: hardware.scsi_host
+  says: The kernel assigned a SCSI host number to an iSCSI session or to a Fibre Channel adapter.
+  program: [kernel]
+  match: 'scsi host(?P<host>\d+): (?:(?:Broadcom Offload )?(?P<iscsi>iSCSI Initiator)|(?P<fc>qla2xxx|Emulex (?:LP|Light)|Cisco FCoE))'
+  versions: all PVE kernels
+  source: 'torvalds/linux:drivers/scsi/hosts.c (scsi_add_host_with_dma)'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha kernel: scsi host9: iSCSI Initiator over TCP/IP'
+      fields:
+        host: '9'
+        iscsi: 'iSCSI Initiator'
+    - line: 'Mar  4 02:14:31 alpha kernel: scsi host2: qla2xxx'
+      fields:
+        host: '2'
+        fc: 'qla2xxx'
+  not:
+    - 'Mar  4 02:14:31 alpha kernel: scsi host6: usb-storage 2-1:1.0'
 - id: sata-port
   kind: hardware.sata_port
   says: The kernel detected a port on a SATA controller.

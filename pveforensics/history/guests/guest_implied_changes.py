@@ -33,7 +33,7 @@ from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdown
 from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import sort_times_by_name
-from pveforensics.index.evidence import pid_of_line
+from pveforensics.index.process_owners import OWNER
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Event, Evidence
 from pveforensics.setup.dated import setup_of
@@ -336,7 +336,7 @@ def _guest_of(view: TimelineIndex, at: Instant, event: Event) -> str:
         return ""
     if scope:
         return f"vm:{scope['vmid']}"
-    return _started_with_pid(view, at, event) or _only_guest_that_ended(guest_changes(view), at, event.node)
+    return event.fields.get(OWNER) or _only_guest_that_ended(guest_changes(view), at, event.node)
 
 
 def _is_qemu(event: Event) -> bool:
@@ -349,17 +349,6 @@ def _killed_only_others(view: TimelineIndex, at: Instant, node: str) -> bool:
     """Return whether the kernel names victims at that time and none is QEMU; a VM's scope also holds its helpers."""
     kills = view.events_between(node, at.us - _SAME_KILL_US, at.us + _SAME_KILL_US, "oom_kill", "host.oom_detail")
     return bool(kills) and not any(_is_qemu(kill) for _, kill in kills)
-
-
-def _started_with_pid(view: TimelineIndex, at: Instant, event: Event) -> str:
-    """Return the VM that was started with the line's process ID in the same boot."""
-    # The kernel names the process in its message, but QEMU logs a failed assertion itself.
-    pid = event.fields.get("pid") or pid_of_line(event.text)
-    for started_at, start in reversed(view.events_between(event.node, 0, at.us, "task.vm_started")):
-        if pid and start.fields.get("pid") == pid:
-            has_rebooted = view.starts_of_boots(event.node).any_between(started_at.us + 1, at.us)
-            return "" if has_rebooted else f"vm:{start.fields['vmid']}"
-    return ""
 
 
 def _only_guest_that_ended(changes: Sequence[GuestChange], at: Instant, node: str) -> str:

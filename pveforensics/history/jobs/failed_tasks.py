@@ -7,6 +7,7 @@ from __future__ import annotations
 
 from bisect import bisect_left
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 
 from msgspec.structs import replace
 
@@ -36,7 +37,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.model import Event, Interval, NodeClock
 from pveforensics.rulepack.errors import look_up_error, what_error_means
-from pveforensics.rulepack.reasons import is_vague, names_failed_step, shorten_command, unwrap_reason
+from pveforensics.rulepack.reasons import is_vague, names_failed_step, names_helper, shorten_command, unwrap_reason
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.documents.dumps.tasks.task_text import START_DETAILS, step_after_backup
 from pveforensics.sources.identity import UNKNOWN
@@ -123,7 +124,7 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failure = _with_error_of_target(view, failure)
         if not is_after_window(view, failure.start or failure.end):
             failures.append(mark_ordinary_work(view, _with_waiting_guest(view, failure)))
-    failures = _with_errors_of_retries(view, failures)
+    failures = _with_errors_of_mounts(_with_errors_of_retries(view, failures))
     parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]
     for failure in (*parts, *_later_errors_without_task(view, node, parts)):
         yield _failure_interval(failure, _guests_of_undated_errors(view, node))
@@ -179,6 +180,23 @@ def _with_errors_of_retries(view: TimelineIndex, failures: list[NodeTask]) -> li
             failed_step = {name: retry.details[name] for name in START_DETAILS if name in retry.details}
             details = {**task.details, **failed_step}
             explained[position] = replace(task, reason=retry.reason, evidence=lines, details=details)
+    return explained
+
+
+def _with_errors_of_mounts(failures: list[NodeTask]) -> list[NodeTask]:
+    """Give each start that failed in its pre-start hook the reason of the `pct mount` that was typed next.
+
+    That hook mounts the same volumes, but LXC hides what it prints.
+    """
+    explained = list(failures)
+    for positions in group_by_key((task.guest, position) for position, task in enumerate(failures)).values():
+        for position, following in pairwise(positions):
+            start, mount = failures[position], failures[following]
+            has_failed_hook = start.type == "vzstart" and "pre-start" in start.details.get("hook_error", "")
+            is_soon = start.start is None or mount.start is None or 0 <= mount.start.us - start.start.us <= DAY
+            if has_failed_hook and is_vague(start.reason) and mount.type == "vzmount" and is_soon:
+                lines = distinct_lines(*start.evidence[:2], *mount.evidence)
+                explained[position] = replace(start, reason=mount.reason or start.reason, evidence=lines)
     return explained
 
 
@@ -460,7 +478,7 @@ def _purpose_of(task: NodeTask, error: str) -> str:
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
-    is_informative = not is_vague(task.reason) or names_failed_step(task.reason)
+    is_informative = not is_vague(task.reason) or names_failed_step(task.reason) or names_helper(task.reason)
     reason = task.reason.rstrip(".! ")[:300] if is_informative else ""
     fields = {
         **task.details,
@@ -482,6 +500,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "reason": reason,
         "quote": _quotable_error(task, reason),
         "volume": _volume_in(reason),
+        "named_volume": next(iter(_VOLUME_NAME.findall(task.status)), ""),
         "full_storage": _full_backup_storage(task),
         "unavailable_storage": _unavailable_storage(reason),
         **_missing_disk(reason),

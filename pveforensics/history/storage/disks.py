@@ -10,6 +10,7 @@ from pveforensics.history.episodes import NodeEpisodes, events_of_kinds, is_due_
 from pveforensics.history.nodes.devices import losses_by_hub
 from pveforensics.history.storage.damaged_data import damage_of_all_copies
 from pveforensics.history.storage.disk_controllers import DETECTIONS, map_controllers
+from pveforensics.history.storage.luns import describe_lun
 from pveforensics.history.storage.smart_reports import SECTORS, smart_problems
 from pveforensics.history.undated_lines import uptime_us
 from pveforensics.index.by_node import (
@@ -125,8 +126,8 @@ def _device_path(name: str) -> str:
 def _failing_disks(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield the faults that several disks share, and then each disk that failed I/O."""
     disks = _distinct_failures(view, node)
-    # Errors during an outage of a network storage or during startup do not indicate a shared hardware fault.
-    local = [disk for disk in disks if not (disk.fields["remote"] or disk.fields["phase"])]
+    # The errors of LUNs, during an outage of a network storage or during startup do not indicate a shared hardware fault.
+    local = [disk for disk in disks if not any(map(disk.fields.get, ("remote", "phase", "transport")))]
     shared_faults = [*_failed_at_once(node, local)] or [*_suspect_controller(view, node, local)]
     yield from (fault for _, fault in shared_faults)
     together = [disk for members, _ in shared_faults for disk in members]
@@ -249,7 +250,7 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
     Three fields qualify a period. `lost` is set if the disk only disappeared, with no disk error on the node in the ten
     minutes before, as when it is unplugged. `remote` is set if a network storage or RAID volume went offline around
     that time, which may explain the errors, and the disk reported no fault of its own. `together` is set if a USB hub
-    lost several devices just before.
+    lost several devices just before. A LUN has a `transport`.
     """
     episodes = NodeEpisodes(view, node, HOUR, marks_startup=True)
     # The outages that can explain each kind of report. A SAN or RAID controller sends sense data for its volumes.
@@ -270,6 +271,8 @@ def _find_failures(view: TimelineIndex, node: str) -> list[Interval]:
             "together": "yes" if _has_time_near(hub_losses, at, before_us=10 * SECOND) else "",
         }
         fields = episodes.add(at, event, f"disk:{dev}@{node}", "failing", initial).fields
+        if "transport" not in fields:
+            fields |= {"transport": "", **describe_lun(view, event, dev)}
         if _has_time_near(_outages_that_can_affect(view, node, dev, at), at, before_us=NEAR_US, after_us=NEAR_US):
             fields["remote"] = "yes"
         if _is_own_fault(event, explaining_outages):

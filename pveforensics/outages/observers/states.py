@@ -45,6 +45,7 @@ _LOSSES = {
     "guest.disconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
     "guest.frozen_by_backup": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
     "guest.halted": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", is_inferred=True),
+    "guest.kvm_error": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest"),
     "guest.left_paused": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
     "guest.reconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
     _TIMEOUTS: _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest"),

@@ -21,7 +21,7 @@ check:
 per: node
 merge: 1h
 find:
-  - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: ""}, on: same}
+  - {as: disk, state: disk.failing, where: {remote: "", transport: "", phase: "", together: "", lost: ""}, on: same}
   - {as: smart, state: disk.unhealthy, where: {dev: "{disk.fields.dev}", how: [failing, sectors, damaged, self_test, errors]}, on: same, between: [disk.start - 30d, disk.start - 1m], optional: true}
 guests: "{disk.fields.guests}"
 impact: {effect: unknown, text: "Stored on the disk that had errors"}

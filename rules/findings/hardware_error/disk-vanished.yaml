@@ -17,7 +17,7 @@ check: "Disappearing disks"
 per: node
 merge: 1h
 find:
-  - {as: disk, state: disk.failing, where: {remote: "", phase: "", together: "", lost: "yes"}, on: same}
+  - {as: disk, state: disk.failing, where: {remote: "", transport: "", phase: "", together: "", lost: "yes"}, on: same}
 diagnose:
   - text: "List the disks on {node} with their serial numbers"
     on: "{node}"

@@ -1,13 +1,15 @@
 id: guest-process-crashed
 class: service_failure
-title: "A QEMU process[[ on {node}]] crashed"
-summary: "A QEMU process[[ on {node}]] crashed[[ at {crash.start}]], which stops the VM that runs in it: “{crash.quote}”."
+title: "The QEMU process of {guests}[[ on {node}]] crashed"
+summary: "The QEMU process of {guests}[[ on {node}]] crashed[[ at {crash.start}]], which stops that VM: “{crash.quote}”."
 check: "Crashes of QEMU processes"
 course: event
 headline:
-  subject: "The QEMU process of a VM[[ on {node}]]"
+  subject: "The QEMU process of {guests}[[ on {node}]]"
   says: "crashed"
-  reason: "a QEMU process[[ on {elsewhere}]] crashed"
+  reason: "the QEMU process of {guests}[[ on {elsewhere}]] crashed"
+phrases:
+  guests: {"": "a VM"}
 criticality: high
 severity_reason: "a VM stops without a shutdown when its QEMU process crashes"
 confidence: 0.93
@@ -15,13 +17,21 @@ per: node
 merge: 1m
 find:
   - {as: crash, event: [process.segfault, process.trap], where: {process: {contains: [kvm, qemu-system]}}, on: same}
+guests: "{crash.fields.vm}"
 diagnose:
+  # The assertion fails when a device returns 0xff for its interrupt pin (qemu:hw/pci/pci.c).
+  - text: "Check the PCI devices that are passed through to the VM. This assertion usually means that one no longer responded, as after a failed reset"
+    on: "{node}"
+    command: "grep -H ^hostpci /etc/pve/local/qemu-server/*.conf; journalctl _TRANSPORT=kernel --no-pager | grep -i vfio | tail -n 20"
+    where: {trap: {contains: pci_irq_handler}}
   - text: "Check which VMs are stopped but should be running"
     on: "{node}"
     command: "qm list"
+    where: {vm: ""}
 avoid: []
 fix:
   - text: "Start the VM whose process crashed[[ on {node}]]"
+    where: {vm: ""}
     aim: restore
     while: lasting
 prevent:

@@ -15,7 +15,7 @@ confidence: 0.93
 per: node
 merge: 1m
 find:
-  - {as: fault, event: guest.vcpu_stopped, on: same}
+  - {as: fault, event: guest.vcpu_stopped, where: {vm: ""}, on: same}
 diagnose:
   - text: "Find the VM by the PID in the log line, or check which VM is stopped but should be running"
     on: "{node}"
