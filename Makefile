@@ -159,8 +159,8 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2)) --seed $(FUZZ_SEED)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
-# List the results of the commit OLD that the checkout, or the commit NEW, no longer gives. ONLY selects runs by name.
-OLD ?= 4dbee494
+# Print how the results of the checkout, or of the commit NEW, differ from those of OLD. ONLY selects recordings by name.
+OLD ?= f1ecade4
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 
