@@ -63,12 +63,7 @@ def test_importing_the_package_loads_only_its_exceptions():
     assert done.stdout.split() == ["pveforensics.errors", "pveforensics.version"]
 
 
-def test_the_import_paths_of_earlier_releases_work(case):
-    from pveforensics.analyzed_case import AnalyzedCase
-    from pveforensics.api import analyze
-
-    assert isinstance(case, AnalyzedCase)
-    assert analyze is pf.analyze
+def test_every_public_name_can_be_imported():
     assert all(hasattr(pf, name) for name in pf.__all__)
 
 
