@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
-from pveforensics.case.document import load_document, make_document
+from pveforensics.case.document import make_document
 from pveforensics.case.recognize import is_json_report
 from pveforensics.case.schema import Document
 from pveforensics.clocks import date_events
@@ -25,6 +25,7 @@ from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.common.free_memory import return_free_memory
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.shared_ids import SharedIds
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Case, Options
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors

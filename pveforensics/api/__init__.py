@@ -11,15 +11,15 @@ from pveforensics.api import arguments
 from pveforensics.api.arguments import AnyPath
 from pveforensics.api.cases import AnalyzedCase, LoadedCase
 from pveforensics.api.prediction import Prediction
-from pveforensics.case.document import document_json, read_document
+from pveforensics.case.document import document_json
 from pveforensics.clocks.manual import check_clock_values
+from pveforensics.migration.loading import read_document
 from pveforensics.model import Options
 from pveforensics.model.guest_logs import paths_of_guest_logs
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.output_files import check_outputs, write_file
 from pveforensics.rulepack import load_pack
-from pveforensics.summary.migration import complete_document
 
 __all__ = ["AnalyzedCase", "LoadedCase", "Prediction", "analyze", "load", "whatif"]
 
@@ -149,4 +149,4 @@ def load(path: AnyPath) -> LoadedCase:
     """
     name = arguments.path_text(path)
     document = read_document(name, f"call pveforensics.analyze({name!r}).")
-    return LoadedCase(document=complete_document(document), input_paths=(realpath(name),))
+    return LoadedCase(document=document, input_paths=(realpath(name),))

@@ -18,7 +18,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
 from pveforensics.summary import assemble
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.headline_parts import HeadlinePart, plain_text
+from pveforensics.summary.headline_parts import HeadlinePart
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.times import TimePhrases
 
@@ -69,7 +69,7 @@ def trace_headline(case: Case) -> list[str]:
         authors = _Authors()
         with authors.watching_calls():
             opening = assemble.choose_opening(index, times, incidents)
-        lines.extend((f"  {plain_text(opening.headline)}", f"  Chosen by {authors.function_for(opening)}"))
+        lines.extend((f"  {case.summary.headline}", f"  Chosen by {authors.function_for(opening)}"))
         lines.extend(_describe_lead(opening, incidents))
         lines.extend(_describe_parts(index, opening, authors))
         return opening
@@ -158,7 +158,7 @@ def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Itera
 
 def _describe_parts(index: CaseIndex, opening: Opening, authors: _Authors) -> Iterator[str]:
     """Yield each part of the headline with its function, and with the texts of rules that it contains."""
-    yield "  Parts"
+    yield "  Parts, before the names and the downtime of the guests are added"
     for part in opening.headline:
         yield f"    '{part.text}'"
         yield f"      written by {authors.function_for(part)}"

@@ -1,35 +1,21 @@
-"""Converts a case to its JSON report and reads such a report back. Every output is produced from this report."""
+"""Converts a case to its JSON report, from which every output is produced."""
 
-import gzip
-import io
 import json
 import re
-import zlib
-from collections.abc import Iterator, Mapping, Sequence
-from pathlib import Path
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import msgspec
 from msgspec.structs import asdict, replace
 
 from pveforensics import model
-from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
-from pveforensics.case.older_reports import (
-    add_missing_keys,
-    update_unchecked_repairs,
-    withdraw_unsafe_advice,
-    withdraw_unsafe_repairs,
-)
-from pveforensics.case.secrets import mask_document, remove_secrets
-from pveforensics.case.twins import TwinMaker, start_meaning
+from pveforensics.case.secrets import remove_secrets
+from pveforensics.case.twins import TwinMaker
 from pveforensics.case.unnamed_nodes import describe_in_headline
 from pveforensics.common.masking import collect_secrets, mask_secrets
-from pveforensics.common.stored_formats import require_known_format
 from pveforensics.common.structure_masking import mask_texts
-from pveforensics.common.user_text import parse_json
-from pveforensics.errors import InputError, UsageError
 from pveforensics.model.case import STATEMENT_KINDS, Annotation
 from pveforensics.model.findings import has_no_effect
 from pveforensics.model.guest_logs import without_absolute_path
@@ -50,7 +36,7 @@ def case_document(case: model.Case) -> dict[str, Any]:
 def make_document(case: model.Case) -> schema.Document:
     """Return the JSON report as typed structs. It contains none of the secrets that were found."""
     with collect_secrets() as found:
-        document = add_missing_keys(_masked_parts(case), has_kinds=True)
+        document = _masked_parts(case)
     found |= secrets_near(case.events)
     return remove_secrets(document if case.options.logs else keep_cited_lines(document), found)
 
@@ -75,7 +61,6 @@ def _masked_parts(case: model.Case) -> schema.Document:
         cluster=twins.twin(history.cluster, nodes=twins.convert(node_names)),
         findings=twins.convert(case.all_findings),
         summary=twins.convert(case.summary),
-        stories=[],  # `add_stories` writes them last, from the masked and redacted record.
         at_end=twins.convert(case.at_end),
         impact=twins.convert(case.impact),
         downtimes=twins.convert(case.downtimes),
@@ -118,13 +103,14 @@ def _masked_parts(case: model.Case) -> schema.Document:
 
 def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the incident summary and the actions of the case that was restored from it."""
+    return replace_parts(document, case, ("summary", "at_end", "impact", "story", "steps", "repairs"))
+
+
+def replace_parts(document: schema.Document, case: model.Case, keys: Iterable[str]) -> schema.Document:
+    """Return a report with these top-level keys taken from the case that was restored from it."""
     twins = TwinMaker(CitedLines(document.evidence))
-    parts = {name: twins.convert(getattr(case, name)) for name in ("summary", "at_end", "impact", "story", "steps")}
-    if document.repairs is not None:
-        parts["repairs"] = twins.convert(case.repairs)
-    upgraded = {finding.id: finding for finding in case.all_findings}
-    findings = [_with_derived_keys(each, upgraded[each.id], twins) for each in document.findings]
-    return replace(document, findings=findings, evidence=twins.cited.lines, **parts)
+    parts = {key: twins.convert(getattr(case, key)) for key in keys}
+    return replace(document, evidence=twins.cited.lines, **parts)
 
 
 def add_annotations(document: schema.Document, notes: Sequence[Annotation]) -> schema.Document:
@@ -133,33 +119,6 @@ def add_annotations(document: schema.Document, notes: Sequence[Annotation]) -> s
     stored = (note for note in document.annotations if (note.incident, note.kind) not in restated)
     every = dict.fromkeys((*stored, *TwinMaker(CitedLines()).convert(notes)))
     return replace(document, annotations=sorted(every, key=lambda note: (note.at is None, note.at or "")))
-
-
-def replace_downtimes(document: schema.Document, case: model.Case) -> schema.Document:
-    """Return a report with the downtimes of the case that was restored from it."""
-    twins = TwinMaker(CitedLines(document.evidence))
-    return replace(document, downtimes=twins.convert(case.downtimes), evidence=twins.cited.lines)
-
-
-def replace_outages(document: schema.Document, case: model.Case) -> schema.Document:
-    """Return a report with the outages of the case that was restored from it."""
-    twins = TwinMaker(CitedLines(document.evidence))
-    return replace(document, outages=twins.convert(case.outages), evidence=twins.cited.lines)
-
-
-def replace_periods(document: schema.Document, case: model.Case) -> schema.Document:
-    """Return a report with the periods of each node of the case that was restored from it."""
-    twins = TwinMaker(CitedLines(document.evidence))
-    pairs = zip(document.nodes, case.nodes, strict=True)
-    nodes = [replace(stored, periods=twins.convert(node.periods)) for stored, node in pairs]
-    return replace(document, nodes=nodes)
-
-
-def _with_derived_keys(stored: schema.Finding, finding: model.Finding, twins: TwinMaker) -> schema.Finding:
-    """Return a stored finding with the keys that were derived when its report was brought up to date."""
-    names = ("end", "logged_end", "headline", "course", "ending", "proof")
-    derived = {name: twins.convert(getattr(finding, name)) for name in names}
-    return replace(stored, start_meaning=start_meaning(finding), **derived)
 
 
 def drop_events(case: model.Case) -> model.Case:
@@ -221,69 +180,6 @@ def _indented(value: Any) -> bytes:
     # A damaged line may hold both halves of a surrogate pair. JSON readers join them, so they are joined here too.
     joined = text.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
     return joined.encode("utf-8", "backslashreplace")
-
-
-MOST_BYTES = 1 << 30  # This program never writes a report that unpacks to more.
-
-
-def read_document(path: str, how_to_analyze: str) -> schema.Document:
-    """Return the validated report in a file. Raises InputError if it cannot be read, and UsageError if it is no report.
-
-    `how_to_analyze` ends the error message for a bundle, because the command line and Python need different advice.
-    """
-    try:
-        data = Path(path).read_bytes()
-    except OSError as error:
-        raise InputError(f"Cannot read {path}: {error.strerror or error}") from error
-    if is_archive_name(path) and not path.lower().endswith(".json.gz"):
-        raise UsageError(f"{path} is a bundle, not a JSON report. To analyze it, {how_to_analyze}")
-    return load_document(data, path)
-
-
-def load_document(data: bytes, name: str = "The JSON report") -> schema.Document:
-    """Return the validated report that `document_json` wrote. Raises UsageError if the data is anything else."""
-    document = parse_json(unpack_report(data, name), name)
-    if not isinstance(document, dict) or not str(document.get("schema", "")).startswith("pveforensics.case/"):
-        raise UsageError(
-            f"{name} is not a JSON report with the schema {schema.SCHEMA}. "
-            "To create one, run: pveforensics analyze BUNDLE --json FILE"
-        )
-    require_known_format(document["schema"], schema.SCHEMA, name)
-    return mask_document(parse_document(document, name))
-
-
-def unpack_report(data: bytes, name: str) -> bytes:
-    """Return the content of a report's file, which may be compressed with gzip. Raises UsageError if that is damaged."""
-    if not data.startswith(b"\x1f\x8b\x08"):
-        return data
-    try:
-        # A single read would reserve memory for the entire limit, however small the report is.
-        unpacked = io.BytesIO()
-        with gzip.GzipFile(fileobj=io.BytesIO(data)) as compressed:
-            while piece := compressed.read(min(1 << 20, MOST_BYTES - unpacked.tell())):
-                unpacked.write(piece)
-        return unpacked.getvalue()
-    except (EOFError, OSError, zlib.error) as error:
-        raise UsageError(f"{name} is damaged: {_one_line(error)}") from error
-
-
-def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "The JSON report") -> schema.Document:
-    """Return the report as typed structs. Raises UsageError if a part has the wrong type."""
-    if isinstance(document, schema.Document):
-        return document
-    try:
-        parsed = msgspec.convert(document, schema.Document)
-    except (msgspec.ValidationError, RecursionError) as error:
-        # Times are the only strings that the schema checks with a pattern.
-        problem = re.sub(r"`str` matching regex .* - at", "a time - at", str(error))
-        raise UsageError(f"{name} is damaged: {_one_line(problem)}") from error
-    parsed = withdraw_unsafe_repairs(update_unchecked_repairs(parsed))
-    parsed = withdraw_unsafe_advice(parsed, has_repairs=document.get("repairs") is not None)
-    return add_missing_keys(parsed, has_kinds=all("kind" in finding for finding in document.get("findings", ())))
-
-
-def _one_line(error: Exception | str) -> str:
-    return " ".join(str(error).split())[:200] or type(error).__name__
 
 
 def _impact(incident: model.Incident, twins: TwinMaker) -> schema.Impact:

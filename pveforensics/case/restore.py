@@ -1,4 +1,4 @@
-"""Rebuilds a case from its JSON report, so that later stages can run on a report that an earlier release wrote."""
+"""Rebuilds a case from its JSON report, so that later stages can run without the bundle."""
 
 import enum
 import functools
@@ -12,7 +12,6 @@ import msgspec
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.model.case import Annotation
-from pveforensics.model.incidents import FailureAge
 from pveforensics.model.tickets import TicketOutcome
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_moment
@@ -73,14 +72,14 @@ def restore_case(document: schema.Document) -> model.Case:
         background=tuple(restorer.finding(each) for each in document.findings if each.background),
         incidents=tuple(map(restorer.incident, document.incidents)),
         requirements=restorer.twins(model.RequirementRow, document.requirements),
-        repairs=restorer.twins(model.Repair, document.repairs or ()),
+        repairs=restorer.twins(model.Repair, document.repairs),
         steps=restorer.twins(model.AdvisedStep, document.steps),
         prevention_done=tuple(document.prevention_done),
         annotations=restorer.twins(Annotation, document.annotations),
         checks=restorer.twins(model.Check, document.checks),
         unexplained=tuple(map(restorer.unexplained, document.unexplained)),
-        downtimes=restorer.twins(model.DowntimeRow, document.downtimes or ()),
-        outages=restorer.twins(model.OutageRow, document.outages or ()),
+        downtimes=restorer.twins(model.DowntimeRow, document.downtimes),
+        outages=restorer.twins(model.OutageRow, document.outages),
         reported=restorer.twins(TicketOutcome, document.reported),
         metrics=restorer.twins(model.LeadUp, document.metrics),
         guest_story=restorer.twin(model.GuestStory, document.guest_story) if document.guest_story else None,
@@ -175,19 +174,7 @@ class _Restorer:
         """Return an incident with its guests and backups."""
         guests = self.twins(model.GuestImpact, stored.impact.guests)
         backups = self.twins(model.LastBackup, stored.impact.backups)
-        # Reports of 0.7.0 mark every familiar incident as a known problem instead.
-        is_familiar = stored.is_familiar or stored.long_standing
-        former_age = FailureAge.OLD if stored.long_standing else FailureAge.SEEN_WORKING
-        age = FailureAge(stored.age) if stored.age in tuple(FailureAge) else former_age
-        return self.twin(
-            StoredIncident,
-            stored,
-            guests=guests,
-            backups=backups,
-            is_familiar=is_familiar,
-            age=age,
-            stored_id=stored.id,
-        )
+        return self.twin(StoredIncident, stored, guests=guests, backups=backups, stored_id=stored.id)
 
     def event(self, stored: schema.Event) -> model.Event:
         """Return an event. The report stores the error and the basis of its time under separate keys."""

@@ -1,8 +1,8 @@
 """The schema pveforensics.case/1 of the JSON report, used both for writing and for reading.
 
-Most classes have a counterpart of the same name in `model/`, which documents them. Keys are only ever added. A reader
-ignores unknown keys and uses defaults for missing ones, so it can also render a newer report. Times are RFC 3339
-strings in UTC with milliseconds, or None.
+Most classes have a counterpart of the same name in `model/`, which documents them. A reader ignores unknown keys,
+so it can also render a newer report, and `migration` fills in what an older one lacks. Times are RFC 3339 strings in
+UTC with milliseconds, or None.
 """
 
 # This module avoids `from __future__ import annotations`, which would make msgspec parse every type again.
@@ -314,7 +314,7 @@ class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[str] = []
     guests: list[str] = []
     immediate: bool = False
-    requires: list[str] | None = None  # It is None in the report of an earlier release.
+    requires: list[str] = []
     alternative_to: str | None = None
     precaution: bool = False
     untested: bool = False
@@ -427,13 +427,12 @@ class Incident(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     findings: list[str] = []
     links: list[Link] = []
     impact: Impact = Impact()
-    trigger: str = ""
     recurrence: str = ""
     head: str = ""
     long_standing: bool = False
     during_repair: list[str] = []
     is_familiar: bool = False
-    age: str = ""  # It is empty in the report of an earlier release.
+    age: str = ""
 
 
 class Check(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -681,8 +680,7 @@ class IncidentCause(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     basis: str = "unknown"
     confidence: float | None = None
     finding: str = ""
-    conclusion: str | None = None  # It is null in the report of an earlier release.
-    origin: str | None = None
+    origin: str = ""
     change: str = ""
 
 
@@ -697,7 +695,6 @@ class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     automatic: bool = False
     routine: bool = False
     short: str = ""
-    attempt: str = ""
 
 
 class ResponseMilestones(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -726,27 +723,24 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     end: Time = None
     nodes: list[str] = []
     roles: list[FindingRole] = []
-    impact: str = ""
     impact_level: str = "unknown"
     impact_reason: str = ""
-    chart_label: str = ""
     narrative: list[NarrativeSentence] = []
     leads: list[Lead] = []
     headline: str = ""
     cause: IncidentCause = IncidentCause()
     category: str = "warning"
-    rank: int = 0  # It is 0 in the report of an earlier release.
+    rank: int = 0
     long_standing: bool = False
     response: list[ResponseStep] = []
     milestones: ResponseMilestones = ResponseMilestones()
     detection: str = ""
-    resolution: str = ""
     earlier: str = ""
     hazard: str = ""
     opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False
-    outcome: IncidentOutcome | None = None  # It is None in the report of an earlier release.
+    outcome: IncidentOutcome = IncidentOutcome()
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
@@ -787,7 +781,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     node_count: int = 0
     is_node_count_exact: bool = False
     impact: str = ""
-    impact_level: str = ""  # It is empty in the report of an earlier release.
+    impact_level: str = ""
     impact_reason: str = ""
     narrative: list[NarrativeSentence] = []
     facts: list[KeyFact] = []
@@ -796,7 +790,6 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     other_problems: list[OtherProblem] = []
     selection: str = ""
     news_status: str | None = None
-    worse_outage: str = ""
     since_then: str = ""
 
 
@@ -946,6 +939,18 @@ class Story(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     proofs: list[StoryProof] = []
 
 
+class OriginalPassage(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """What an earlier release wrote about an incident. `quoted` is a log line, and `at` dates the times in the text."""
+
+    incident: str = ""
+    label: str
+    text: str = ""
+    quoted: str = ""
+    items: list[str] = []
+    evidence: list[str] = []
+    at: Time = None
+
+
 class NextFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The result of all single failures, as the whatif command predicts it."""
 
@@ -971,11 +976,12 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     generator: Generator = Generator()
     complete: bool = True
     summary: Summary = Summary()
-    stories: list[Story] | None = None  # It is None in the report of an earlier release.
+    stories: list[Story] = []
+    original_summary: list[OriginalPassage] = []
     at_end: AtEnd = AtEnd()
     impact: list[ImpactRow] = []
-    downtimes: list[DowntimeRow] | None = None
-    outages: list[OutageRow] | None = None  # It is None in the report of an earlier release.
+    downtimes: list[DowntimeRow] = []
+    outages: list[OutageRow] = []
     reported: list[TicketOutcome] = []
     story: list[StoryRow] = []
     annotations: list[Annotation] = []
@@ -998,7 +1004,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     backups: list[GuestBackup] = []
     changes: list[Change] = []
     findings: list[Finding] = []
-    repairs: list[Repair] | None = None  # It is None in the report of an earlier release.
+    repairs: list[Repair] = []
     steps: list[AdvisedStep] = []
     prevention_done: list[DoneMeasure] = []
     next_failure: NextFailure | None = None

@@ -11,9 +11,10 @@ from msgspec.structs import replace
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines
-from pveforensics.case.older_reports import subject_from_lists
+from pveforensics.common.grouping import only_name
 from pveforensics.common.masking import mask_fields, mask_secrets
 from pveforensics.common.structure_masking import mask_texts
+from pveforensics.findings.subjects import CLUSTER
 from pveforensics.timebase import Instant, Meaning
 
 _WITHOUT_CHANGE = frozenset({type(None), int, bool})
@@ -93,6 +94,18 @@ def _twin_of(kind: type[Struct]) -> type[Struct]:
 def start_meaning(finding: model.Finding) -> str:
     """Return what the start of a finding stands for."""
     return (finding.start.meaning if finding.start else Meaning.ITSELF).value
+
+
+def subject_from_lists(finding: model.Finding | schema.Finding) -> str:
+    """Return the subject of a finding that has none, as far as its lists show it."""
+    node = only_name(finding.nodes)
+    if len(finding.jobs) == 1:
+        return f"job:{finding.jobs[0]}"
+    if len(finding.storages) == 1:
+        return f"storage:{finding.storages[0]}@{node}".removesuffix("@")
+    if len(finding.guests) == 1:
+        return f"guest:{finding.guests[0]}"
+    return f"node:{node}" if node else CLUSTER
 
 
 def _error_s(moment: Instant | None) -> float | None:

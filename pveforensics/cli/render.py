@@ -45,7 +45,8 @@ def render(
 
     The original bundle is not required.
     """
-    from pveforensics.case.document import keep_cited_lines, read_document
+    from pveforensics.case.document import keep_cited_lines
+    from pveforensics.migration.loading import read_document
     from pveforensics.report.story.compose import ToldReport
 
     output, markdown = reports.sort_by_name(output, markdown)
@@ -82,12 +83,11 @@ def _lead_with(document: "Document", time: str) -> "Document":
     from pveforensics.clocks.dating.window import parse_incident_time
     from pveforensics.report.clock import clock_of
     from pveforensics.report.phrases import time_us
-    from pveforensics.summary.migration import complete_document, lead_with_time
+    from pveforensics.summary.stored_incidents import lead_with_time
     from pveforensics.timebase import Instant
 
     if document.guest_story is not None:
         raise UsageError("--at cannot change a saved report about one guest. Analyze the bundle again.")
-    document = complete_document(document)
     end_us = time_us(document.at_end.at)
     end_of_logs = None if end_us is None else Instant(end_us)
     span = clock_of(document).span
@@ -100,7 +100,6 @@ def _add_notes(document: "Document", notes: Sequence[str], cause: str | None, fi
     from pveforensics.case.document import add_annotations
     from pveforensics.case.restore import restore_case, restore_summary
     from pveforensics.summary.annotations import make_annotations
-    from pveforensics.summary.migration import complete_document
 
     if document.redaction is not None:
         given = {"--note": notes, "--cause": cause, "--fix": fix}
@@ -109,6 +108,5 @@ def _add_notes(document: "Document", notes: Sequence[str], cause: str | None, fi
             f"{option} cannot be added to a redacted report, "
             "because the names in it could not be replaced. Use the original report or the bundle with --redact."
         )
-    document = complete_document(document)
     case = restore_summary(restore_case(document), document)
     return add_annotations(document, make_annotations(case, notes, cause, fix))

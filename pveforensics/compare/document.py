@@ -54,7 +54,7 @@ def make_comparison(
         at_end=new.document.at_end,
         at_end_problem=_problem_with_unknown_end(new),
         actions=_actions(new, rows),
-        repairs=new.document.repairs or [],
+        repairs=new.document.repairs,
         rows=rows,
         changes=changes,
         unchanged=unchanged,

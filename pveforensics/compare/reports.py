@@ -7,7 +7,6 @@ from pveforensics.case import schema
 from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Ending, IncidentCategory
-from pveforensics.summary.migration import complete_document
 from pveforensics.timebase import SECOND, Instant, merge_spans, parse_moment
 
 Spans = tuple[tuple[Instant, Instant], ...]
@@ -63,7 +62,7 @@ class ComparedReport:
     @functools.cached_property
     def incident_of(self) -> dict[str, schema.IncidentSummary]:
         """The incident of each finding that has one, by the ID of the finding."""
-        return incidents_by_finding(complete_document(self.document)) if self.document.incidents else {}
+        return incidents_by_finding(self.document) if self.document.incidents else {}
 
     def has_same_analysis(self, other: "ComparedReport") -> bool:
         """Return whether the same version and the same rules created both reports."""

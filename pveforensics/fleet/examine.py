@@ -15,7 +15,6 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.bundle.limits import Limits
-from pveforensics.case.document import load_document
 from pveforensics.case.recognize import is_json_report
 from pveforensics.case.restore import restore_case
 from pveforensics.case.schema import Document
@@ -32,6 +31,7 @@ from pveforensics.fleet.rows import rows_of_document
 from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.store import OutputStore, name_document
 from pveforensics.fleet.tasks import BundleSource, CaseProblem, Examination, RunOptions
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Case, NotRead
 from pveforensics.model.wording import count_words
 from pveforensics.pipeline import analyze, finish_case
@@ -41,7 +41,6 @@ from pveforensics.report.output_files import encode_text
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.rulepack import RulePack, load_pack
 from pveforensics.sources.read import NothingRecognizedError
-from pveforensics.summary.migration import complete_document
 from pveforensics.version import __version__
 
 CASE_ID_LENGTH = 20
@@ -252,7 +251,7 @@ def are_json_reports(paths: Sequence[str]) -> bool:
 
 
 def read_saved_report(paths: Sequence[str]) -> Document:
-    """Return the report of a case with what an earlier release did not write. Raises UnusableReportError."""
+    """Return the report of a case without its log excerpts. Raises UnusableReportError."""
     if len(paths) > 1:
         raise UnusableReportError("error", "several JSON reports cannot form one case, so use --case file for them")
     try:
@@ -262,4 +261,4 @@ def read_saved_report(paths: Sequence[str]) -> Document:
     if is_redacted(document):
         # Every cluster gets the same pseudonyms, so the reports of different customers would count as one cluster.
         raise UnusableReportError("no_bundle", "the JSON report is redacted, so its cluster cannot be identified")
-    return complete_document(replace(document, log_excerpts=[]))
+    return replace(document, log_excerpts=[])

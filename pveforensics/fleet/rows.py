@@ -352,7 +352,7 @@ def _main_failure(summary: schema.IncidentSummary, findings: Mapping[str, schema
 def _repair_goals(document: schema.Document, incident_facts: Mapping[str, _IncidentFacts]) -> dict[str, str]:
     """Map finding ids to their most urgent repair. The main finding of an incident stands for all of its findings."""
     goals: dict[str, str] = {}
-    for repair in document.repairs or ():
+    for repair in document.repairs:
         heads = [incident_facts[finding_id].head_id for finding_id in repair.findings if finding_id in incident_facts]
         for finding_id in (*repair.findings, *heads):
             goals.setdefault(finding_id, f"Follow the steps in the report: {repair.goal}")

@@ -15,7 +15,7 @@ from pathlib import Path
 import msgspec
 
 from pveforensics.bundle.limits import size_words
-from pveforensics.case.document import document_json, load_document, unpack_report
+from pveforensics.case.document import document_json
 from pveforensics.case.schema import SCHEMA, Document
 from pveforensics.common.disk import naming_failures, try_lock
 from pveforensics.errors import UsageError
@@ -24,6 +24,7 @@ from pveforensics.fleet.rows import CaseRows, rows_of_document
 from pveforensics.fleet.storage import make_private_directory
 from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.tasks import Examination
+from pveforensics.migration.loading import load_document, unpack_report
 
 CASES = "cases"
 LAKE = "lake"

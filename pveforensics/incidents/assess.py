@@ -42,7 +42,7 @@ from pveforensics.incidents.impact.downtime_rows import (
     rows_of_other_stops,
     rows_of_undone_stops,
 )
-from pveforensics.incidents.impact.exposed_guests import find_nodes_without_guests, find_storages_without_guests
+from pveforensics.incidents.impact.exposed_guests import find_storages_without_guests
 from pveforensics.incidents.impact.impact_level import rate_impact, rules_out_downtime
 from pveforensics.incidents.impact.impact_rows import EffectOnGuest, find_effects
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
@@ -280,7 +280,6 @@ def assess_incident(
         graver_effects=find_graver_effects(view, shown.select_lasting(ongoing)),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
-        nodes_without_guests=() if impact else find_nodes_without_guests(index, view.findings),
         storages_without_guests=() if impact else find_storages_without_guests(index, view.findings),
         absent_nodes=_absent_nodes(index, view, status),
         risks=risks,

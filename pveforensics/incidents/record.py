@@ -1,7 +1,7 @@
 """The finished record of an incident. Every output selects among these records and decides nothing again."""
 
 import enum
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 
@@ -96,7 +96,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """A failure that came first, and lasted until its node went down for no known reason."""
     later_fault: Finding | None
     """A second fault that kept the node from returning to service."""
-    nodes_without_guests: Collection[str]
     storages_without_guests: Sequence[str]
     absent_nodes: Sequence[str]
     """The nodes of the main failure that have not rejoined the cluster."""

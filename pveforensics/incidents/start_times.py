@@ -1,10 +1,10 @@
-"""The starts that only the summary can qualify: those of fences, of undated states, and of earlier releases' findings."""
+"""The starts that only the summary can qualify: those of fences and of undated states."""
 
 from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.starts import FirstLines, is_open_state
+from pveforensics.findings.starts import is_open_state
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.incident_view import IncidentView
@@ -23,21 +23,6 @@ def mark_starts(case: Case) -> Case:
             findings.append(replace(finding, start=start.meant_as(_meaning_of_fence(index, finding, start))))
         else:
             findings.append(finding)
-    return replace(case, findings=tuple(findings))
-
-
-def mark_stored_starts(case: Case) -> Case:
-    """Return a case from the report of an earlier release, which stores no meanings, with those that its lines show."""
-    index = CaseIndex(case)
-    first_lines = FirstLines(case.events, ((node.name, start) for node in case.nodes for start, _ in node.coverage))
-    findings = []
-    for finding in case.findings:
-        start = finding.start
-        if start and index.is_from_logs(finding):
-            start = start.meant_as(first_lines.meaning_of(finding, start))
-        elif start and is_open_state(finding) and index.lines_at(start, finding.evidence):
-            start = start.meant_as(Meaning.OUTPUT)
-        findings.append(replace(finding, start=start))
     return replace(case, findings=tuple(findings))
 
 

@@ -21,15 +21,6 @@ _IRREGULAR_PARTICIPLES: dict[str, str] = {
     Verb.SHUT_DOWN: "shut down",
     Verb.STOP: "stopped",
 }
-_IRREGULAR_GERUNDS: dict[str, str] = {
-    Verb.BACK_UP: "backing up",
-    Verb.RESET: "resetting",
-    Verb.ROLL_BACK: "rolling back",
-    Verb.RUN: "running",
-    Verb.SET: "setting",
-    Verb.SHUT_DOWN: "shutting down",
-    Verb.STOP: "stopping",
-}
 _KINDS_WITH_PLAIN_NAME = (
     ResourceKind.SERVICE,
     ResourceKind.FILE,
@@ -112,16 +103,6 @@ def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, name
     names = (one.resource.name for one in (action, *alike) if one.resource)
     is_name = sentence.partition(" ")[0].rstrip(",") in (action.actor, "VM", "CT", "HA", *names)
     return sentence if is_name else sentence[:1].lower() + sentence[1:]
-
-
-def name_attempt(actions: Sequence[Action]) -> str:
-    """Return equal actions as the subject of a sentence, such as `restarting corosync on pve1`."""
-    first = actions[0]
-    verb = _verb_of(first)
-    gerund = _IRREGULAR_GERUNDS.get(verb) or f"{verb.removesuffix('e')}ing"
-    deed = f"trying to {verb}" if first.has_succeeded is False else gerund
-    thing = _name_object(actions)[0] + _name_detail(actions)
-    return f"{deed} {thing}{'' if first.guest else _name_nodes(actions)}"
 
 
 def name_command(actions: Sequence[Action]) -> str:

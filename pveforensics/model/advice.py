@@ -104,7 +104,7 @@ class AdvisedStep(Struct, frozen=True, gc=False):
     findings: tuple[str, ...]
     immediate: bool = False
     purpose: str = ""
-    """A `Purpose`. It is empty until the steps are ordered, and in older reports."""
+    """A `Purpose`. It is empty until the steps are ordered."""
     repair: str = ""
     """The id of the repair from which this step was copied, if any."""
     replaces_repair: bool = False

@@ -138,23 +138,9 @@ class YearSource(enum.StrEnum):
         return self in (YearSource.EARLIER_DATES, YearSource.FILE_TIME, YearSource.KERNEL_BUILD)
 
 
-_YEAR_BASES_OF_OLDER_REPORTS = {
-    "stated": YearSource.STATED,
-    "unknown": YearSource.UNKNOWN,
-    "--year": YearSource.OPTION,
-    "file time": YearSource.FILE_TIME,
-    "date in its name": YearSource.PATH,
-    "after the kernel": YearSource.KERNEL_BUILD,
-    "first year after": YearSource.EARLIER_DATES,
-    "": YearSource.OTHER_DATES,
-}
-
-
-def read_year_sources(stored: Sequence[str], basis: str) -> tuple[YearSource, ...]:
-    """Return the sources of a node's years. A JSON report of an earlier release has only the text of `year_basis`."""
-    if stored or not basis:
-        return tuple(YearSource(each) for each in stored if each in tuple(YearSource))
-    return (next(source for text, source in _YEAR_BASES_OF_OLDER_REPORTS.items() if text in basis),)
+def read_year_sources(names: Sequence[str]) -> tuple[YearSource, ...]:
+    """Return the sources of a node's years, without those that only a later release knows."""
+    return tuple(YearSource(each) for each in names if each in tuple(YearSource))
 
 
 class ComponentVersion(Struct, frozen=True):

@@ -151,7 +151,7 @@ class FailureAge(enum.StrEnum):
 class Incident(Struct, frozen=True, dict=True):
     """Findings that belong together, with the root cause first. `findings` and `links` hold finding ids.
 
-    `trigger` is the id of a finding or the text of an event. `recurrence` is a phrase such as `third time in 21 days`.
+    `recurrence` is a phrase such as `third time in 21 days`.
     """
 
     title: str
@@ -162,7 +162,6 @@ class Incident(Struct, frozen=True, dict=True):
     end: Instant | None = None
     guests: tuple[GuestImpact, ...] = ()
     backups: tuple[LastBackup, ...] = ()
-    trigger: str = ""
     recurrence: str = ""
     head: str = ""
     """The id of the finding by which the incident is counted."""

@@ -40,8 +40,6 @@ class ResponseStep(Struct, frozen=True):
     """Whether it is implied by another step, as the start of a guest is by a boot, and its stop by a restart."""
     short: str = ""
     """The same sentence without what only the team sees: the command, the login and the count of repeats."""
-    attempt: str = ""
-    """An action without effect as the subject of a sentence, such as `restarting corosync on pve1`."""
 
 
 class ResponseMilestones(Struct, frozen=True):

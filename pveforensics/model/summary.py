@@ -15,7 +15,7 @@ from pveforensics.model.incidents import (
     ImpactRow,
     Status,
 )
-from pveforensics.model.outcomes import IncidentOutcome
+from pveforensics.model.outcomes import IncidentOutcome, OutcomeStatus
 from pveforensics.model.response import ResponseMilestones, ResponseStep
 from pveforensics.timebase import Instant
 
@@ -194,7 +194,6 @@ class NarrativeSentence(Struct, frozen=True, gc=False, kw_only=True):
     """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
 
     kind: str
-    """Its kind of statement. It is empty in the reports of releases up to 0.10.0, whose basis is not known either."""
     basis: SentenceBasis
     role: NarrativeRole
     text: str
@@ -243,10 +242,8 @@ class IncidentCause(Struct, frozen=True, gc=False):
     basis: CauseBasis = CauseBasis.UNKNOWN
     confidence: float | None = None
     finding: str = ""
-    conclusion: str = ""
-    """The same as `text`. Earlier releases worded the cause a second time here."""
-    origin: str | None = None
-    """The change or the shared part behind the first fault, unless the narrative names it. Older reports have None."""
+    origin: str = ""
+    """The change or the shared part behind the first fault, unless the narrative names it."""
     change: str = ""
     """A sentence on the change or action that caused the failure, unless the headline has it."""
 
@@ -277,10 +274,8 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     end: Instant | None = None
     nodes: tuple[str, ...] = ()
     roles: tuple[FindingRole, ...] = ()
-    impact: str = ""
     impact_level: ImpactLevel = ImpactLevel.UNKNOWN
     impact_reason: str = ""
-    chart_label: str = ""
     narrative: tuple[NarrativeSentence, ...] = ()
     leads: tuple[Lead, ...] = ()
     headline: str = ""
@@ -291,12 +286,11 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     response: tuple[ResponseStep, ...] = ()
     milestones: ResponseMilestones = ResponseMilestones()
     detection: str = ""
-    resolution: str = ""
     earlier: str = ""
     opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False
-    outcome: IncidentOutcome | None = None
+    outcome: IncidentOutcome = IncidentOutcome(OutcomeStatus.UNCONFIRMED)
     hazard: str = ""
 
 
@@ -365,8 +359,6 @@ class Summary(Struct, frozen=True):
     """The sentence that says which incident `--at` selected."""
     news_status: Status | None = None
     """The status that people read below the headline, if known problems or other incidents decide `status`."""
-    worse_outage: str = ""
-    """A sentence on a recent outage that was worse than the leading incident."""
     since_then: str = ""
 
 

@@ -7,12 +7,10 @@ from typing import Any
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import parse_document
 from pveforensics.case.restore import restore_rows
 from pveforensics.case.unnamed_nodes import describe_unnamed_nodes
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.endings.outcome import restore_outcome
 from pveforensics.incidents.failures import (
     is_failure,
     is_lasting_stop,
@@ -21,6 +19,7 @@ from pveforensics.incidents.failures import (
 )
 from pveforensics.incidents.selection import assign_own_times
 from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_bound, join_restarts
+from pveforensics.migration.loading import parse_document
 from pveforensics.model import (
     FindingRole,
     IncidentCategory,
@@ -53,7 +52,6 @@ from pveforensics.report.what_to_do import (
     AdvisedAction,
     action_of,
 )
-from pveforensics.summary.migration import complete_document, complete_outages
 from pveforensics.timebase import Instant
 
 AnyDocument = Mapping[str, Any] | schema.Document
@@ -83,7 +81,7 @@ class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
-        stored = describe_unnamed_nodes(complete_outages(complete_document(parse_document(document))))
+        stored = describe_unnamed_nodes(parse_document(document))
         self.statements = find_statements(stored)
         self.stated_causes = self.statements[CAUSE]
         self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self.statements[FIX])
@@ -99,7 +97,7 @@ class ReportContent:
         self.lead = self.summaries.get(self.lead_id)
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        self.outages = group_by_key((row.incident or "", row) for row in doc.outages or ())
+        self.outages = group_by_key((row.incident or "", row) for row in doc.outages)
         self._rows_by_incident: dict[str, list[OutageRow]] = {}
         self.repairs, self.actions = self._read_advice()
 
@@ -109,7 +107,7 @@ class ReportContent:
         first_actions = {repair: list(map(self._action, steps)) for repair, steps in preceding.items()}
         in_repairs = [step for steps in preceding.values() for step in steps]
         others = [self._action(step) for step in self.doc.steps if not step.repair and step not in in_repairs]
-        return display_repairs(self.doc.repairs or (), first_actions, find_other_faults(self.doc, preceding)), others
+        return display_repairs(self.doc.repairs, first_actions, find_other_faults(self.doc, preceding)), others
 
     @property
     def immediate(self) -> list[AdvisedAction]:
@@ -269,7 +267,7 @@ class ReportContent:
     def is_only_reported(self, incident: str) -> bool:
         """Return whether nothing but a ticket states that anything was out in an incident."""
         summary = self.summaries.get(incident)
-        return summary is not None and self.outcome_of(summary).basis == OutcomeBasis.REPORTED
+        return summary is not None and summary.outcome.basis == OutcomeBasis.REPORTED
 
     @property
     def is_still_stopped(self) -> bool:
@@ -314,19 +312,9 @@ class ReportContent:
         """Return the same outages for a table that shows seconds, in which no bound of an end is close enough."""
         return list(map(as_estimate_with_end_bound, join_restarts(restore_rows(self.outages_of(incident)))))
 
-    def outcome_of(self, incident: schema.IncidentSummary) -> schema.IncidentOutcome:
-        """Return the stored outcome of an incident. That of an earlier release follows from its stored rows."""
-        return incident.outcome or restore_outcome(
-            incident,
-            self.findings.get(incident.head),
-            self.outages_of(incident.incident),
-            self.tickets_of(incident.incident),
-            is_of_one_guest=self.doc.guest_story is not None,
-        )
-
     @property
     def status_text(self) -> str:
-        """Return what is true at the end of the logs, for use below the headline. Older reports have no brief form."""
+        """Return what is true at the end of the logs, for use below the headline. That of one guest has no brief form."""
         at_end = self.doc.at_end
         state = at_end.brief or f"{at_end.statement} {at_end.detail}"
         return f"{self.summary.since_then} {state}".strip()
@@ -408,7 +396,7 @@ class ReportContent:
 
     @functools.cached_property
     def _shown_outages(self) -> Mapping[str | None, Sequence[schema.OutageRow]]:
-        rows = self.doc.outages or ()
+        rows = self.doc.outages
         return group_by_key((incident, row) for row in rows for incident in (row.incident, *row.step_of))
 
     def outages_of(self, incident: str) -> list[schema.OutageRow]:
@@ -422,7 +410,7 @@ class ReportContent:
         if incident == self.lead_id:
             return self._is_about_requested_stop
         summary = self.summaries.get(incident)
-        return summary is not None and self.outcome_of(summary).status in _OF_REQUESTED_STOPS
+        return summary is not None and summary.outcome.status in _OF_REQUESTED_STOPS
 
     def is_failure(self, incident: str) -> bool:
         """Return whether something failed in an incident, unlike in a risk or in planned work."""

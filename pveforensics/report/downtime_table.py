@@ -14,7 +14,6 @@ from pveforensics.model.wording import name_guests
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import model_row
 from pveforensics.report.safe_text import show_whole_name
-from pveforensics.summary.migration import complete_downtimes
 
 _UNKNOWN = "unknown"
 _PLANNED = {True: "yes", False: "no", None: _UNKNOWN}
@@ -50,10 +49,9 @@ class DowntimeCells(Struct, frozen=True, kw_only=True):
 
 def downtime_cells(report: ReportContent) -> list[DowntimeCells]:
     """Return the rows of the table, sorted by guest and time."""
-    document = complete_downtimes(report.doc)
-    titles = {finding.id: name_guests(finding.title) for finding in document.findings}
+    titles = {finding.id: name_guests(finding.title) for finding in report.doc.findings}
     cells = []
-    for row in document.downtimes or ():
+    for row in report.doc.downtimes:
         stated = report.describe_statement(row.incident, CAUSE) if row.incident else ""
         cells.append(_cells_of(row, stated or titles.get(row.finding, "")))
     return cells

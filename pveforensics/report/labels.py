@@ -154,7 +154,7 @@ def describe_clock_offset(node: schema.Node, generator: schema.Generator) -> str
 
 def describe_year(node: schema.Node) -> str:
     """Return the sources of the year, or nothing if the node has no dated log."""
-    sources = read_year_sources(node.year_sources, node.year_basis)
+    sources = read_year_sources(node.year_sources)
     if sources == (YearSource.STATED,):
         return "The timestamps include the year."
     ways = [_YEAR_SOURCES[source] for source in sources if source in _YEAR_SOURCES]
@@ -162,6 +162,4 @@ def describe_year(node: schema.Node) -> str:
     sentences = [f"{scope} years were {' or '.join(ways)}."] if ways else []
     if YearSource.UNKNOWN in sources:
         sentences.append("The year of some timestamps is unknown.")
-    if sources and not node.year_sources:  # An earlier release stored only this text, which may name the line.
-        sentences.append(f"The recorded basis is `{node.year_basis}`.")
     return " ".join(sentences)

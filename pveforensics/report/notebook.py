@@ -66,7 +66,7 @@ def _tell_story(reading: TextReading) -> Iterator[str]:
 
 
 def _headline(report: ToldReport) -> str:
-    return shorten(plain_prose(report.summary.headline, report.clock), _LONGEST_TEXT)
+    return shorten(TextReading(report).headline.plain, _LONGEST_TEXT)
 
 
 def _row(report: ToldReport, finding: schema.Finding) -> NotebookRow:

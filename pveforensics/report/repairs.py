@@ -158,7 +158,7 @@ def find_other_faults(
 ) -> dict[str, schema.Finding]:
     """Return the fault that the `preceding` steps of a repair are for, if it belongs to another incident."""
     faults = {}
-    for repair in (repair for repair in doc.repairs or () if repair.id in preceding):
+    for repair in (repair for repair in doc.repairs if repair.id in preceding):
         own = {key for incident in doc.incidents if incident.id == repair.incident for key in incident.findings}
         asking = [key for step in preceding[repair.id] for key in step.findings]
         fault = next((finding for finding in doc.findings if finding.id in asking[:1]), None)

@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.model import NarrativeRole, Purpose
 from pveforensics.model.case import STATEMENT_KINDS
 from pveforensics.report.response import quote_note
-from pveforensics.summary.response import UNKNOWN_ATTEMPT, UNKNOWN_FIX
+from pveforensics.summary.response import UNKNOWN_FIX
 
 
 def find_statements(doc: schema.Document) -> dict[str, dict[str, schema.Annotation]]:
@@ -39,10 +39,8 @@ def close_repairs(doc: schema.Document, fixed: Collection[str]) -> schema.Docume
 
 
 def _with_known_fix(incident: schema.IncidentSummary) -> schema.IncidentSummary:
-    # The fix can be added to a stored report, which has the resolution only as one text.
-    resolution = incident.resolution.replace(UNKNOWN_FIX, "").replace(UNKNOWN_ATTEMPT, "")
     steps = [replace(step, short=step.short.removesuffix(f" {UNKNOWN_FIX}")) for step in incident.response]
-    return replace(incident, resolution=" ".join(resolution.split()), response=steps)
+    return replace(incident, response=steps)
 
 
 def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Annotation]) -> schema.Summary:

@@ -36,7 +36,7 @@ def name_guests_of(doc: schema.Document) -> dict[str, str]:
     if doc.guest_story:
         return {doc.guest_story.guest: doc.guest_story.name}
     names: dict[str, str] = {}
-    for guest, name in (*guests_in(doc), *((row.subject, row.name) for row in doc.outages or ())):
+    for guest, name in (*guests_in(doc), *((row.subject, row.name) for row in doc.outages)):
         if _GUEST.fullmatch(guest):
             names[guest] = name or names.get(guest, "")
     return names
@@ -44,7 +44,7 @@ def name_guests_of(doc: schema.Document) -> dict[str, str]:
 
 def rows_by_choice(doc: schema.Document) -> Iterator[tuple[str, schema.OutageRow]]:
     """Yield each outage or stop with the subject that selects it. A service inside a guest belongs to that guest."""
-    for row in doc.outages or ():
+    for row in doc.outages:
         kind = kind_of(row)
         guest = _GUEST.search(row.subject)
         if kind in KINDS:

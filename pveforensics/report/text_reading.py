@@ -16,8 +16,9 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
 from pveforensics.report.response import is_credited
 from pveforensics.report.safe_text import show_command
+from pveforensics.report.story.narration import headline_of
 from pveforensics.report.story.reading import TeamReading
-from pveforensics.report.story.statements import StatementKind, split_sentences
+from pveforensics.report.story.statements import StatementKind
 
 LIST_LENGTHS = (12, 6, 3, 0)
 """How many rows and steps a text with a limit tries to show. A story has no more than the first of these."""
@@ -43,15 +44,8 @@ class TextReading(TeamReading):
 
     @property
     def headline(self) -> StoryPassage:
-        """The first paragraph. Scripts compare it with `summary.headline`, so nothing in it is rounded."""
-        if self.story.incident != self.report.lead_id:
-            return self._passage([self.title.text])
-        return StoryPassage([self.report.summary.headline], self.report.clock, self.near)
-
-    def _after_headline(self, statements: Iterable[schema.StoryStatement]) -> list[schema.StoryStatement]:
-        """Return the statements that the headline does not have already. It consists of the story's first ones."""
-        in_headline = set(split_sentences(self.headline.sentences[0]))
-        return [statement for statement in statements if not in_headline.issuperset(split_sentences(statement.text))]
+        """The first paragraph, which is `summary.headline` in the JSON report."""
+        return self._passage(headline_of(self.story))
 
     def _passage(self, sentences: Iterable[str], label: str = "") -> StoryPassage:
         return StoryPassage(list(sentences), self.clock, self.near, label)
@@ -64,8 +58,8 @@ class TextReading(TeamReading):
 
     @property
     def introduction(self) -> list[StoryPassage]:
-        """What follows the headline: who was affected, what began the outage and what fixed it."""
-        return self._joined(self._after_headline(self.lead))
+        """What follows the headline: what began the outage and what fixed it."""
+        return self._joined([each for each in self.lead if each.kind != StatementKind.REMARK])
 
     @property
     def present_state(self) -> StoryPassage:
@@ -75,7 +69,7 @@ class TextReading(TeamReading):
     @property
     def alert_lines(self) -> list[StoryPassage]:
         """The guests that are still affected, and the data that is lost or at risk."""
-        return self._separate(self._after_headline(self.alerts))
+        return self._separate(self.alerts)
 
     @property
     def warnings(self) -> list[StoryPassage]:
@@ -84,7 +78,7 @@ class TextReading(TeamReading):
         return [*self.alert_lines, *matters]
 
     def _name_repair(self, key: str) -> list[str]:
-        goals = [as_sentence(each.goal) for each in self.report.doc.repairs or () if key and each.id == key]
+        goals = [as_sentence(each.goal) for each in self.report.doc.repairs if key and each.id == key]
         return [f"The report has the steps and cautions of that repair: {goal}" for goal in goals]
 
     @property

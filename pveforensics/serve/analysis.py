@@ -8,12 +8,13 @@ from typing import NamedTuple
 
 import msgspec
 
-from pveforensics.case.document import document_pieces, load_document, make_document
+from pveforensics.case.document import document_pieces, make_document
 from pveforensics.case.schema import Document
 from pveforensics.common.disk import sync_path
 from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import InputError, PveForensicsError, SubjectError, UsageError
 from pveforensics.history.guests.lookup import list_known_guests
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Options, Summary
 from pveforensics.model.evidence import EMPTY_ARCHIVE
 from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_option
@@ -81,7 +82,8 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
         return _describe_error(error, order)
     document = make_document(case)
     content = ToldReport(document)
-    _store(order, DOCUMENT, document_pieces(content.with_stories(document)))
+    document = content.with_stories(document)
+    _store(order, DOCUMENT, document_pieces(document))
     _store(order, REPORT, report_html(content))
     _store(order, TICKET, markdown_summary(content, footer=_footer(order)))
     _write_texts(content, order)

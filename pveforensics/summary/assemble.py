@@ -1,7 +1,7 @@
 """Assembles the summary: chooses what leads the report, and fills the first screen, the impact and the timeline."""
 
 import math
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
 from itertools import zip_longest
 
@@ -31,7 +31,7 @@ from pveforensics.incidents.incident_view import view_alone
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import is_followed_by_planned_work, sum_downtimes_of_round
 from pveforensics.incidents.rank import first_ranked
-from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
+from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, list_answers, mark_background_errors
 from pveforensics.incidents.status import overall_status, rests_on_partial_export
 from pveforensics.incidents.system_logs import lacks_system_logs
@@ -44,6 +44,7 @@ from pveforensics.model import (
     IncidentCategory,
     IncidentSummary,
     KeyFact,
+    Phrase,
     Status,
     StoryRow,
     Summary,
@@ -58,9 +59,9 @@ from pveforensics.summary.accepted_findings import (
 )
 from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.gaps import add_gaps
-from pveforensics.summary.headline import finish_headline, write_headline
+from pveforensics.summary.headline import add_names
 from pveforensics.summary.headline_parts import StatedFacts, plain_text
-from pveforensics.summary.impact import describe_planned_downtime
+from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.key_facts import describe_scope
 from pveforensics.summary.known_problems import defer_steps, write_own_headline
@@ -72,7 +73,7 @@ from pveforensics.summary.other_problems import (
     find_listed_aftermath,
     list_other_problems,
 )
-from pveforensics.summary.overview import add_overview, count_outages_in_headline, count_times
+from pveforensics.summary.overview import add_overview, count_times
 from pveforensics.summary.planned_stops import describe_routine_work
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
@@ -82,14 +83,13 @@ from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.tickets.headline import describe_answers
 from pveforensics.summary.tickets.nearest import describe_nearest_outages
 from pveforensics.summary.timeline_rows import write_timeline
-from pveforensics.summary.times import TimePhrases
+from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.without_failure import (
     admit_accepted_failures,
     is_nothing_new,
     is_without_outage,
     mention_removed_guest,
     open_with_known_problem,
-    open_with_past_failure,
     open_with_undone_stop,
     open_without_failure,
     withhold_all_clear,
@@ -175,7 +175,7 @@ def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     concurrent = find_concurrent_faults(lead, incidents, index.end)
     case = replace(case, repairs=select_repairs(case.repairs, {finding.id for finding in leading}, concurrent))
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
-    summary = add_overview(index, summary, incidents, opening.counted)
+    summary = add_overview(index, summary, incidents)
     old = findings_of_known_problems(incident for incident in incidents if incident is not lead)
     news = index.without_ongoing(old)
     news_status = _status_of_lead(index, lead, status) or _status_of_news(news, opening, incidents)
@@ -259,7 +259,7 @@ def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
     lead = first_ranked(incidents)
     requested = find_requested(index, incidents)
     if requested and (requested.tickets or not (requested is lead and is_orderly_shutdown(requested.view.head))):
-        return Opening.about(requested, write_own_headline(index, requested, times))
+        return Opening.with_own_headline(requested, write_own_headline(index, requested, times))
     if lead is None or not (lead.has_failed or lead.is_requested_stop or lead.is_undone_stop):
         return open_without_failure(index, times, incidents)
     if lead.is_undone_stop:
@@ -274,13 +274,8 @@ def _open_with_leader(
         return open_with_known_problem(index, times, lead, incidents)
     if is_followed_by_planned_work(index, lead):
         return open_without_failure(index, times, incidents)
-    if lead.tier is Tier.OLDER_FAILURE and not lead.ongoing and is_nothing_new(index, incidents):
-        return open_with_past_failure(index, times, lead)
-    if counting := count_outages_in_headline(index, times, lead, incidents):
-        return replace(Opening.about(lead, counting), counted=[each for each in incidents if each.is_outage])
-    repeats = "" if lead.has_relapsed else count_times(_repeats_of(lead, incidents))
-    headline = write_headline(index, lead, times, repeats)
-    return Opening.about(lead, mention_removed_guest(index, times, headline) if lead.is_stopped_daemon else headline)
+    opening = Opening.with_own_headline(lead, write_own_headline(index, lead, times))
+    return mention_removed_guest(index, times, opening) if lead.is_stopped_daemon else opening
 
 
 def _repeats_of(lead: AssessedIncident, incidents: Sequence[AssessedIncident]) -> list[AssessedIncident]:
@@ -327,7 +322,7 @@ def _summarize(
     findings = _findings_behind_headline(opening, lead)
     worst = most_severe(findings, lead.view.head if lead else findings[0]) if findings else None
     rating = lead.rating if lead else _rate_without_incident(index, opening, status)
-    headline = finish_headline(index, lead, opening.headline) if lead else opening.headline
+    headline = _finish_opening(index, opening, by_id)
     is_all_clear = status is Status.NO_FAILURE and index.case.guest_story is None
     scope = describe_scope(index.case.history.scope) if is_all_clear else ()
     summary = Summary(
@@ -357,7 +352,17 @@ def _summarize(
     summary = replace(summary, incident=lead.id, narrative=add_gaps(index, lead, by_id[lead.id].narrative))
     if lead.status is Status.NO_FAILURE:
         return summary
-    return replace(summary, root_cause=lead.cause.finding.id, impact=by_id[lead.id].impact)
+    impact = " ".join(describe_impact(lead.impact)) or summary.impact_reason
+    return replace(summary, root_cause=lead.cause.finding.id, impact=impact)
+
+
+def _finish_opening(index: CaseIndex, opening: Opening, described: Mapping[str, IncidentSummary]) -> Sentence:
+    """Return the headline of the report, with which its story and every output begin."""
+    if opening.incident is None:
+        return opening.headline
+    if not opening.is_draft:
+        return add_names(index, opening.incident, opening.headline)
+    return (Phrase(described[opening.incident.id].headline),)
 
 
 def _describe_selection(index: CaseIndex, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:

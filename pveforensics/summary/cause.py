@@ -73,7 +73,7 @@ def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCau
     text = f"{wording.answer} {wording.detail}".strip()
     origin = "" if told_trigger(incident) else _name_origin(logs, incident) or name_cause_briefly(incident)
     change = name_change(logs, incident)
-    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, text, origin, change)
+    return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, origin, change)
 
 
 def tell_cause(logs: LogContext, incident: AssessedIncident, *, is_reason_said: bool) -> Iterator[Statement]:

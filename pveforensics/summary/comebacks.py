@@ -58,11 +58,6 @@ def _node_of(back: Comeback) -> str:
     return back.evidence[0].node if back.kind is ComebackKind.ONE_INSTANCE else back.name
 
 
-def describe_last_comeback(comebacks: Sequence[Comeback]) -> str:
-    """Return a clause such as `pve2 finished booting and rejoined the cluster`."""
-    return _describe(_group(comebacks)[-1])
-
-
 def _describe(group: Sequence[Comeback]) -> str:
     names = sort_names({back.name for back in group})
     if len(group) == 1 and (loss := group[0].missing_port):

@@ -12,18 +12,20 @@ from msgspec.structs import replace
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
 from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failed_start
-from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject
-from pveforensics.model import LIKELY, Finding, NarrativeSentence, Phrase, SentenceBasis
+from pveforensics.model import LIKELY, Finding, NarrativeSentence, Phrase, SentenceBasis, WallClock
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outages import Depth
 from pveforensics.model.wording import (
+    date_words,
     guest_label,
+    is_same_day,
     local_time,
     name_guests,
+    time_words,
     without_parentheses,
     zone_words,
 )
@@ -38,7 +40,6 @@ from pveforensics.summary.headline_parts import (
     count_headline_words,
     first_that_fits,
     fit_headline,
-    plain_text,
     remark,
 )
 from pveforensics.summary.impact import is_grave
@@ -53,7 +54,6 @@ from pveforensics.summary.remarks import (
     remarks_on_present,
     urgent_remarks,
 )
-from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.stories.kinds import CONSEQUENCE
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.total_words import date_past_failure, describe_guests
@@ -68,9 +68,9 @@ _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmi
 
 
 def write_headline(
-    logs: LogContext, incident: AssessedIncident, times: TimePhrases, repeats: str = "", most_words: int = MOST_WORDS
+    logs: LogContext, incident: AssessedIncident, times: TimePhrases, most_words: int = MOST_WORDS
 ) -> HeadlinePart:
-    """Return the fullest headline that has at most `most_words` words. `repeats` says how often this happened.
+    """Return the fullest headline that has at most `most_words` words.
 
     If the failure, its reason and a second sentence do not all fit, the second sentence is dropped. The reason is
     shortened or dropped instead if that makes room for an urgent one. The last resort is the failure alone.
@@ -93,7 +93,7 @@ def write_headline(
         ([full], remarks_on_present(logs, incident)),
     ]
     spare = most_words - count_headline_words(full.sentence)
-    further = ([full], list(further_remarks(logs, incident, repeats, spare)))
+    further = ([full], list(further_remarks(logs, incident, spare)))
     # A known bug explains more than a guest that the first sentence already names.
     choices.insert(0 if incident.view.head.headline.known else len(choices), further)
     choices.append(([without_duration], list(downtime_in_brief(incident))))
@@ -217,34 +217,23 @@ def _conjunction(explanation: Explanation, qualifier: str) -> str:
     return " because" if is_covered else explanation.conjunction
 
 
-def finish_headline(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
-    """Return the headline with the names of its guests, and without seconds if the outage was a long one."""
-    lengths_s = [row.affected_s for row in incident.impact if not row.ongoing]
-    is_long = max([incident.main.seconds or 0, *lengths_s]) >= LONG_OUTAGE_S
-    rounded = tuple(replace(phrase, text=round_durations(phrase.text)) for phrase in headline) if is_long else headline
-    return _add_guest_names(logs, incident, rounded if count_headline_words(rounded) <= MOST_WORDS else headline)
-
-
-def write_opening(
-    logs: LogContext, incident: AssessedIncident, headline: HeadlinePart, story: Sequence[NarrativeSentence]
-) -> str:
-    """Return the top of the story: the headline, which there has room to say who was out and for how long.
-
-    The result is empty if nobody was out and the headline needs no change.
-    """
-    downtimes = list(_remarks_on_downtime(incident, headline))
-    has_downtime = _has_downtime(incident, headline)
-    is_only_word_on_guests = HeadlineFact.GUESTS in headline.facts and not has_downtime
-    abridged = 0 if is_only_word_on_guests else headline.abridged
-    if HeadlineFact.CONSEQUENCE in headline.facts and any(sentence.kind == CONSEQUENCE for sentence in story):
+def finish_headline(
+    logs: LogContext, incident: AssessedIncident, draft: HeadlinePart, story: Sequence[NarrativeSentence]
+) -> Sentence:
+    """Return the headline of an incident as every output has it: with names, and with who was out for how long."""
+    downtimes = list(_remarks_on_downtime(incident, draft, logs.clock))
+    has_downtime = _has_downtime(incident, draft)
+    is_only_word_on_guests = HeadlineFact.GUESTS in draft.facts and not has_downtime
+    abridged = 0 if is_only_word_on_guests else draft.abridged
+    if HeadlineFact.CONSEQUENCE in draft.facts and any(sentence.kind == CONSEQUENCE for sentence in story):
         abridged = 1
     if not (has_downtime or downtimes or abridged):
-        return ""
-    own = headline.sentence[: len(headline.sentence) - abridged]
-    return plain_text(_insert_names(logs, incident, (*own, *downtimes)))
+        return add_names(logs, incident, draft.sentence)
+    own = draft.sentence[: len(draft.sentence) - abridged]
+    return _insert_names(logs, incident, (*own, *downtimes))
 
 
-def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart) -> Iterator[Phrase]:
+def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart, clock: WallClock) -> Iterator[Phrase]:
     """Yield a sentence on the guests that are still out and one on those that are back, unless they are stated."""
     guests = estimate_downtimes(incident)
     if not guests:
@@ -254,13 +243,20 @@ def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart) -> 
     stated = (
         frozenset() if HeadlineFact.GUESTS in headline.facts else headline.stated.guests | incident.guests_of_main_rows
     )
-    lasting = [guest for guest in guests if guest.last.ongoing]
+    lasting = _lasting_guests(guests, headline)
     restored = [guest for guest in guests if guest.last.end]
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     for alike in news:
         if not _repeats_failure(incident, alike, headline):
-            ending = _earlier_start(incident, alike) + _doubt_about_end(incident, alike)
+            ending = _earlier_start(incident, alike, clock) + _doubt_about_end(incident, alike)
             yield Phrase(f" {describe_downtime(incident, alike)}{ending}.")
+
+
+def _lasting_guests(guests: Sequence[SubjectTotal], headline: HeadlinePart) -> list[SubjectTotal]:
+    """Return the guests that are still out, unless the status names them and there is no duration to add."""
+    lasting = [guest for guest in guests if guest.last.ongoing]
+    is_news = HeadlineFact.GUESTS in headline.facts or (bool(lasting) and bool(describe_length(lasting)))
+    return lasting if is_news else []
 
 
 def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal], headline: HeadlinePart) -> bool:
@@ -297,16 +293,20 @@ def _doubt_about_end(incident: AssessedIncident, guests: Sequence[SubjectTotal])
     return ", with no confirmed recovery" if have_only_fallen_silent and not incident.is_main_failure_over else ""
 
 
-def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
+def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal], clock: WallClock) -> str:
     """Return when guests went down, if the failure showed only later, as a lock does when it refuses a start."""
     first = min((guest.first for guest in guests), key=lambda row: row.start_us)
     is_earlier = first.start_bound == "exact" and first.start_us + MINUTE < incident.start_us
     holds_for_each = all(guest.first.start_us - first.start_us <= MINUTE for guest in guests)
     is_news = is_earlier and holds_for_each and not incident.view.failures_under_repair
-    return f", starting at {first.start.utc_words()}" if first.start and is_news else ""
+    if first.start is None or not is_news:
+        return ""
+    is_day_known = incident.at is not None and is_same_day(first.start, incident.at, clock)
+    date = "" if is_day_known else f" on {date_words(first.start, clock)}"
+    return f", starting{date} at {time_words(first.start, clock)}"
 
 
-def _add_guest_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+def add_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
     """Return the headline with `VM 105 (web)` for the first mention of each guest, if that displaces nothing."""
     named = _insert_names(logs, incident, headline)
     options = (named, _with_local_zone(logs, incident, named))

@@ -138,13 +138,6 @@ def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
     return [next(longest_first) if _outcome(group[0]) in _FINISHED else group for group in in_order]
 
 
-def describe_backup_coverage(rows: Sequence[ImpactRow]) -> list[str]:
-    """Return a sentence on the harmed guests that no backup job covers, if there are any."""
-    guests = {row.guest for row in rows if row.lacks_backup_job and row.effect != "unknown"}
-    listed = list_guests(guests) if len(guests) <= _MOST_NAMES else f"{len(guests):,} of the affected guests"
-    return [f"No backup job covers {listed}."] if guests else []
-
-
 def _describe_outcome(rows: Sequence[ImpactRow], subject: str) -> str:
     """Return the sentence on rows that have the same outcome. `subject` names or counts their guests."""
     guests = {row.guest for row in rows}
@@ -258,12 +251,6 @@ def describe_planned_downtime(rows: Sequence[ImpactRow]) -> str:
     if stopped := [row for row in rows if row.end is None]:
         sentences.append(f"{_subject(stopped)} stopped on request, and no restart is logged.")
     return " ".join(sentences)
-
-
-def describe_other_stops(rows: Sequence[ImpactRow]) -> Iterator[str]:
-    """Yield the sentence on the guests that were down only for the planned shutdown in an incident."""
-    if rows:
-        yield f"{_subject(rows)} also down{_joint_duration(rows)} because of the requested shutdown."
 
 
 def _subject(rows: Sequence[ImpactRow]) -> str:

@@ -20,8 +20,8 @@ class Opening(Struct, frozen=True):
     incident: AssessedIncident | None = None
     findings: Sequence[Finding] = ()
     timeline: tuple[StoryRow, ...] = ()
-    counted: Sequence[AssessedIncident] = ()
-    """The outages that the headline counts."""
+    is_draft: bool = False
+    """Whether the headline is the draft of the incident's own, whose finished form the report takes."""
     steps: Sequence[AdvisedStep] = ()
     """The checks for a headline that rests on no finding."""
     stated: StatedFacts = StatedFacts()
@@ -36,3 +36,8 @@ class Opening(Struct, frozen=True):
     def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":
         """Return the opening of a report that an incident leads."""
         return cls(headline.sentence, incident.status, incident, stated=headline.stated)
+
+    @classmethod
+    def with_own_headline(cls, incident: AssessedIncident, draft: HeadlinePart) -> "Opening":
+        """Return the opening of a report that begins as the story of its leading incident does."""
+        return cls(draft.sentence, incident.status, incident, stated=draft.stated, is_draft=True)

@@ -14,20 +14,15 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.impact_level import outage_rows
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.rank import first_ranked
-from pveforensics.incidents.record import AssessedIncident, Tier, findings_of_known_problems
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import follow_backup_starts
-from pveforensics.incidents.standing import counted_at_us
 from pveforensics.incidents.totals import as_estimate, sum_most_noticeable
-from pveforensics.model import Finding, ImpactLevel, IncidentCategory, Overview, OverviewRow, Phrase, Status, Summary
-from pveforensics.model.wording import WEEKDAYS, count_words, date_words, local_time, time_words
+from pveforensics.model import Finding, ImpactLevel, Overview, OverviewRow, Status, Summary
+from pveforensics.model.wording import WEEKDAYS, count_words, local_time, time_words
 from pveforensics.summary.cause import word_cause
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.headline import write_headline
-from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, count_headline_words
 from pveforensics.summary.impact import describe_impact
-from pveforensics.summary.times import TimePhrases
-from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, Instant
+from pveforensics.timebase import Instant
 
 _LEAST_REPEATS = 3
 """Two failures share a weekday by chance in one case of seven."""
@@ -41,50 +36,15 @@ class _Length(NamedTuple):
     text: str
 
 
-def add_overview(
-    index: CaseIndex, summary: Summary, incidents: Sequence[AssessedIncident], counted: Sequence[AssessedIncident] = ()
-) -> Summary:
-    """Return the summary with its overview. Its rating stays that of the leading incident, but names a worse outage.
-
-    That outage must be of the last day, or one of those that the headline has `counted`.
-    """
+def add_overview(index: CaseIndex, summary: Summary, incidents: Sequence[AssessedIncident]) -> Summary:
+    """Return the summary with its overview. Its rating stays that of the leading incident."""
     if index.case.guest_story is not None:
         return summary
-    summary = replace(summary, overview=_write_overview(index, [each for each in incidents if each.has_failed]))
-    failures = [incident for incident in incidents if incident.has_failed and not incident.long_standing]
+    failures = [incident for incident in incidents if incident.has_failed]
+    summary = replace(summary, overview=_write_overview(index, failures))
     if summary.selection:  # The user asked about one incident.
         return summary
-    if newer := _find_displaced(failures, summary):
-        return replace(summary, worse_outage=_introduce(index, newer))
-    worst = max(counted or _recent_outages(failures, summary), key=_harm, default=None)
-    if worst is None or worst.id == summary.incident or not _is_worse(worst, summary):
-        return _with_other_downtime(summary, failures)
-    return replace(summary, worse_outage=_introduce(index, worst))
-
-
-def _find_displaced(failures: Sequence[AssessedIncident], summary: Summary) -> AssessedIncident | None:
-    """Return the first newer failure that gave way to the leading one. An ongoing one is listed anyway."""
-    lead = next((incident for incident in failures if incident.id == summary.incident), None)
-    if lead is None or lead.tier is not Tier.RECENT_OUTAGE:
-        return None
-    past = (other for other in failures if other.tier <= Tier.RECENT_FAILURE and not other.ongoing)
-    return first_ranked([other for other in past if counted_at_us(other, 0) > counted_at_us(lead, FOREVER_US)])
-
-
-def _recent_outages(failures: Sequence[AssessedIncident], summary: Summary) -> list[AssessedIncident]:
-    """Return the outages that ended at most a day before the headline's time. Ongoing ones are listed below it."""
-    if summary.at is None:
-        return []
-    since_us = summary.at.us - DAY
-    past = (outage for outage in _dated_outages(failures) if not outage.ongoing)
-    return [outage for outage in past if outage.end and outage.end.us >= since_us]
-
-
-def _is_worse(outage: AssessedIncident, summary: Summary) -> bool:
-    """Return whether an outage is rated higher than the leading incident, or is the only one beside a mere warning."""
-    lead = next((row for row in summary.incidents if row.incident == summary.incident), None)
-    is_unlisted = lead is not None and lead.category is IncidentCategory.WARNING and not summary.overview.rows
-    return is_unlisted or outage.rating.level.rank > max(summary.impact_level.rank, ImpactLevel.MINOR.rank)
+    return _with_other_downtime(summary, [failure for failure in failures if not failure.long_standing])
 
 
 def _with_other_downtime(summary: Summary, failures: Sequence[AssessedIncident]) -> Summary:
@@ -95,15 +55,6 @@ def _with_other_downtime(summary: Summary, failures: Sequence[AssessedIncident])
         return summary
     others = count_words(len(with_downtime), "other incident")
     return replace(summary, impact_reason=f"{summary.impact_reason} Guests were unavailable in {others}.")
-
-
-def _introduce(index: CaseIndex, outage: AssessedIncident) -> str:
-    """Return a sentence on an outage that the headline is not about."""
-    clause = in_mid_sentence(_title(index, outage), index.nodes)
-    at = outage.at
-    when = f" on {date_words(at, index.clock)} at about {time_words(at, index.clock)}" if at else ""
-    kind = "outage" if outage.is_outage else "incident"
-    return f"In a separate {kind}{when} (impact: {outage.rating.level}), {clause}."
 
 
 def _write_overview(index: CaseIndex, failures: Sequence[AssessedIncident]) -> Overview:
@@ -226,39 +177,6 @@ def _common_cause(index: CaseIndex, group: Sequence[AssessedIncident]) -> str:
     return cause if count == len(group) else f"In {count} of {len(group)} cases: {cause}"
 
 
-def count_outages_in_headline(
-    index: CaseIndex, times: TimePhrases, lead: AssessedIncident, incidents: Sequence[AssessedIncident]
-) -> HeadlinePart | None:
-    """Return a headline that counts the outages and names the newest, or None if the lead needs all the words."""
-    outages = _dated_outages(incidents)
-    is_countable = _count_periods(outages) == sum(incident.is_outage for incident in incidents) > 1
-    is_grave = lead.rating.level is ImpactLevel.CRITICAL or any(row.data_age_s for row in lead.impact)
-    is_anything_new_ongoing = bool(index.ongoing - findings_of_known_problems(incidents))
-    if not is_countable or not _is_most_recent(lead, outages) or is_anything_new_ongoing or is_grave:
-        return None
-    span_us = lead.start_us - outages[0].start_us
-    # A single earlier outage of another kind is no pattern, and the list of other incidents has it.
-    is_pattern = len(outages) >= _LEAST_REPEATS or outages[0].repeat_key == lead.repeat_key
-    if span_us < DAY or not is_pattern or doubt_about(lead.view.head):
-        return None
-    count = Phrase(f"{len(outages)} outages in {_period_words(span_us)}.", strong=True)
-    if omitted := _count_omitted(outages):  # The period of those is unknown.
-        count = Phrase(f"The logs show {len(outages) + omitted} outages.", strong=True)
-    introduction = " Most recently, "
-    spare = MOST_WORDS - count_headline_words((count, Phrase(introduction)))
-    newest = write_headline(index, lead, times, most_words=spare)
-    first, *rest = newest.sentence
-    opening = Phrase(introduction + in_mid_sentence(first.text, index.nodes))
-    headline = (count, opening, *(Phrase(part.text, quiet=part.quiet) for part in rest))
-    return HeadlinePart(headline, newest.stated) if count_headline_words(headline) <= MOST_WORDS else None
-
-
-def _is_most_recent(lead: AssessedIncident, outages: Sequence[AssessedIncident]) -> bool:
-    """Return whether no other outage began later, or took a guest down later."""
-    others = (row for outage in outages[:-1] for row in outage_rows(outage.impact))
-    return lead is outages[-1] and not any(row.start and row.start.us > lead.start_us for row in others)
-
-
 def count_times(repeats: Sequence[AssessedIncident]) -> str:
     """Return how often an incident happened, such as `3 times`, or nothing if it happened once."""
     starts = (relapse for incident in repeats for relapse in incident.relapses)
@@ -273,16 +191,6 @@ def _count_omitted(incidents: Sequence[AssessedIncident]) -> int:
     """Return how many more failures of these kinds the logs have than the report lists."""
     by_rule = {incident.view.head.rule: incident.view.head.omitted_repeats for incident in incidents}
     return sum(by_rule.values())
-
-
-def _period_words(span_us: int) -> str:
-    """Return a period that includes the span. An hour is disregarded, so that a weekly failure adds no day."""
-    if span_us < HOUR:
-        return count_words(-(-span_us // MINUTE), "minute")
-    if span_us < DAY:
-        return count_words(-(-span_us // HOUR), "hour")
-    days = -(-(span_us - HOUR) // DAY)
-    return count_words(days, "day") if days <= 14 else count_words(-(-days // 7), "week")
 
 
 def describe_pattern(index: CaseIndex, starts: Sequence[Instant], failure: Finding) -> str:

@@ -142,7 +142,7 @@ def remarks_on_present(logs: LogContext, incident: AssessedIncident) -> list[Hea
     return [*_absent_nodes(incident), *_remaining_failure(logs, incident)]
 
 
-def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, spare: int) -> Iterator[HeadlinePart]:
+def further_remarks(logs: LogContext, incident: AssessedIncident, spare: int) -> Iterator[HeadlinePart]:
     """Yield the other candidates, the best first. `spare` is the number of words that the first sentence leaves."""
     view = incident.view
     yield from _next_obstacle(view)
@@ -150,11 +150,8 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, repeats: str, 
     yield from _ha_failure(logs, incident)
     yield from _sibling_daemons(view)
     yield from _sibling_jobs(view)
-    if not repeats:
-        yield from downtime_in_brief(incident)
+    yield from downtime_in_brief(incident)
     yield from _explanations(view, incident.cause.reason, spare)
-    if repeats:
-        yield remark(f"This happened {repeats} in these logs.", strong=False)
     yield from _others_without_quorum(incident)
     consequence = view.head.headline.consequence
     # A consequence that names one node would be read as that of the whole group.

@@ -1,4 +1,4 @@
-"""Words the response to an incident: its steps, how it was detected, and how it ended."""
+"""Words the response to an incident: its steps, its milestones and how it was detected."""
 
 from collections.abc import Hashable, Sequence
 from itertools import takewhile
@@ -8,23 +8,21 @@ from msgspec.structs import replace
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.fix.conclusion import FixKind
-from pveforensics.incidents.implied_actions import DIVERGED_REPLICA
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.totals import Totals
-from pveforensics.model import IncidentSummary, Status, join_names
-from pveforensics.model.action_wording import describe_actions, describe_deed, name_attempt, name_command, name_resource
+from pveforensics.model import IncidentSummary, join_names
+from pveforensics.model.action_wording import describe_actions, name_command, name_resource
 from pveforensics.model.actions import HA, START_AT_BOOT, Action, ActionTrace, Delivery, Notification, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
-from pveforensics.model.wording import count_words, list_nodes, sort_names
-from pveforensics.summary.comebacks import describe_last_comeback, write_comebacks
+from pveforensics.model.wording import count_words, sort_names
+from pveforensics.summary.comebacks import write_comebacks
 from pveforensics.summary.rolling_restarts import join_rolling_restarts
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning, duration_words
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 UNKNOWN_FIX = "What removed the fault was not determined."
-UNKNOWN_ATTEMPT = "Whether anybody attempted a repair was not determined."
 _MOST_SINGLE_STEPS = 12
 _MOST_STEPS = 30
 _MOST_NAMES = 3
@@ -53,16 +51,15 @@ def add_response(
         first_sign = totals.start
     # The time of a collection is not a time of recovery.
     restored = totals.end if totals.end and totals.end.meaning is not Meaning.OUTPUT else None
-    failover_end = _end_of_failover(response, restored)
-    milestones = replace(response.milestones, first_sign=first_sign, restored=failover_end or restored)
+    milestones = replace(
+        response.milestones, first_sign=first_sign, restored=_end_of_failover(response, restored) or restored
+    )
     response = replace(response, milestones=milestones)
-    is_over = summary.status is Status.RECOVERED
     return replace(
         summary,
         response=_write_steps(response, fix),
         milestones=response.milestones,
         detection=_describe_detection(response),
-        resolution=_describe_resolution(response, is_over=is_over, is_failover=failover_end is not None),
     )
 
 
@@ -165,7 +162,6 @@ def _write_step(group: _Group, groups: Sequence[_Group], kind: FixKind, fix: Seq
         automatic=first.is_automatic,
         routine=_is_routine(first),
         short=f"{for_others}. {outcome}".rstrip(),
-        attempt=name_attempt(actions) if group[0].result is ActionResult.NO_EFFECT and not _is_harmful(group) else "",
     )
 
 
@@ -282,28 +278,6 @@ def describe_delivery(alert: Notification) -> str:
     return _DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words())
 
 
-def _describe_resolution(response: IncidentResponse, *, is_over: bool, is_failover: bool) -> str:
-    """Return with what the outage ended, and how long it all took."""
-    subject = "The outage"
-    if is_failover:
-        subject = "The guest outage"
-        response = replace(response, comebacks=())
-    sentences = [_describe_ending(response, subject)]
-    if is_over and not response.fix.is_known:
-        sentences.append(UNKNOWN_FIX)
-    elif not (response.steps or response.comebacks):
-        sentences.append(UNKNOWN_ATTEMPT)
-    first_sign, restored = response.milestones.first_sign, response.milestones.restored
-    if first_sign and restored and restored.us > first_sign.us and not _is_start_of_full_sync(response, restored):
-        when = f"{'by' if restored.meaning.is_latest else 'at'} {restored.utc_words()}"
-        is_of_jobs = all(disruption.is_of_job for disruption in response.disruptions)
-        outcome = "The failure was over" if is_of_jobs else "Service was restored"
-        sentences.append(
-            f"{outcome} {when}, {duration_words(restored.seconds_since(first_sign))} after the first sign."
-        )
-    return " ".join(filter(None, sentences))
-
-
 def _end_of_failover(response: IncidentResponse, restored: Instant | None) -> Instant | None:
     """Return when HA had started the last guest, if only the failed node was still away after that."""
     outages = [one for one in response.disruptions if not (one.is_of_job or one.is_side_effect)]
@@ -318,35 +292,6 @@ def _end_of_failover(response: IncidentResponse, restored: Instant | None) -> In
 def _was_ended_by_ha(response: IncidentResponse, disruption: Disruption) -> bool:
     returns = (judged for judged in response.actions if judged.result is ActionResult.ENDED)
     return any(judged.disruption is disruption and judged.action.actor == HA for judged in returns)
-
-
-def _is_start_of_full_sync(response: IncidentResponse, restored: Instant) -> bool:
-    """Return whether a recovery is dated by the start of a full sync, which can take hours."""
-    removals = (judged for judged in response.actions if judged.action.part == DIVERGED_REPLICA)
-    return any(restored.us == removal.disruption.end_us for removal in removals)
-
-
-def _describe_ending(response: IncidentResponse, subject: str) -> str:
-    """Return the step that was itself the last return. That need not be what removed the fault."""
-    restored = response.milestones.restored
-    if restored is None:
-        return ""
-
-    def is_last(disruption: Disruption) -> bool:
-        return abs(restored.us - disruption.end_us) <= _TOGETHER_US and not disruption.is_side_effect
-
-    returns = (judged for judged in response.actions if judged.result is ActionResult.ENDED)
-    endings = [judged for judged in returns if is_last(judged.disruption) and not judged.disruption.is_of_job]
-    if any(is_last(back.disruption) for back in response.comebacks[-1:]) and not any(
-        step.is_by_person for step in endings
-    ):
-        return f"{subject} ended when {describe_last_comeback(response.comebacks)}."
-    if not endings:
-        return ""
-    deeds = list(map(in_brief, _group_actions(endings, FOREVER_US)[-1]))
-    if deeds[0].actor == START_AT_BOOT:
-        return f"{subject} ended with the boot of {list_nodes(deed.node for deed in deeds)}."
-    return f"{subject} ended when {describe_deed(*deeds)}."
 
 
 def in_brief(judged: JudgedAction) -> Action:

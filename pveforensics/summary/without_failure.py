@@ -6,6 +6,7 @@ from itertools import pairwise
 
 from msgspec.structs import replace
 
+from pveforensics.case.restore import restore_time
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -95,7 +96,6 @@ from pveforensics.timebase import (
     Instant,
     duration_words,
     longest_pause_us,
-    parse_moment,
 )
 
 _SHORTEST_QUOTE = 5
@@ -158,7 +158,7 @@ def open_with_known_problem(
     # The stops of the last day are what users can have noticed.
     stops = list_planned_stops(find_planned_stops(index))
     if problem.tier is not Tier.HABIT:
-        return replace(Opening.about(problem, headline), timeline=stops)
+        return replace(Opening.about(problem, headline), timeline=stops, is_draft=not preface.sentence)
     # A habit needs no repair, so it is named without becoming the subject of the report.
     if _has_new_error(index):
         return open_without_failure(index, times, incidents)
@@ -187,13 +187,6 @@ def is_without_outage(index: CaseIndex, incidents: Sequence[AssessedIncident]) -
 
     failures = (incident for incident in incidents if incident.has_failed)
     return all(map(is_negligible, failures)) and not _has_new_error(index)
-
-
-def open_with_past_failure(index: CaseIndex, times: TimePhrases, failure: AssessedIncident) -> Opening:
-    """Return that nothing new has failed, with the last failure that is more than a week old."""
-    spare_words = MOST_WORDS - count_headline_words(NOTHING_NEW.sentence)
-    statement = write_headline(index, failure, times, most_words=spare_words)
-    return Opening.about(failure, first_that_fits([NOTHING_NEW + statement, statement], MOST_WORDS))
 
 
 def open_with_undone_stop(
@@ -263,7 +256,7 @@ def _replace_denial(headline: Sentence, doubt: Phrase) -> Sentence:
 
 def _empty_window(case: Case, times: TimePhrases) -> Opening | None:
     """Return a headline that gives the period of the logs if `--since` and `--until` exclude all of them, or None."""
-    since, until = (_option_time(option) for option in (case.options.since, case.options.until))
+    since, until = (restore_time(option) for option in (case.options.since, case.options.until))
     spans = [(source.first, source.last) for source in case.sources if source.first and source.last]
     if not spans or any(_overlaps(first, last, since, until) for first, last in spans):
         return None
@@ -281,13 +274,6 @@ def _empty_window(case: Case, times: TimePhrases) -> Opening | None:
     zone = " UTC" if times.clock.zone == "UTC" else ""
     extent = Phrase(f" The logs cover {in_full(first)} to {in_full(last)}{zone}.")
     return Opening((Phrase(f"There is no log line {window}.", strong=True), extent), Status.UNKNOWN)
-
-
-def _option_time(option: str | None) -> Instant | None:
-    try:
-        return parse_moment(option) if option else None
-    except ValueError:  # A JSON report of the first release holds the option as it was typed.
-        return None
 
 
 def _overlaps(first: Instant, last: Instant, since: Instant | None, until: Instant | None) -> bool:
@@ -436,14 +422,14 @@ def _check_of_vm(timeout: UnansweredCommand) -> AdvisedStep:
     return _check_now(Remedy(goal, "look", command, node=timeout.event.node, expect=expect))
 
 
-def mention_removed_guest(index: CaseIndex, times: TimePhrases, headline: HeadlinePart) -> HeadlinePart:
-    """Add the recent removal of a guest that was in use, if that fits. No incident has it."""
+def mention_removed_guest(index: CaseIndex, times: TimePhrases, opening: Opening) -> Opening:
+    """Add the recent removal of a guest that was in use. No incident has it."""
     stop = find_stop_before_removal(index)
     if stop is None or stop.down_from is None:
-        return headline
+        return opening
     clause = Phrase(f" {guest_label(stop.guest)} was stopped", strong=True)
-    removal = HeadlinePart((clause, *times.at("at", stop.down_from), Phrase(" and then removed.")))
-    return first_that_fits([headline + removal, headline], MOST_WORDS)
+    removal = (clause, *times.at("at", stop.down_from), Phrase(" and then removed."))
+    return replace(opening, headline=(*opening.headline, *removal), is_draft=False)
 
 
 def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:

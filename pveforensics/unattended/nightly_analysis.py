@@ -7,7 +7,7 @@ from pathlib import Path
 
 from msgspec.structs import replace
 
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.schema import Document
 from pveforensics.common.disk import replace_file
@@ -15,6 +15,7 @@ from pveforensics.compare.baselines import read_configuration
 from pveforensics.compare.document import make_comparison
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.errors import PveForensicsError
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.compare.html import compare_html

@@ -276,7 +276,7 @@ class _NewsScreen(TextScreen):
     def _repairs(self) -> RepairSelection:
         """Return the repairs for the news and those that protect data whole. The others were mailed before."""
         addressed = self._addressed_findings()
-        repairs = display_repairs(self.document.repairs or ()) if addressed else []
+        repairs = display_repairs(self.document.repairs) if addressed else []
         return select_repairs(repairs, lambda repair: repair.protects_data or not addressed.isdisjoint(repair.findings))
 
     def _steps(self) -> list[AdvisedAction]:

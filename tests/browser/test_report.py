@@ -17,7 +17,6 @@ from support.shared_cases import recording_case, shared_case
 from pveforensics.case import document, schema
 from pveforensics.report.html import report_html
 from pveforensics.resources import demo_bundle
-from pveforensics.summary.migration import complete_document
 
 pytestmark = pytest.mark.browser
 
@@ -141,7 +140,7 @@ def test_the_first_screen_answers(open_report, name):
 
 
 def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
-    report = complete_document(document.make_document(cases.many()))
+    report = cases.document(cases.many())
     problems = [schema.OtherProblem(text="A storage of this cluster is nearly full. " * 4)] * 5
     incidents = [replace(incident, status="ongoing") for incident in report.summary.incidents]
     summary = replace(report.summary, status="ongoing", incidents=incidents, other_problems=problems)
@@ -154,7 +153,7 @@ def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_repor
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
 def test_the_line_of_a_hazard_to_data_opens_its_repair(open_report, script):
-    report = complete_document(document.make_document(cases.fenced()))
+    report = cases.document(cases.fenced())
     other = schema.Finding(id="f-other", title="Pool attic failed")
     steps = [schema.RepairStep(text="Copy the disk.")]
     hazard = schema.Repair(
@@ -219,8 +218,8 @@ def test_the_appendix_is_printed_only_if_it_is_open(open_report, script):
 
 
 def test_weeks_of_outages_with_many_guests_print_on_two_pages(open_report):
-    report = complete_document(document.make_document(log_cases.many_with_logs()))
-    row = complete_document(document.make_document(cases.fenced())).impact[0]
+    report = cases.document(log_cases.many_with_logs())
+    row = cases.document(cases.fenced()).impact[0]
     others = [outage.incident for outage in report.summary.incidents if outage.incident != report.summary.incident]
     impact = [replace(row, incident=key, guest=f"vm:{number}") for key in others for number in range(100, 130)]
     page = open_report(replace(report, impact=impact))

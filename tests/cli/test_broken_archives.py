@@ -9,7 +9,7 @@ import zipfile
 import pytest
 from support.command_line import run
 
-from pveforensics.case.document import load_document
+from pveforensics.migration.loading import load_document
 from pveforensics.serve.analysis import describe_damage
 
 LOG = b"2026-03-14T02:11:21+01:00 alpha pmxcfs[1411]: [status] notice: node lost quorum\n"

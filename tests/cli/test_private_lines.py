@@ -11,7 +11,7 @@ from support.command_line import run
 from support.simulations import compose
 from support.simulations.cluster_simulation import write_tree
 
-from pveforensics.case.document import load_document
+from pveforensics.migration.loading import load_document
 from pveforensics.redaction.collect import Collector
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.unattended.boot_text import mail_body

@@ -150,7 +150,7 @@ def test_nothing_that_was_done_between_a_recovery_and_a_relapse_is_a_step_of_the
 def test_a_reboot_during_a_failed_job_is_listed_and_its_downtime_is_not_denied():
     incident = leading_incident(recording_case("root-login-disabled"))
     assert ("10:37:02", "sable") in [(time_of_day(step.at), step.node) for step in incident.response]
-    assert NO_DOWNTIME not in incident.impact
+    assert NO_DOWNTIME not in incident.impact_reason
 
 
 def test_a_reboot_was_not_futile_if_the_errors_came_back_only_after_a_recovery():

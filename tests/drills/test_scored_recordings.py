@@ -140,7 +140,7 @@ def test_a_deleted_guest_has_one_downtime_and_has_lost_data():
     case = recording_case("wrong-guest-destroyed")
     assert [(row.subject, row.planned) for row in leading_rows(case)] == [("ct:251", False)]
     assert leading_incident(case).impact_level == "major"
-    assert "tegan" in leading_incident(case).cause.conclusion
+    assert "tegan" in leading_incident(case).cause.text
 
 
 def test_a_start_that_hung_is_an_outage_and_lists_the_change_that_it_waited_for():
@@ -175,7 +175,7 @@ def test_nodes_that_lose_one_server_together_point_to_it():
 
 def test_the_stop_of_a_needed_service_just_before_a_failure_is_its_cause():
     incident = leading_incident(recording_case("installer-stops-containers"))
-    assert missing_from(incident.cause.conclusion, "minh", "systemctl restart lxc") == []
+    assert missing_from(incident.cause.text, "minh", "systemctl restart lxc") == []
 
 
 def test_a_brief_has_the_lead_of_an_unknown_cause_and_no_advice_about_this_tool():

@@ -32,7 +32,7 @@ from pveforensics.bundle.limits import ExpansionMeter, Limits
 from pveforensics.bundle.member import StreamPlace
 from pveforensics.bundle.stream import StreamReader
 from pveforensics.bundle.unpack import ReadingRecord, unpack
-from pveforensics.case.document import document_json, load_document
+from pveforensics.case.document import document_json
 from pveforensics.case.restore import restore_case
 from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import parse_incident_time
@@ -40,6 +40,7 @@ from pveforensics.clocks.sample_times import make_metric_store
 from pveforensics.common.attempts import STRICT
 from pveforensics.common.raw_lines import shown_line, shown_part
 from pveforensics.errors import InputError, UsageError
+from pveforensics.migration.loading import load_document
 from pveforensics.model import BundleInfo, Options, WallClock, cite_sample
 from pveforensics.pipeline import finish_case, make_case
 from pveforensics.redaction.name_map import read_map

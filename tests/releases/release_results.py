@@ -24,7 +24,7 @@ def name_lead(report):
     """Return the main failure of the leading incident. Its ID and its sentences may change with any release."""
     summary = report["summary"]
     heads = {incident["head"] for incident in summary["incidents"] if incident["incident"] == summary["incident"]}
-    return {"lead": f"{each['rule']} on {each['subject']}" for each in report["findings"] if each["id"] in heads}
+    return next((f"{each['rule']} on {each['subject']}" for each in report["findings"] if each["id"] in heads), "none")
 
 
 def list_statuses(report):
@@ -55,7 +55,7 @@ def observe(bundle):
         if not path.exists():
             return {"error": f"exit code {done.returncode}: {done.stderr.strip()}"}
         report = json.loads(path.read_bytes())
-    return {**count_findings(report), **name_lead(report), **list_statuses(report), **sum_downtimes(report)}
+    return {**count_findings(report), "lead": name_lead(report), **list_statuses(report), **sum_downtimes(report)}
 
 
 def main():

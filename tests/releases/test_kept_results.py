@@ -101,11 +101,6 @@ def test_a_start_after_a_lock_timeout_shows_that_the_guest_is_unlocked():
     assert ("worked:unlocked:vm:100", "again") in states
 
 
-def test_a_fault_that_command_output_shows_keeps_its_first_line_as_the_trigger():
-    incidents = recorded_case("access-log-owned-by-root", "during").incidents
-    assert any("unable to open log file" in incident.trigger for incident in incidents)
-
-
 def test_an_interrupted_backup_is_still_due_after_its_guest_has_recovered():
     assert [repair.procedure for repair in recorded_case("network-edit").repairs] == ["repeat-backups"]
 

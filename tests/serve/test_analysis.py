@@ -17,8 +17,8 @@ from support.simulations import compose
 from support.simulations.cluster_simulation import tarball
 from support.uploads import BROWSER, start_hanging_case
 
-from pveforensics.case.document import load_document
 from pveforensics.cli import main
+from pveforensics.migration.loading import load_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown

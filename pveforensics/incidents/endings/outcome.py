@@ -1,14 +1,10 @@
-"""The one outcome of each incident: its status, when it was over, how exact that time is, and what it rests on.
-
-The report of an earlier release stores no outcome, and gets it from the same rows here.
-"""
+"""The one outcome of each incident: its status, when it was over, how exact that time is, and what it rests on."""
 
 from collections.abc import Sequence
 
 from msgspec import Struct
 
 from pveforensics.case import schema
-from pveforensics.case.restore import restore_rows, restore_time
 from pveforensics.incidents.causes.certainty import is_unconfirmed
 from pveforensics.incidents.failures import is_lasting_stop, is_undone_stop
 from pveforensics.incidents.totals import as_estimate, join_restarts, sum_rows
@@ -86,24 +82,6 @@ def _outcome_in_doubt(rows: Sequence[OutageRow]) -> IncidentOutcome:
     if are_over and any(row.kind == "guest" and row.effect == "down" for row in outages):
         return IncidentOutcome(OutcomeStatus.PARTLY_CONFIRMED, basis=OutcomeBasis.LOGGED)
     return IncidentOutcome(OutcomeStatus.UNCONFIRMED)
-
-
-def restore_outcome(
-    incident: schema.IncidentSummary,
-    head: schema.Finding | None,
-    stored_rows: Sequence[schema.OutageRow],
-    tickets: Sequence[Ticket],
-    *,
-    is_of_one_guest: bool,
-) -> schema.IncidentOutcome:
-    """Return the outcome for the report of an earlier release, whose status stands."""
-    rows = restore_rows(stored_rows)
-    of_guest = [row for row in rows if is_of_one_guest and row.kind == "guest" and not row.is_reported]
-    restored = restore_time(incident.milestones.restored)
-    back = date_return(of_guest, None) if of_guest else date_return(rows, restored)
-    outcome = decide_outcome(incident.status, incident.category, head, rows, Recovery(back), tickets)
-    end = outcome.end.iso() if outcome.end else None
-    return schema.IncidentOutcome(status=outcome.status, end=end, end_bound=outcome.end_bound, basis=outcome.basis)
 
 
 def _outcome_without_failure(

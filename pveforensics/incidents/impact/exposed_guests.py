@@ -114,20 +114,6 @@ def _describe(outage: NodeOutage) -> str:
     return f"On {outage.node} when the node became unreachable. No log shows whether the node kept running"
 
 
-def find_nodes_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> list[str]:
-    """Return the failed nodes, if they are a minority of the cluster and every guest is known to have been elsewhere."""
-    failures = list(filter(is_failure, findings))
-    nodes = {node for failure in failures for node in failure.nodes}
-    is_confined = all(failure.class_ in _CONFINED_TO_NODES for failure in failures)
-    start = min(filter(None, (failure.start for failure in failures)), default=None)
-    is_minority = 0 < 2 * len(nodes) < index.count_nodes(start)
-    # Only the list of pmxcfs is known to name every guest.
-    if not is_confined or not is_minority or "vmlist" not in index.source_kinds:
-        return []
-    hosts = (record.nodes_between(start, None) for record in index.guests.values() if not record.is_template)
-    return sorted(nodes) if all(known and known.isdisjoint(nodes) for known in hosts) else []
-
-
 def find_storages_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> list[str]:
     """Return the unreachable storages, if nothing else failed and every guest is known to have its disks elsewhere."""
     failures = list(filter(is_failure, findings))

@@ -1,4 +1,4 @@
-"""Groups findings into incidents, each with its root cause, its causal links and its trigger."""
+"""Groups findings into incidents, each with its root cause and its causal links."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple

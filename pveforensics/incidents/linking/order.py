@@ -1,4 +1,4 @@
-"""Describes one incident: its root cause, its trigger, the order of its findings, its title and its recurrence."""
+"""Describes one incident: its root cause, the order of its findings, its title and its recurrence."""
 
 import math
 from collections.abc import Collection, Mapping, Sequence
@@ -6,19 +6,15 @@ from collections.abc import Collection, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.raw_lines import shown_line
 from pveforensics.findings.counting import choose_head
 from pveforensics.findings.time_order import start_us, time_order
 from pveforensics.incidents.linking.links import reach, time_of_findings
 from pveforensics.model import Criticality, Finding, Incident, Link
-from pveforensics.timebase import SECOND, ordinal_word
+from pveforensics.timebase import ordinal_word
 
 LASTING = ("misconfiguration", "resource_exhaustion", "hardware_error")
 """Findings of these classes are standing conditions. They cause an incident only when something triggers it."""
 
-AFTERWARDS = ("unclean_boot", "node_lost")  # Findings of these classes are detected only from what followed them.
-TRIGGER_S = 10.0  # A line may be logged this long after the event. A pause, for example, is logged when it is over.
-TRIGGER_TEXT = 160  # A trigger quotes at most this many characters of its line.
 _SPANS = ((86_400, "day"), (3600, "hour"), (60, "minute"), (1, "second"))
 
 
@@ -48,7 +44,6 @@ def make_incident(
         links=tuple(sorted(links, key=lambda link: (places[link.effect], places[link.cause]))),
         start=start,
         end=end,
-        trigger=_trigger(root, [by_id[name] for name in effects.get(root.id, ())], consequences_of, by_id),
         head=choose_head(root.id, list(places), links, {each.id: each.criticality.rank for each in group}),
         during_repair=tuple(during_repair),
     )
@@ -95,62 +90,6 @@ def _causal_order(group: Sequence[Finding], causes: Mapping[str, Sequence[str]],
         finding = waiting.pop(next(ready))
         placed[finding.id] = finding
     return list(placed.values())
-
-
-def _trigger(
-    root: Finding,
-    effects: Sequence[Finding],
-    consequences_of: Mapping[str, Sequence[Finding]],
-    by_id: Mapping[str, Finding],
-) -> str:
-    """Return what triggered the incident, as the id of a finding or as a quoted line, or an empty string.
-
-    If an effect of the root also has other independent causes, the trigger is the last of these. It must not precede
-    the root, unless the root is a standing condition. Otherwise, `_own_trigger` decides.
-    """
-    others = [by_id[name] for name in consequences_of if name != root.id and by_id[name].start is not None]
-    candidates = [cause for cause in others if root.class_ in LASTING or start_us(cause) >= start_us(root)]
-    for effect in sorted(effects, key=lambda each: (-each.criticality.rank, *time_order(each))):
-        later = [cause for cause in candidates if any(each is effect for each in consequences_of[cause.id])]
-        if later:
-            return max(later, key=lambda each: (start_us(each), each.id)).id
-    return _own_trigger(root, consequences_of[root.id]) or _first_logged_sign(root, by_id.values())
-
-
-def _first_logged_sign(root: Finding, group: Collection[Finding]) -> str:
-    """Return the first line of an incident whose root only the collected state shows, or else an empty string."""
-    if root.start is not None:
-        return ""
-    return next(filter(None, map(_event_text, sorted(group, key=time_order))), "")
-
-
-def _own_trigger(root: Finding, consequences: Sequence[Finding]) -> str:
-    """Return the trigger of an incident that has no cause other than its root.
-
-    Normally, this is the quoted log line at the start of the root. An undated lasting condition, such as a
-    misconfiguration, has no such line. Its trigger is the id of the first failure that resulted from it, or an empty
-    string if there is none.
-    """
-    if root.class_ not in LASTING or root.start is not None:
-        return _event_text(root)
-    acute = [each for each in consequences if each.class_ not in LASTING]
-    return min(acute, key=time_order).id if acute else ""
-
-
-def _event_text(root: Finding) -> str:
-    """Return the line at the start of a finding with its node, or an empty string if it has only later lines."""
-    if root.start is None or root.class_ in AFTERWARDS:
-        return ""
-    begins = root.start.us - root.start.error_us - SECOND
-    ends = root.start.us + root.start.error_us + TRIGGER_S * SECOND
-    near = [line for line in root.evidence if line.at is not None and begins <= line.at.us <= ends]
-    if not near:
-        return ""
-    first = min(near, key=lambda line: (line.at.us if line.at else 0, line.path, line.line))
-    text = " ".join(shown_line(first.text).split())
-    if len(text) > TRIGGER_TEXT:
-        text = f"{text[:TRIGGER_TEXT]}…"
-    return f"{first.node}: {text}"
 
 
 def count_recurrences(

@@ -136,7 +136,7 @@ def _periods_by_lane(report: ReportContent) -> Iterator[tuple[str, list[_LanePer
 
 
 def _routine_work(report: ReportContent, incidents: Collection[str]) -> _Rows:
-    return [row for row in report.doc.outages or () if row.planned and row.incident not in incidents]
+    return [row for row in report.doc.outages if row.planned and row.incident not in incidents]
 
 
 def _dated_rows(report: ReportContent) -> _Rows:

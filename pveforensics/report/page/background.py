@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from pveforensics.case import schema
 from pveforensics.model import NarrativeTopic
 from pveforensics.report.details import Fold, Row
 from pveforensics.report.labels import LEADS, TOPICS, label_of
@@ -22,8 +21,7 @@ def describe_background(report: ToldReport, incident: str) -> Iterator[Row]:
         yield Row("Impact level:", f"{capitalize(summary.impact_level)}. {summary.impact_reason}", near=near)
     for lead in summary.leads if summary else ():
         yield Row(f"{LEADS}:", lead.text, lines=lead.evidence, near=near)
-    # Only the stories of users' rules have details.
-    narrative = summary.narrative if summary and report.doc.stories is not None else ()
+    narrative = summary.narrative if summary else ()
     for detail in (sentence for sentence in narrative if sentence.topic == NarrativeTopic.DETAIL):
         yield Row("Detail:", detail.text, lines=detail.evidence, near=near)
     if incident == report.lead_id:
@@ -36,59 +34,18 @@ def _describe_leading(report: ToldReport, incident: str) -> Iterator[Row]:
     in_story = select_facts(Viewpoint(report, summary, report.focus))
     for fact in report.summary.facts:
         if fact not in in_story and fact.topic not in _TOLD_BY_STORY:
-            yield _fact_row(report, fact)
+            text = f"{fact.answer} {fact.detail}"
+            yield Row(f"{label_of(TOPICS, fact.topic)}:", text, lines=fact.evidence, near=report.near(fact.findings))
     for measure in report.doc.prevention_done:
         if measure.incident == incident:
             yield Row("Already done:", as_sentence(measure.text))
 
 
-def _fact_row(report: ToldReport, fact: schema.KeyFact) -> Row:
-    text = f"{fact.answer} {fact.detail}"
-    return Row(f"{label_of(TOPICS, fact.topic)}:", text, lines=fact.evidence, near=report.near(fact.findings))
-
-
-def quote_stored_summary(report: ToldReport, incident: str) -> Fold:
+def quote_original_summary(report: ToldReport, incident: str) -> Fold:
     """Return the sentences that an earlier release wrote, because a story has room for only some of them."""
-    summary = report.summaries.get(incident)
-    rows: list[Row] = []
-    if report.doc.stories is None:
-        rows += _stored_result(report) if incident == report.lead_id else ()
-        rows += _stored_incident(report, summary) if summary else ()
-    shown = [row for row in rows if row.text.strip() or row.items or row.quoted]
+    passages = (each for each in report.doc.original_summary if (each.incident or report.lead_id) == incident)
+    rows = [
+        Row(f"{each.label}:", each.text, each.quoted, each.evidence, each.items, time_us(each.at)) for each in passages
+    ]
     result = f"As pveforensics {report.doc.generator.version} wrote it"
-    return Fold("", "Original summary", result, shown, "original summary")
-
-
-def _stored_result(report: ToldReport) -> Iterator[Row]:
-    summary, at_end = report.summary, report.doc.at_end
-    # The headline is stored whole and in parts, and is shown once if both agree.
-    headlines = (summary.headline, "".join(phrase.text for phrase in summary.headline_parts))
-    yield from (Row("Summary:", headline) for headline in dict.fromkeys(headlines))
-    yield Row("Status:", f"{at_end.statement} {at_end.detail}", near=report.end_of_logs)
-    yield Row("Impact:", f"{summary.impact_reason} {summary.impact} {summary.worse_outage}")
-    if summary.severity_reason:
-        yield Row("Severity:", as_sentence(f"{summary.severity}, because {summary.severity_reason}"))
-    yield Row("What happened:", " ".join(sentence.text for sentence in summary.narrative))
-    yield from (_fact_row(report, fact) for fact in summary.facts if fact.topic in _TOLD_BY_STORY)
-    record = report.incidents.get(report.lead_id)
-    if record and record.trigger not in report.findings:
-        yield Row("Trigger:", quoted=record.trigger)
-    if report.doc.next_failure:
-        yield Row("Next time:", report.doc.next_failure.scenario)
-
-
-def _stored_incident(report: ToldReport, incident: schema.IncidentSummary) -> Iterator[Row]:
-    near = time_us(incident.start)
-    if incident.incident != report.lead_id:
-        yield Row("Summary:", f"{incident.headline} {as_sentence(incident.chart_label)}", near=near)
-        yield Row("Impact:", incident.impact, near=near)
-        yield Row("What happened:", " ".join(sentence.text for sentence in incident.narrative), near=near)
-        yield Row("Root cause:", incident.cause.text, near=near)
-    for short_form in dict.fromkeys((incident.cause.brief, incident.cause.conclusion or "")):
-        if short_form not in incident.cause.text:
-            yield Row("Cause in short:", short_form, near=near)
-    effects = (f"{row.guest}: {as_sentence(row.text)}" for row in report.impacts[incident.incident] if row.text)
-    yield Row("Guests:", items=list(effects))
-    yield Row("Detection:", incident.detection, near=near)
-    yield Row("Resolution:", incident.resolution, items=[step.text for step in incident.response], near=near)
-    yield Row("Without effect:", items=[step.attempt for step in incident.response if step.attempt], near=near)
+    return Fold("", "Original summary", result, rows, "original summary")

@@ -10,7 +10,7 @@ from pveforensics.model.wording import sort_names
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.incidents import Card, at_option, share_space, sort_into_kinds
-from pveforensics.report.page.background import describe_background, quote_stored_summary
+from pveforensics.report.page.background import describe_background, quote_original_summary
 from pveforensics.report.response import with_notes
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.outcome import name_outcome
@@ -37,7 +37,7 @@ class IncidentPart:
         self.id = incident
         self.background = list(describe_background(report, incident))
         self.changes = report.changed_values if incident == report.lead_id else []
-        self.stored_summary = quote_stored_summary(report, incident)
+        self.original_summary = quote_original_summary(report, incident)
         if incident == report.lead_id:
             impact, self.guest_groups = report.lead_impact, report.guest_groups
             self.impact = _list_guests(self.guest_groups)
@@ -55,14 +55,8 @@ class IncidentPart:
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
-        self.chain_title = _stored_title(report, record) if record else ""
         self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
-        self.has_content = bool(self.background or self.rows or self.cards or self.stored_summary.rows)
-
-
-def _stored_title(report: ToldReport, incident: schema.Incident) -> str:
-    """Return the title that the release of a stored report showed. That title is not about one guest."""
-    return incident.title if report.doc.repairs is None and report.doc.guest_story is None else ""
+        self.has_content = bool(self.background or self.rows or self.cards or self.original_summary.rows)
 
 
 def _notes_of(report: ToldReport, incident: str) -> list[schema.Annotation]:
@@ -136,7 +130,7 @@ def _group_of_equal_incidents(
         position = places[each.incident]
         part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
         if position < MOST_LISTED:
-            status = name_outcome(report.outcome_of(each))
+            status = name_outcome(each.outcome)
             listed.append(OtherIncident(each, status, part, at_option(each, report)))
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(

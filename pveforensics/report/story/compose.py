@@ -5,6 +5,7 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.model import Phrase
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent
@@ -14,7 +15,7 @@ from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow
 from pveforensics.report.story.hazard import tell_hazard
 from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
 from pveforensics.report.story.mentions import PrivateNames
-from pveforensics.report.story.narration import narrate
+from pveforensics.report.story.narration import headline_of, narrate
 from pveforensics.report.story.other_matters import tell_other_matters
 from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
@@ -59,8 +60,12 @@ class ToldReport(ReportContent):
         return _choose_clock(self, story.incident, story.at, shows_seconds=story.shows_seconds)
 
     def with_stories(self, document: schema.Document) -> schema.Document:
-        """Return the document of this report with the story of each incident that the page shows in full."""
-        return replace(document, stories=list(map(self.story_of, (self.lead_id, *incidents_in_full(self)))))
+        """Return the document of this report with its headline as shown, and with the stories that the page has."""
+        title, *remarks = headline_of(self.story)
+        parts = [Phrase(title, strong=True), *(Phrase(f" {remark}") for remark in remarks)]
+        summary = replace(document.summary, headline=" ".join((title, *remarks)), headline_parts=parts)
+        stories = list(map(self.story_of, (self.lead_id, *incidents_in_full(self))))
+        return replace(document, summary=summary, stories=stories)
 
 
 def tell_report(document: AnyDocument | ToldReport) -> ToldReport:
@@ -85,7 +90,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
     clock = _choose_clock(view.report, view.id, at, shows_seconds=table.shows_seconds)
     repair = choose_repair(view)
     alerts = [*tell_alerts(view), *tell_hazard(view, repair)]
-    narration = narrate(view)
+    narration = narrate(view, shows_seconds=table.shows_seconds)
     has_question = any(statement.part == StoryPart.QUESTIONS for statement in narration)
     follow_ups = choose_follow_ups(view, has_question=has_question)
     statements = (

@@ -153,14 +153,14 @@ def _find_candidates(
 
 
 def _find_repairs(report: ReportContent, findings: set[str]) -> list[schema.Repair]:
-    planned = (repair for repair in report.doc.repairs or () if not repair.alternative_to)
+    planned = (repair for repair in report.doc.repairs if not repair.alternative_to)
     return [repair for repair in planned if not findings.isdisjoint(repair.findings)]
 
 
 def _find_leftovers_of_guests(report: ReportContent, incident: schema.IncidentSummary) -> set[str]:
     """Return the findings of what was left switched off for an affected guest, if no incident claims them."""
     affected = {row.subject for row in report.outages_of(incident.incident)}
-    leftovers = (repair for repair in report.doc.repairs or () if repair.stage == RepairStage.LEFTOVERS)
+    leftovers = (repair for repair in report.doc.repairs if repair.stage == RepairStage.LEFTOVERS)
     unclaimed = (repair for repair in leftovers if len(repair.findings) == 1)
     findings = report.look_up([repair.findings[0] for repair in unclaimed])
     return {finding.id for finding in findings if not affected.isdisjoint(finding.guests)}

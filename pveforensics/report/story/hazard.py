@@ -24,7 +24,7 @@ def tell_hazard(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StorySt
     hazard = state(StoryPart.ALERT, StatementKind.HAZARD, StoryBasis.DERIVED, text, view.proof_of(failovers))
     yield replace(hazard, label="Data at risk")
     if view.status == Status.RECOVERED:
-        yield from _tell_first_steps([each for each in view.report.doc.repairs or () if each.id in repair.ids])
+        yield from _tell_first_steps([each for each in view.report.doc.repairs if each.id in repair.ids])
 
 
 def _tell_first_steps(repairs: Sequence[schema.Repair]) -> list[schema.StoryStatement]:

@@ -6,22 +6,23 @@ from pveforensics.case import schema
 from pveforensics.incidents.causes.certainty import basis_of_failure
 from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic
 from pveforensics.model.case import FIX
-from pveforensics.model.hedges import basis_at
 from pveforensics.report.clock import timestamp
 from pveforensics.report.response import is_credited
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
+from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.stories import kinds
 
 _MOST_PLANNED_STOPS = 3
 _BASES = {basis.value: basis for basis in StoryBasis}
 
 
-def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
+def narrate(view: Viewpoint, *, shows_seconds: bool) -> list[schema.StoryStatement]:
     """Return the title, the lead, the events and the open questions. The topic of a sentence says where it belongs."""
     incident = view.incident
     narrative = _select_narrative(view)
-    title, *remarks = _split_headline(view)
+    headline = _split_headline(view)
+    title, *remarks = _as_shown(headline, shows_seconds=shows_seconds)
     change = _select_change(view)
     questions = filter(view.concerns_reader, select_questions(narrative) if view.is_failure else ())
 
@@ -36,9 +37,14 @@ def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
         *(state(StoryPart.LEAD, StatementKind.REMARK, StoryBasis.DERIVED, text, of_guests) for text in remarks),
         *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, of_change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
-        *_tell_events(view, narrative, remarks, has_change=bool(change)),
+        *_tell_events(view, narrative, headline[1:], has_change=bool(change)),
         *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
     ]
+
+
+def headline_of(story: schema.Story) -> list[str]:
+    """Return the sentences with which every output begins: the title, and the remarks that open the lead."""
+    return [each.text for each in story.statements if each.part == StoryPart.TITLE or each.kind == StatementKind.REMARK]
 
 
 def _tell_events(
@@ -49,24 +55,10 @@ def _tell_events(
     yield from (_state_event(each) for each in news if _is_event(view, each, has_change=has_change))
     for text in filter(None, (*_planned_stops(view), view.incident.earlier)):
         yield state(StoryPart.EVENTS, StatementKind.EVENT, StoryBasis.DERIVED, text)
-    yield from _tell_stored_origin(view)
-
-
-def _tell_stored_origin(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield where a fault came from, which an earlier release stored only with the cause and not in the narrative.
-
-    The oldest reports have no conclusion and no origin, but only the short form of the cause.
-    """
-    cause = view.incident.cause
-    is_open = view.is_failure and view.id not in view.report.stated_causes
-    origin = cause.brief if cause.conclusion is None else cause.origin
-    if view.report.doc.stories is None and is_open and origin and origin != cause.change:
-        lines = view.proof_of([cause.finding])
-        yield state(StoryPart.EVENTS, StatementKind.CAUSE, basis_at(cause.confidence or 0), origin, lines)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:
-    """Return whether a sentence adds to the top and the table. Only older reports and users' stories have details."""
+    """Return whether a sentence adds to the top and the table."""
     if sentence.role == NarrativeRole.UNKNOWN or sentence.topic in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST):
         return False
     if sentence.topic in (NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE):
@@ -80,8 +72,7 @@ def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change
 
 def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
     kind = StatementKind.CAUSE if sentence.kind in kinds.CAUSES else StatementKind.EVENT
-    # An older report has no basis, but cites lines for each of these sentences.
-    basis = _BASES.get(sentence.basis if sentence.kind else "", StoryBasis.DERIVED)
+    basis = _BASES.get(sentence.basis, StoryBasis.DERIVED)
     # A later stop is no event of the outage, but those who read its downtimes have noticed that one too.
     part = StoryPart.IMPACT if sentence.kind == kinds.LATER_STOP.name else StoryPart.EVENTS
     return state(part, kind, basis, sentence.text, sentence.evidence)
@@ -96,13 +87,15 @@ def _select_narrative(view: Viewpoint) -> list[schema.NarrativeSentence]:
 
 
 def _split_headline(view: Viewpoint) -> list[str]:
-    """Return the sentences of the headline. That of the whole report may also count other incidents."""
-    own = (view.incident.opening or view.incident.headline) if view.has_own_opening else ""
-    first, *rest = split_sentences(own or view.report.summary.headline) or ["The logs show no incident."]
-    rest = list(filter(view.concerns_reader, rest))
-    downtimes = view.guest.down if view.guest and view.is_lead else ()
-    counts_other_stops = view.has_proof and len(downtimes) > 1
-    return [first, *(rest[:-1] if counts_other_stops else rest)]
+    """Return the title, and the sentences of the headline with which the lead begins."""
+    headline = view.report.summary.headline if view.is_lead else view.incident.headline
+    title, *remarks = split_sentences(headline) or ["The logs show no incident."]
+    return [title, *filter(view.concerns_reader, remarks)]
+
+
+def _as_shown(headline: list[str], *, shows_seconds: bool) -> list[str]:
+    """Return the sentences with the durations that a reader sees, so that `summary.headline` has the same."""
+    return headline if shows_seconds else list(map(round_durations, headline))
 
 
 def _planned_stops(view: Viewpoint) -> list[str]:

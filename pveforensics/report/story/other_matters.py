@@ -112,7 +112,7 @@ def _describe_later(report: ReportContent, clock: ReportClock, incident: schema.
 
 def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schema.StoryStatement]:
     """Yield a line for the team about each repair of another problem that saves data or replaces a diverged replica."""
-    others = (repair for repair in view.report.doc.repairs or () if repair.id not in own_repairs)
+    others = (repair for repair in view.report.doc.repairs if repair.id not in own_repairs)
     foreign = [repair for repair in others if not repair.alternative_to and view.findings.isdisjoint(repair.findings)]
     saving = [repair for repair in foreign if repair.stage == RepairStage.DATA]
     for repair in saving:

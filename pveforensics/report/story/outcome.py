@@ -50,7 +50,7 @@ def name_outcome(outcome: schema.IncidentOutcome) -> str:
 
 def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name. Without a failure, the lead has the report's status."""
-    outcome = view.report.outcome_of(view.incident)
+    outcome = view.incident.outcome
     if view.is_lead and not view.is_failure:
         return _of_whole_report(view, outcome)
     name = name_outcome(outcome)

@@ -49,7 +49,7 @@ def find_proofs(view: Viewpoint) -> list[schema.StoryProof]:
     if not view.has_proof:
         return []
     report, incident = view.report, view.incident
-    end_us = time_us(report.outcome_of(incident).end) if view.status == Status.RECOVERED else None
+    end_us = time_us(incident.outcome.end) if view.status == Status.RECOVERED else None
     of_recovery = [] if end_us is None else _prove_recovery(report, incident, end_us)
     keys = report.keys_of_lines
     return [

@@ -42,7 +42,7 @@ def _is_data_at_risk(view: Viewpoint, actions: Sequence[AdvisedAction]) -> bool:
 
 def _choose_procedures(view: Viewpoint) -> list[str]:
     """Return the IDs of the pressing repairs, with their alternatives."""
-    pressing = [repair for repair in view.report.doc.repairs or () if repair.immediate]
+    pressing = [repair for repair in view.report.doc.repairs if repair.immediate]
     planned = [repair for repair in pressing if repair.alternative_to is None]
     chosen = _add_required(_find_own(view, planned), planned)
     goals = {repair.goal for repair in planned if repair.id in chosen}
@@ -59,11 +59,9 @@ def _find_own(view: Viewpoint, planned: Sequence[schema.Repair]) -> set[str]:
 def _add_required(ids: set[str], planned: Sequence[schema.Repair]) -> set[str]:
     """Return these IDs and those of all repairs that must precede them."""
     chosen = set(ids)
-    for position, repair in reversed(list(enumerate(planned))):
+    for repair in reversed(planned):
         if repair.id in chosen:
-            # An earlier release did not store what a repair requires, so all that precedes it stays.
-            preceding = [earlier.id for earlier in planned[:position]]
-            chosen.update(preceding if repair.requires is None else repair.requires)
+            chosen.update(repair.requires)
     return chosen
 
 

@@ -63,7 +63,7 @@ class Viewpoint:
         self.guest = report.doc.guest_story
         self.is_led_by_guest = self.is_lead and self.guest is not None
         """Whether its headline and its status are those of the guest of `--guest`. Other incidents keep their own."""
-        self.has_own_opening = not self.is_lead or (self.is_failure and not self.is_led_by_guest)
+        has_own_status = not self.is_lead or (self.is_failure and not self.is_led_by_guest)
         self.head = report.findings.get(self.incident.head)
         self.is_requested_stop = self.head is not None and self.head.class_ == "guest_stopped"
         """Whether it is about guests that were stopped on request, which is neither a failure nor an all-clear."""
@@ -71,14 +71,13 @@ class Viewpoint:
         if self.is_lead and not self.is_failure:
             self.findings.update(report.summary.findings)
         self.impact = self._select_impact()
-        status = self.incident.status if self.has_own_opening else report.summary.status
+        status = self.incident.status if has_own_status else report.summary.status
         self.has_status_of_incident = status == self.incident.status
         self.status = self._displayed(status)
         """The displayed status. It tells whether the guests work, because a hazard to their data has its own box."""
 
     def _displayed(self, status: str) -> str:
-        outcome = self.incident.outcome
-        has_recovered = outcome is not None and outcome.status == OutcomeStatus.RECOVERED
+        has_recovered = self.incident.outcome.status == OutcomeStatus.RECOVERED
         is_any_out = any(row.ongoing and row.effect not in ("data_lost", "unknown") for row in self.impact)
         return Status.RECOVERED if self.has_status_of_incident and has_recovered and not is_any_out else status
 

@@ -87,7 +87,7 @@ class GuestHeadline:
             self._unknown_reason(main),
             "" if is_running else self._outcome(main, row),
             self._lost_network(main, row),
-            _count_others(main, outages),
+            "" if incident and incident.has_failed else _count_others(main, outages),  # Its story lists them.
             self._outcome(main, row),
         )
         return fit_headline(forms, [(forms, urgent), (forms[:1], others)]).sentence

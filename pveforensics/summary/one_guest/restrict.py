@@ -36,7 +36,6 @@ from pveforensics.model import (
     Status,
     StoryRow,
 )
-from pveforensics.model.outages import Aspect
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import describe_incidents, write_first_screen
@@ -147,7 +146,7 @@ def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory, table
         reason = describe_planned_downtime([row for row in stops if row.guest == focus.guest]) or reason
     if _is_rated_by_ticket(case):
         level, reason = case.summary.impact_level, case.summary.impact_reason
-    impact = _summarize_impact(focus.guest, rows, _without_failed_services(case, others))
+    impact = " ".join(describe_impact([*rows, *others])) or reason
     return replace(
         case,
         summary=replace(case.summary, impact_level=level, impact_reason=reason, impact=impact),
@@ -175,27 +174,11 @@ def _is_rated_by_ticket(case: Case) -> bool:
     return answers_ticket and not any(row.incident == case.summary.incident for row in case.impact)
 
 
-def _without_failed_services(case: Case, rows: Sequence[ImpactRow]) -> list[ImpactRow]:
-    """Return the rows to summarize. That of a failed service has an effect, although it is no downtime of the guest."""
-    has_failed_service = any(finding.breaks(Aspect.GUEST_SERVICE) for finding in case.counted_findings)
-    return [row for row in rows if row.effect != "unknown" or not has_failed_service]
-
-
 def _list_downtimes(outages: Sequence[GuestOutage], others: Sequence[ImpactRow]) -> tuple[Downtime, ...]:
     """Return the downtimes in order of time, including those that only a finding shows, such as a failed start."""
     down = [Downtime(outage.down_from, outage.down_to, outage.planned) for outage in outages]
     down += (Downtime(row.start, row.end, planned=False) for row in others if row.effect == "down")
     return tuple(sorted(down, key=lambda period: moment.us if (moment := period.start or period.end) else 0))
-
-
-def _summarize_impact(guest: str, downtimes: Sequence[ImpactRow], others: Sequence[ImpactRow]) -> str:
-    """Return the impact in a sentence for each kind of effect. Several downtimes are counted."""
-    label = guest_label(guest)
-    sentences = [f"{label} was down {len(downtimes)} times."] if len(downtimes) > 1 else describe_impact(downtimes)
-    sentences += (sentence for row in others for sentence in describe_impact([row]))
-    if others and not sentences:
-        return f"The effect on {label} is unknown."
-    return " ".join(dict.fromkeys(sentences))
 
 
 def _steps_of_guest(case: Case) -> tuple[AdvisedStep, ...]:

@@ -19,7 +19,7 @@ from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.procedures import RepairExample
-from pveforensics.summary.migration import lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 
 
 def outage_with_disabled_backups(folder, *, is_repaired=True, is_disabled_earlier=False):

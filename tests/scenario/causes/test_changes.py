@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from support.bundles.edited_node import DAY, INTERFACES, START, STORAGES, VMIDS, EditedNode, guest_file, stamp
 from support.bundles.query_outputs import query_output
-from support.checks.case_facts import missing_from
+from support.checks.case_facts import leading_incident, missing_from
 from support.checks.invariants import find_contradictions
 from support.command_line import run
 from support.variations import seeds
@@ -128,7 +128,10 @@ def test_an_earlier_request_gives_the_old_value_and_the_page_shows_the_differenc
         NIC.format("vmbr0"),
         NIC.format("vmbr7"),
     )
-    assert missing_from(case.summary.headline, "ada@pve", "vmbr0", "vmbr7") == []
+    assert (
+        missing_from(f"{case.summary.headline} {leading_incident(case).cause.change}", "ada@pve", "vmbr0", "vmbr7")
+        == []
+    )
     assert [command for command in commands(case) if "qm set" in command] == [RESTORE]
     assert any(re.search("vmbr0.*vmbr7", row.label) for row in case.story)
     assert f"<del><samp>- net0: {NIC.format('vmbr0')}" in report_html(make_document(case))

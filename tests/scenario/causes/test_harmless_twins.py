@@ -155,7 +155,7 @@ def test_only_nodes_that_stop_together_point_to_their_power(delay, is_shared):
         cluster.lose((("alpha",),), FAULT)
         cluster.rejoin("beta", FAULT + 200, dirty=True)
     cluster.rejoin("gamma", FAULT + delay + 210, dirty=True)
-    conclusions = [incident.cause.conclusion for incident in cluster.analyze().summary.incidents]
+    conclusions = [incident.cause.text for incident in cluster.analyze().summary.incidents]
     assert any("such as power" in conclusion for conclusion in conclusions) is is_shared
 
 

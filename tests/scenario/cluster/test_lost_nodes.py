@@ -5,8 +5,9 @@ import re
 import pytest
 from support.checks.case_facts import leading_incident, main_failure, time_of_day
 
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.case.restore import restore_case
+from pveforensics.migration.loading import load_document
 from pveforensics.pipeline import analyze
 from pveforensics.report.impact_table import start_of_finding
 from pveforensics.rulepack import load_pack

@@ -8,8 +8,8 @@ from support.bundles.storage_logs import END, FILES, periods, stamp
 from support.checks.brief_text import brief_text
 
 import pveforensics
-from pveforensics.case.document import parse_document
 from pveforensics.errors import UsageError
+from pveforensics.migration.loading import parse_document
 from pveforensics.report.rerun_commands import analyze_command
 
 TICKET = {"outage": "201", "at": stamp(650), "ended": stamp(1200)}

@@ -11,10 +11,11 @@ from support.shared_cases import recording_case
 from support.simulations.fenced_cluster import fenced_cluster_case
 
 from pveforensics.authoring.run_examples import case_of_example
-from pveforensics.case.document import make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.common.span_index import span_of_times
 from pveforensics.incidents.linking import order_incidents
+from pveforensics.migration.loading import load_document
 from pveforensics.model import FailureHarm, RuleTraits
 from pveforensics.outages.ages import FailureAges
 from pveforensics.outages.known_problems import find_known_problems
@@ -141,8 +142,8 @@ def test_a_stored_report_keeps_what_can_be_accepted():
     document = make_document(analyze((40, CRASH[0][1]), (40, CRASH[1][1])))
     (familiar,) = document.incidents
     new = replace(familiar, is_familiar=False)
-    released = replace(new, long_standing=True)
-    restored = restore_case(replace(document, incidents=[familiar, released, new]))
+    released = replace(new, long_standing=True, age="")
+    restored = restore_case(load_document(document_json(replace(document, incidents=[familiar, released, new]))))
     assert [incident.is_familiar for incident in restored.incidents] == [True, True, False]
 
 

@@ -17,7 +17,7 @@ from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.terminal import terminal_answer, terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
-from pveforensics.summary.migration import lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 
 PACK = load_pack(examples=False)
 SYSLOG = "alpha/var/log/syslog"

@@ -136,7 +136,7 @@ def test_a_repair_that_causes_a_fence_is_told_after_the_first_failure():
     assert main_failure(case).class_ == "fencing"
     assert [row.subject for row in leading_rows(case) if not row.during_repair] == ["web:prox02"]
     failed = [step for step in leading_incident(case).response if step.result == "no_effect"]
-    assert [(time_of_day(step.at), bool(step.attempt)) for step in failed] == [("23:47:27", True)]
+    assert [time_of_day(step.at) for step in failed] == ["23:47:27"]
     assert "23:39:55" in case.summary.narrative[0].text
 
 

@@ -203,4 +203,4 @@ def test_no_page_calls_a_stop_planned_that_somebody_reported(tmp_path, at):
     (stop,) = (row for row in report.story.impact if row.planned)
     assert stop.effect == "Down (requested)"
     assert stop.effect in brief_of(case)
-    assert "planned" not in leading_incident(case).impact
+    assert "planned" not in case.summary.impact

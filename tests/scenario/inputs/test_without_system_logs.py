@@ -24,8 +24,8 @@ from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
 from pveforensics.sources.saved_text.own_outputs import is_own_output
-from pveforensics.summary.migration import lead_with_time
 from pveforensics.summary.missing_logs import CANNOT_JUDGE
+from pveforensics.summary.stored_incidents import lead_with_time
 
 PACK = load_pack(examples=False)
 FENCE = compose.SCENARIOS["isolated-node-fenced"]().files

@@ -68,7 +68,7 @@ def test_a_hang_lasts_until_the_restart_that_ended_it():
     assert [(row.guest, row.duration_s, row.bound) for row in report.impact] == [("vm:100", 661, "at_least")]
     assert "11 min 1 s" in incident.headline
     assert credited(incident) == [(960, "ended")]
-    assert "ada@pve" in incident.resolution
+    assert [step.actor for step in incident.response if step.result == "ended"] == ["ada@pve"]
     assert [row.duration_s for row in report.downtimes] == [601, 60]
 
 

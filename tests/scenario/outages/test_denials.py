@@ -25,7 +25,7 @@ def denies_downtime(log, nodes=("alpha",)):
     entries = (NODE.format(number, name) for number, name in enumerate(nodes, 1))
     cluster = f"nodelist {{\n{''.join(entries)}}}\ntotem {{\n  cluster_name: lab\n  version: 2\n}}\n"
     report = case(log.files() | {"alpha/etc/pve/corosync.conf": cluster})
-    return NO_DOWNTIME in leading_incident(report).impact
+    return NO_DOWNTIME in leading_incident(report).impact_reason
 
 
 @pytest.mark.parametrize(("stopped", "is_denied"), [(100, True), (1000, False)])

@@ -9,8 +9,8 @@ from support.recordings.index import recording_path
 from support.recordings.rewrite_trials import analyze_bundle
 from support.shared_cases import recording_case, ticket_case
 
-from pveforensics.case.document import make_document
-from pveforensics.report.content import ReportContent
+from pveforensics.case.document import case_document
+from pveforensics.migration.loading import parse_document
 from pveforensics.timebase import Instant
 
 QUORATE = "[QUORUM] This node is within the primary component and will provide service."
@@ -126,7 +126,7 @@ def test_a_restart_of_corosync_is_not_charged_with_the_reboot_of_a_guest_before_
         (1004, f"corosync[61]:   {QUORATE}"),
     )
     assert leading_incident(case).kind == "corosync-stopped"
-    assert "VM 100" not in f"{case.summary.headline} {leading_incident(case).impact}"
+    assert "VM 100" not in f"{case.summary.headline} {case.summary.impact}"
 
 
 def test_a_restart_soon_after_the_boot_does_not_extend_the_downtime_of_a_crash():
@@ -166,8 +166,9 @@ def test_a_restart_of_the_network_is_over_only_when_all_guests_were_restarted(re
 
 @pytest.mark.parametrize("name", ["nas-dies", "vm-killed", "emergency-mode-during"])
 def test_the_report_of_an_earlier_release_gets_the_same_outcome_from_its_rows(name):
-    report = ReportContent(make_document(recording_case(name)))
-    assert report.outcome_of(msgspec.structs.replace(report.lead, outcome=None)) == report.lead.outcome
+    stored = case_document(recording_case(name))
+    outcomes = [incident.pop("outcome") for incident in stored["summary"]["incidents"]]
+    assert [msgspec.to_builtins(each.outcome) for each in parse_document(stored).summary.incidents] == outcomes
 
 
 def test_an_outage_that_only_a_ticket_states_ends_when_the_ticket_says():

@@ -22,7 +22,8 @@ def test_the_shipped_bundle_is_the_composed_one():
 def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     report = json.loads(demo_json())
     assert report["summary"]["status"] == "recovered"
-    assert missing_from(report["summary"]["headline"], "gamma", "eno1", "VM 105 (shop)", "replica") == []
+    assert missing_from(report["summary"]["headline"], "gamma", "eno1", "VM 105 (shop)") == []
+    assert [row["guest"] for row in report["impact"] if row["data_age_s"]] == ["vm:105"]
     assert [row["label"] for row in report["story"] if row["label"]] == [
         "NIC eno1 on gamma lost its link",
         "gamma lost quorum",

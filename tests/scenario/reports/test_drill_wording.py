@@ -65,7 +65,6 @@ ADVICE = (
 OUTSIDE_OF_THE_STORY = (
     Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
     Wording("Shut down the guests of pve1 yourself", "iso-ejected-after-startall"),
-    Wording("Service was restored", "power-cut", ("restored-guest-replica-renamed",)),
 )
 
 
@@ -90,4 +89,4 @@ def stored_sentences(name):
     sentences = [sentence.text for sentence in (*case.summary.narrative, *incident.response)]
     sentences += (fact.detail for fact in case.summary.facts)
     sentences += (repair.goal for repair in case.repairs)
-    return " ".join((*sentences, incident.resolution))
+    return " ".join(sentences)

@@ -6,9 +6,10 @@ import json
 import pytest
 from msgspec.structs import replace
 
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.common.masking import MASK
 from pveforensics.common.structure_masking import secrets_in
+from pveforensics.migration.loading import load_document
 from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack

@@ -107,8 +107,9 @@ def test_the_story_has_the_fact(name, fact):
     assert any(fact in sentence.text for sentence in story(name))
 
 
-def test_the_headline_counts_guests_with_different_outcomes():
-    assert "3 guests" in recording_case("thin-pool-full").summary.headline
+def test_the_headline_names_guests_with_different_outcomes():
+    headline = recording_case("thin-pool-full").summary.headline
+    assert all(guest in headline for guest in ("CT 200", "CT 201", "VM 101"))
 
 
 def test_a_counter_of_the_oom_report_is_no_lead():

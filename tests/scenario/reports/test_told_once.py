@@ -53,10 +53,6 @@ def test_an_unknown_cause_names_all_nodes_of_the_failure():
     assert "douro and tejo" in leading_incident(recording_case("nas-dies")).cause.text
 
 
-def test_the_boot_of_a_node_ends_its_outage_and_not_the_last_guest_that_it_started():
-    assert "the boot of pve1" in leading_incident(recording_case("power-cut")).resolution
-
-
 def test_a_reading_of_load_is_a_finding_but_no_incident_beside_an_outage():
     case = recording_case("qdevice-dead-in-maintenance")
     assert "pressure-high" in {finding.rule for finding in case.findings}

@@ -6,7 +6,14 @@ import random
 import pytest
 from support.bundles.pve import case as case_of_files
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import fields_of, leading_incident, leading_rows, main_failure, missing_from
+from support.checks.case_facts import (
+    fields_of,
+    has_undetermined_fix,
+    leading_incident,
+    leading_rows,
+    main_failure,
+    missing_from,
+)
 from support.command_line import run
 from support.recordings.repaired_recordings import recorded_case
 from support.simulations.cluster_simulation import Simulation, write_tree
@@ -15,7 +22,6 @@ from support.simulations.random_histories import log_task
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.summary.response import UNKNOWN_FIX
 from pveforensics.timebase import parse_moment
 
 
@@ -92,7 +98,7 @@ def test_a_restart_by_systemd_is_no_action_of_a_person():
     log.say(703, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
     (incident,) = log.analyze().summary.incidents
     assert [(step.actor, step.result) for step in incident.response] == [("systemd", "ended")]
-    assert UNKNOWN_FIX not in incident.resolution
+    assert not has_undetermined_fix(incident)
     assert incident.milestones.first_action is None
 
 
@@ -196,7 +202,6 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
     files = {path: data.decode() for path, data in simulation.tree().items()}
     case = case_of_files(files)
     incident = leading_incident(case)
-    assert incident.resolution.startswith("The guest outage ended when HA started VM 105") is not has_guest_without_ha
     ends = {row.subject: row.end for row in leading_rows(case)}
     last_guest = "vm:106" if has_guest_without_ha else "vm:105"
     assert incident.milestones.restored == ends[last_guest]
@@ -208,8 +213,8 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
 
 
 def test_a_repair_without_a_trace_is_not_invented():
-    assert "10.170.0.1" not in leading_incident(recorded_case("shutdown-holds-lock")).resolution
-    assert UNKNOWN_FIX in leading_incident(recorded_case("config-db-duplicate")).resolution
+    assert "10.170.0.1" not in leading_incident(recorded_case("shutdown-holds-lock")).fix
+    assert not leading_incident(recorded_case("config-db-duplicate")).fix
 
 
 def test_every_output_has_the_response_also_from_json_and_redacted(tmp_path):
@@ -259,7 +264,7 @@ def test_systemd_is_not_credited_if_its_earlier_restarts_had_failed():
     log.say(764, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
     incident = leading_incident(log.analyze())
     assert incident.response[-1].result == "ended"
-    assert UNKNOWN_FIX in incident.resolution
+    assert has_undetermined_fix(incident)
 
 
 def test_a_command_that_started_no_task_has_failed():

@@ -5,9 +5,7 @@ import re
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog
-from support.checks.case_facts import leading_incident
-
-from pveforensics.summary.response import UNKNOWN_FIX
+from support.checks.case_facts import has_undetermined_fix, leading_incident
 
 
 def inferred(incident):
@@ -33,12 +31,12 @@ def test_a_single_start_after_a_failed_one_does_not_name_an_open_login():
     log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
     log.login(800, 1000)
     log.task(960, "qmstart", 100)
-    resolution = leading_incident(log.analyze()).resolution
-    assert UNKNOWN_FIX in resolution
-    assert "root" not in resolution
+    incident = leading_incident(log.analyze())
+    assert has_undetermined_fix(incident)
+    assert not incident.fix
 
     log.update(900, 100, "-vcpus 2")
-    assert UNKNOWN_FIX not in leading_incident(log.analyze()).resolution
+    assert not has_undetermined_fix(leading_incident(log.analyze()))
 
 
 def test_the_first_start_of_a_crashed_service_needs_no_other_explanation():
@@ -49,7 +47,7 @@ def test_the_first_start_of_a_crashed_service_needs_no_other_explanation():
     log.say(900, "systemd[1]: Started pvestatd.service - PVE Status Daemon.")
     incident = leading_incident(log.analyze())
     assert [step.result for step in incident.response] == ["unknown", "ended"]
-    assert UNKNOWN_FIX not in incident.resolution
+    assert not has_undetermined_fix(incident)
 
 
 @pytest.mark.parametrize("is_migrated", [False, True])
@@ -75,7 +73,8 @@ def test_an_edit_after_the_boot_that_ended_the_errors_of_a_storage_is_no_repair(
     heading = "### [alpha] pvesm status ###\n# began 2026-03-14T02:50:00+0000, limit 10 s"
     status = f"{heading}\n{table}\n# ended 2026-03-14T02:50:01+0000, ok, exit 0\n"
     incidents = case(log.files() | {"alpha/commands/pvesm-status.txt": status}).summary.incidents
-    assert any(UNKNOWN_FIX in incident.resolution for incident in incidents)
+    assert incidents
+    assert not any(incident.fix for incident in incidents)
     assert not [step for incident in incidents for step in incident.response if "storage.cfg" in step.text]
 
 

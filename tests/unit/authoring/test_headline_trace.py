@@ -28,7 +28,7 @@ def test_the_parts_add_up_to_the_headline_of_the_report_and_each_has_a_function(
     lines = trace_headline(case)
     assert lines[0].strip() == "".join(parts_of(lines)) == case.summary.headline
     authors = [line for line in lines if "written by" in line]
-    assert len(authors) == len(case.summary.headline_parts)
+    assert len(authors) == len(parts_of(lines)) > 1
     assert all(" in summary/" in line for line in authors)
     assert sys.getprofile() is profiler
 

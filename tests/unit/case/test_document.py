@@ -14,6 +14,7 @@ from support.variations import rounds
 
 from pveforensics.case import document, schema
 from pveforensics.errors import UsageError
+from pveforensics.migration.loading import load_document, parse_document
 from pveforensics.model import Event, Options
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
@@ -113,8 +114,8 @@ def test_the_golden_document_of_a_fenced_node():
 
 @pytest.mark.parametrize("name", cases.ALL)
 def test_a_document_read_back_draws_the_same_bytes(name):
-    whole = document.case_document(cases.ALL[name]())
-    again = document.load_document(document.document_json(whole))
+    whole = cases.document(cases.ALL[name]())
+    again = load_document(document.document_json(whole))
     assert document.document_json(again) == document.document_json(whole)
     assert report_html(again) == report_html(whole)
     assert markdown_summary(again) == markdown_summary(whole)
@@ -142,8 +143,7 @@ def test_a_document_with_types_is_the_plain_one(name):
     case = cases.ALL[name]() if name in cases.ALL else cases.hostile(cases.PAYLOADS[name])
     typed, plain = document.make_document(case), document.case_document(case)
     assert document.document_json(typed) == document.document_json(plain)
-    assert document.parse_document(typed) == document.parse_document(plain)
-    assert report_html(typed) == report_html(plain)
+    assert msgspec.convert(plain, schema.Document) == typed
 
 
 def alike(one, other):
@@ -161,8 +161,8 @@ def alike(one, other):
 
 @pytest.mark.parametrize("name", [name for name in cases.ALL if name != "hostile"])
 def test_direct_rendering_matches_rendering_after_a_round_trip(name):
-    typed = document.make_document(cases.ALL[name]())
-    assert document.parse_document(typed) is typed
+    typed = cases.document(cases.ALL[name]())
+    assert parse_document(typed) is typed
     assert alike(typed, msgspec.json.decode(msgspec.json.encode(typed), type=schema.Document))
 
 
@@ -229,7 +229,7 @@ def test_many_events_are_bounded_and_cited_ones_stay():
 )
 def test_a_foreign_or_broken_document_is_a_usage_error_of_one_line(data):
     with pytest.raises(UsageError) as raised:
-        document.load_document(data, "case.json")
+        load_document(data, "case.json")
     assert str(raised.value).startswith("case.json ")
     assert "\n" not in str(raised.value)
 
@@ -239,23 +239,23 @@ def test_a_text_in_place_of_a_time_is_refused_with_its_place(text):
     whole = document.case_document(cases.fenced())
     whole["nodes"][0]["boots"][0]["next_start"] = text
     with pytest.raises(UsageError) as raised:
-        document.load_document(document.document_json(whole), "case.json")
+        load_document(document.document_json(whole), "case.json")
     assert str(raised.value) == "case.json is damaged: Expected a time - at `$.nodes[0].boots[0].next_start`"
 
 
 def test_a_packed_document_is_read_and_a_damaged_one_is_a_usage_error():
     data = document.document_json(document.case_document(cases.fenced()))
     packed = gzip.compress(data)
-    assert document.load_document(packed) == document.load_document(data)
+    assert load_document(packed) == load_document(data)
     for broken in (packed[:-100], packed[:40] + b"????" + packed[44:], packed[:5]):
         with pytest.raises(UsageError, match=r"^case\.json\.gz is damaged"):
-            document.load_document(broken, "case.json.gz")
+            load_document(broken, "case.json.gz")
 
 
 def test_a_document_of_a_newer_version_still_draws():
     whole = document.case_document(cases.fenced()) | {"new_part": [1, 2]}
     whole["findings"][0]["new_key"] = {"a": 1}
-    assert "alpha was reset" in report_html(document.load_document(document.document_json(whole)))
+    assert "alpha was reset" in report_html(load_document(document.document_json(whole)))
 
 
 _TEXTS = st.one_of(
@@ -293,7 +293,7 @@ def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, valu
     else:
         whole[part] = value
     try:
-        loaded = document.load_document(json.dumps(whole).encode("utf-8", "surrogatepass"))
+        loaded = load_document(json.dumps(whole).encode("utf-8", "surrogatepass"))
     except UsageError:
         return
     report = tell_report(loaded)
@@ -303,7 +303,7 @@ def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, valu
 
 
 def test_a_summary_with_a_long_list_is_written_in_small_pieces_that_form_the_same_json():
-    report = document.load_document(GOLDEN.read_bytes())
+    report = load_document(GOLDEN.read_bytes())
     summary = msgspec.structs.replace(report.summary, findings=[f"f-{number:012x}" for number in range(10_000)])
     report = msgspec.structs.replace(report, summary=summary)
 

@@ -10,8 +10,9 @@ from support.shared_cases import recording_case
 
 import pveforensics
 from pveforensics.case import schema
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.case.json_schema import make_json_schema
+from pveforensics.migration.loading import load_document
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.report.story.compose import ToldReport, add_stories

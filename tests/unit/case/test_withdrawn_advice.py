@@ -6,7 +6,7 @@ import msgspec
 import pytest
 
 from pveforensics.case import schema
-from pveforensics.case.document import parse_document
+from pveforensics.migration.loading import parse_document
 from pveforensics.report.html import report_html
 
 NOTE = "Analyze the bundle again before you"
@@ -161,7 +161,7 @@ def test_a_harmful_repair_of_0_10_keeps_only_the_step_that_disables_a_job(proced
     ]
     repair = {"id": "r-1", "procedure": procedure, "goal": "Fix it.", "steps": steps, "requires": []}
     report = stored("job-failed", {"text": "Do it"}, "0.10.0") | {"repairs": [repair]}
-    (withdrawn,) = parse_document(report).repairs or ()
+    (withdrawn,) = parse_document(report).repairs
     assert [step.command for step in withdrawn.steps] == ["pvesr disable 100-0", None]
     assert NOTE in withdrawn.steps[-1].text
 

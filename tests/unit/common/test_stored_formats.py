@@ -4,11 +4,11 @@ import re
 
 import pytest
 
-from pveforensics.case.document import load_document
 from pveforensics.collector.script import collect_script
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.errors import NewerFormatError, RulePackError, UsageError
 from pveforensics.findings.acceptance.accept_file import load_entries
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.redaction.name_map import read_map

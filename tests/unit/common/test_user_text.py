@@ -5,10 +5,10 @@ import json
 
 import pytest
 
-from pveforensics.case.document import load_document
 from pveforensics.case.recognize import is_json_report
 from pveforensics.common.user_text import decode_text, parse_json
 from pveforensics.errors import RulePackError, UsageError
+from pveforensics.migration.loading import load_document
 from pveforensics.redaction.name_map import read_map
 from pveforensics.rulepack.yamlfile import load_yaml
 

@@ -8,9 +8,9 @@ from support.bundles.busy_nodes import BusyNodes, second_of
 from support.checks.invariants import logs_are_shown
 
 import pveforensics
-from pveforensics.case.document import load_document
 from pveforensics.excerpts.relevance import STORM
 from pveforensics.excerpts.steps import LEADING
+from pveforensics.migration.loading import load_document
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
 from pveforensics.sources.logs.scan import line_keeper

@@ -8,7 +8,7 @@ from facts import at
 from msgspec.structs import replace
 
 from pveforensics import pipeline
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.cli.accepting import check_accept_output, report_reached_level
 from pveforensics.errors import PveForensicsWarning, UsageError
 from pveforensics.findings.acceptance.accept_file import AcceptEntry, load_entries
@@ -16,6 +16,7 @@ from pveforensics.findings.acceptance.accepted import accept_findings
 from pveforensics.findings.acceptance.first_accept_file import DESIGN_CHOICES, FirstAcceptFile
 from pveforensics.incidents.assess import findings_of_outages
 from pveforensics.incidents.impact.guest_outages import restore_outages
+from pveforensics.migration.loading import load_document
 from pveforensics.model import (
     Acceptance,
     AtEnd,

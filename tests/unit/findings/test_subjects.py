@@ -7,8 +7,8 @@ from facts import event, facts, span
 from support.bundles.pve import case_on_disk, excerpt
 
 from pveforensics.case import schema
-from pveforensics.case.document import parse_document
 from pveforensics.findings.detect import apply_rules
+from pveforensics.migration.loading import parse_document
 from pveforensics.rulepack import load_pack
 
 

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from support.bundles.fleet_bundles import Fault, Visit, write_bundle
 from support.fleet_faults import FailingEngine
 
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.cli.progress import describe_progress
 from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet import examine
@@ -24,6 +24,7 @@ from pveforensics.fleet.sources import SearchRoot, find_sources, parse_list
 from pveforensics.fleet.storage import LocalStorage
 from pveforensics.fleet.store import OutputStore, open_store
 from pveforensics.fleet.tasks import RunOptions
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
@@ -372,5 +373,5 @@ def test_a_case_that_lacked_memory_for_a_file_is_complete_after_a_retry(desk, mo
 
 
 def test_reading_a_stored_report_reserves_no_memory_for_the_size_limit(desk, monkeypatch):
-    monkeypatch.setattr("pveforensics.case.document.MOST_BYTES", 1 << 62)
+    monkeypatch.setattr("pveforensics.migration.loading.MOST_BYTES", 1 << 62)
     assert OutputStore(str(desk.output)).read_document(desk.cases()["birch/june.tgz"]["document"]).complete

@@ -5,9 +5,10 @@ from msgspec.structs import replace
 from small_cases import account, downtime, finding, line, rebooted, reset
 
 from pveforensics.case.document import make_document
+from pveforensics.migration.summaries import complete_summary
 from pveforensics.model import Criticality, FailureHarm, GuestEffect, Headline, RuleTraits
 from pveforensics.rulepack.vocabulary import SERVICES
-from pveforensics.summary.migration import complete_document, lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 
 
 def rating(case):
@@ -102,5 +103,5 @@ def test_the_harm_that_a_custom_rule_declares_survives_in_its_stored_report():
 def test_a_report_without_impact_levels_is_rated_by_the_shipped_rules():
     stored = make_document(account(finding(end=None, class_="storage_failure", rule="filesystem-damaged")))
     older = replace(stored, summary=replace(stored.summary, impact_level="", impact_reason=""))
-    assert rating(complete_document(older)) == rating(stored)
+    assert rating(complete_summary(older)) == rating(stored)
     assert stored.summary.impact_level == "critical"

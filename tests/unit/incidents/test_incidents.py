@@ -241,7 +241,6 @@ def test_no_effect_before_its_cause_and_no_circle(findings):
             assert cause.start.us - fails.us <= cause.start.error_us + effect.start.error_us
             assert places[link.cause] < places[link.effect]
         assert incident.findings[0] == incident.root
-        assert incident.trigger == "" or incident.trigger in places
     told = [name for incident in incidents for name in incident.findings]
     assert len(told) == len(set(told))
     assert {each.id for each in findings if each.criticality is not Criticality.INFO} <= set(told)
@@ -354,36 +353,20 @@ def test_between_clocks_that_are_far_apart_nothing_is_claimed():
 # --- root and trigger ------------------------------------------------------------------------
 
 
-def test_the_later_of_two_lost_votes_was_the_trigger():
+def test_the_first_of_two_lost_votes_is_the_root():
     first = finding("planned_shutdown", 50, 400, nodes=("beta",))
     second = finding("planned_shutdown", 105, 400, nodes=("gamma",))
     (incident,) = order_incidents([first, second, LOST], NOTHING_HAPPENED)
-    assert (incident.root, incident.trigger) == (first.id, second.id)
+    assert incident.root == first.id
     assert incident.findings[0] == first.id
 
 
-def test_without_another_finding_the_trigger_is_the_first_line():
-    cut = finding(
-        "network_failure",
-        100,
-        220,
-        evidence=(line("alpha", 20, "boot"), line("beta", 101, "second"), line("alpha", 100, "link  down")),
-    )
-    (incident,) = order_incidents([cut, LOST], NOTHING_HAPPENED)
-    assert incident.trigger == "alpha: link down"
-
-
-def test_the_boot_that_followed_is_not_the_trigger():
-    boot = finding("unclean_boot", 100, 160, evidence=(line("alpha", 102, "Linux version 6.8"),))
-    assert order_incidents([boot], NOTHING_HAPPENED)[0].trigger == ""
-
-
-def test_a_setting_is_the_root_where_it_is_weighed_and_the_loss_is_its_trigger():
+def test_a_setting_is_the_root_where_it_is_weighed():
     setting = finding("misconfiguration", None, nodes=("alpha",), rule="two-nodes-without-qdevice")
     stop = finding("planned_shutdown", 100, 400, nodes=("beta",))
     lost = finding("quorum_loss", 108, 220, causes=(Cause("planned", 0.55), Cause("configuration", 0.45)))
     (incident,) = order_incidents([setting, stop, lost], NOTHING_HAPPENED)
-    assert (incident.root, incident.trigger) == (setting.id, stop.id)
+    assert incident.root == setting.id
     assert "the time at which it was set is unknown" in next(
         link.why for link in incident.links if link.cause == setting.id
     )

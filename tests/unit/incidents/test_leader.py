@@ -7,10 +7,11 @@ from support.checks.case_facts import missing_from
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
+from pveforensics.migration.summaries import complete_summary
 from pveforensics.model import Course, Criticality, Ending, GuestEffect, Headline, Options, RuleTraits
 from pveforensics.report.labels import OTHER_PROBLEMS
 from pveforensics.report.terminal import terminal_answer
-from pveforensics.summary.migration import complete_document, lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 
 NOW = 21 * DAY_S
 HOUR_S = 3600
@@ -114,15 +115,14 @@ def test_a_report_without_ranks_gains_them_and_keeps_its_leader():
     document = make_document(weeks(OLD_JOB, LAST_NIGHT))
     bare = [replace(incident, rank=0, headline="", category="warning") for incident in document.summary.incidents]
     older = replace(document, summary=replace(document.summary, incidents=bare, incident=bare[0].incident))
-    job, outage = complete_document(older).summary.incidents
+    job, outage = complete_summary(older).summary.incidents
     assert (job.rank, outage.rank, outage.category) == (1, 2, "outage")
     assert outage.headline == document.summary.incidents[1].headline
 
 
-def test_outages_that_a_limit_left_out_are_counted():
+def test_the_count_of_outages_is_a_lower_bound_if_a_limit_left_some_out():
     resets = [replace(outage, omitted_repeats=100) for outage in (LAST_WEEK, LAST_NIGHT)]
     summary = weeks(*resets).summary
-    assert "102" in summary.headline
     assert summary.overview.rows[0].title.endswith("at least 2 times")
 
 

@@ -202,7 +202,7 @@ def test_each_hung_guest_has_its_own_times():
 
 
 def test_a_year_that_only_the_file_time_suggests_is_declared_as_assumed():
-    nodes = [node(name, year_basis="file time only (weak)") for name in ("alpha", "beta", "gamma")]
+    nodes = [node(name, year_sources=("file_time",)) for name in ("alpha", "beta", "gamma")]
     assert account(nodes=nodes).summary.clock.year_assumed
 
 

@@ -2,7 +2,7 @@ import pytest
 from support.bundles.repair_logs import RepairLog
 from support.checks.case_facts import leading_incident
 
-from pveforensics.model.action_wording import describe_actions, describe_setting, name_attempt
+from pveforensics.model.action_wording import describe_actions, describe_setting
 from pveforensics.model.changes import Change, ValueSource
 from pveforensics.model.edit_phrases import phrase_forms, phrase_of
 
@@ -49,7 +49,6 @@ def test_a_step_names_only_what_differs_from_the_previous_update():
     log.update(300, 100, "-balloon 512")
     _, tagged, other = log.analyze(rules=False).history.actions
     assert describe_actions([tagged]) == "ada@pve moved the NIC of VM 100 to VLAN 30"
-    assert name_attempt([tagged]) == "moving the NIC of VM 100 to VLAN 30"
     assert describe_actions([other]) == "ada@pve set the balloon option of VM 100 to 512"
 
 

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import datetime
 
+from pveforensics.case import schema
+from pveforensics.case.document import case_document
+from pveforensics.migration.loading import parse_document
 from pveforensics.model import (
     Belief,
     Benign,
@@ -35,14 +38,22 @@ from pveforensics.model import (
     RuledOut,
     SourceInfo,
 )
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import ToldReport, add_stories
 from pveforensics.timebase import Instant
 from pveforensics.version import __version__
 
 
+def document(case: Case) -> schema.Document:
+    """Return the report of a handwritten case. It has only findings, so the migration derives the rest."""
+    stored = case_document(case)
+    for node in stored["nodes"]:
+        del node["periods"]
+    return parse_document(stored)
+
+
 def first_sentence(document) -> str:
     """As every output begins."""
-    return ToldReport(document).summary.headline
+    return add_stories(ToldReport(document).doc).summary.headline
 
 
 T0 = datetime.datetime(2026, 3, 14, 2, 0, tzinfo=datetime.UTC)

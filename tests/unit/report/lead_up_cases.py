@@ -4,7 +4,6 @@ import cases
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.timebase import rfc3339
 
@@ -37,5 +36,5 @@ def busy_lead_up():
 
 def report_with(lead_up, case=cases.fenced):
     """Return a report in which every incident has this lead-up."""
-    document = ToldReport(make_document(case())).doc
+    document = ToldReport(cases.document(case())).doc
     return replace(document, metrics=[replace(lead_up, incident=incident.id) for incident in document.incidents])

@@ -3,7 +3,6 @@
 import cases
 from msgspec.structs import replace
 
-from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import ToldReport
 
 OUTCOMES = (
@@ -15,7 +14,7 @@ OUTCOMES = (
 
 
 def report_with_guests(count):
-    document = ToldReport(make_document(cases.fenced())).doc
+    document = ToldReport(cases.document(cases.fenced())).doc
     plain = replace(next(row for row in document.impact if row.end), data_age_s=None)
     rows = [
         replace(

@@ -208,7 +208,7 @@ def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_st
 
 
 def test_notes_and_the_cause_are_marked_and_those_of_other_incidents_are_left_out():
-    document = make_document(cases.fenced())
+    document = cases.document(cases.fenced())
     document = ToldReport(document).doc
     notes = [
         schema.Annotation(text="Replaced the <cable>"),
@@ -241,7 +241,7 @@ def test_a_long_command_keeps_its_result_and_a_task_loses_its_numbers():
 
 @pytest.mark.parametrize(("path", "is_warned"), [("a/commands/lsblk.txt", False), ("a/commands/journal.txt", True)])
 def test_only_an_incomplete_log_casts_doubt_on_the_events(path, is_warned):
-    document = replace(make_document(cases.fenced()), complete=False, not_read=[NotRead(path, TIME_LIMIT)])
+    document = replace(cases.document(cases.fenced()), complete=False, not_read=[NotRead(path, TIME_LIMIT)])
     assert ("events may be missing" in brief_html(document)) is is_warned
 
 
@@ -252,13 +252,3 @@ def test_the_limit_on_findings_is_no_unread_log(monkeypatch):
     assert not may_lack_logs(document)
     too_large = NotRead(document.bundles[0].name, "limit: the bundle has more than 9 files, so the rest was not read")
     assert may_lack_logs(replace(document, not_read=[*document.not_read, too_large]))
-
-
-def test_a_report_of_an_earlier_release_has_the_short_form_of_its_cause():
-    document = make_document(several_outages())
-    stored = [
-        replace(incident, cause=replace(incident.cause, brief="The cable was cut.", conclusion=None))
-        for incident in document.summary.incidents
-    ]
-    earlier = replace(document, summary=replace(document.summary, incidents=stored), stories=None)
-    assert "The cable was cut." in brief_html(earlier)

@@ -3,6 +3,7 @@
 import pytest
 
 from pveforensics.case import schema
+from pveforensics.migration.loading import parse_document
 from pveforensics.report.labels import describe_year
 
 
@@ -16,4 +17,5 @@ def test_files_with_different_sources_of_the_year_are_both_named():
     [("stated", "include the year"), ("file time", "assumed"), ("upid in line 3", "inferred"), ("unknown", "unknown")],
 )
 def test_an_older_report_has_only_the_basis(basis, words):
-    assert words in describe_year(schema.Node(name="alpha", year_basis=basis))
+    stored = {"schema": schema.SCHEMA, "nodes": [{"name": "alpha", "year_basis": basis}]}
+    assert words in describe_year(parse_document(stored).nodes[0])

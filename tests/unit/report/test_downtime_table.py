@@ -2,6 +2,7 @@
 
 import csv
 import io
+import json
 
 import pytest
 from msgspec.structs import replace
@@ -12,6 +13,7 @@ from pveforensics.api import LoadedCase
 from pveforensics.case.document import make_document
 from pveforensics.cli import app
 from pveforensics.incidents.assess import assess_case
+from pveforensics.migration.loading import parse_document
 from pveforensics.model import GuestEffect
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
@@ -52,7 +54,7 @@ def test_a_report_about_one_guest_has_only_its_rows():
 
 def test_a_report_without_the_table_gives_the_same_one():
     case = loaded(fenced_twice())
-    older = LoadedCase(document=replace(case.document, downtimes=None))
+    older = LoadedCase(document=parse_document(json.loads(case.to_json()) | {"downtimes": None}))
     assert older.to_downtime_csv() == case.to_downtime_csv()
 
 

@@ -9,7 +9,9 @@ import pytest
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import document_json, load_document, make_document
+from pveforensics.case.document import document_json
+from pveforensics.migration.loading import load_document
+from pveforensics.migration.periods import add_periods
 from pveforensics.model import FindingRole, Link, Phrase
 from pveforensics.report import details
 from pveforensics.report.drawing.lanes import find_lanes
@@ -28,7 +30,7 @@ def at(seconds):
 
 
 def completed(case):
-    return ToldReport(make_document(case)).doc
+    return ToldReport(cases.document(case)).doc
 
 
 @pytest.fixture(scope="module")
@@ -79,7 +81,7 @@ def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
 
 @pytest.mark.parametrize("name", sorted(set(EVERY) - {"hostile"}))
 def test_the_prose_has_nothing_internal_and_no_time_in_another_zone(name):
-    prose = page_text(make_document(EVERY[name]()), hidden="style|script|textarea|pre|code|samp")
+    prose = page_text(cases.document(EVERY[name]()), hidden="style|script|textarea|pre|code|samp")
     assert re.findall(r"\b(?:f|e|ev|i)-[0-9a-f]{12}\b|\b(?:vm|ct)[: ]\d+|`|\d\d:\d\d:\d\d UTC|no_failure", prose) == []
 
 
@@ -203,8 +205,7 @@ def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
 
 def lane_of(document, node, *intervals):
     """Return the bars of a node in a report of an earlier release, whose periods are derived from its intervals."""
-    nodes = [replace(stored, periods=[]) for stored in document.nodes]
-    return bars_of(replace(document, nodes=nodes, intervals=list(intervals)), node)
+    return bars_of(add_periods(replace(document, intervals=list(intervals))), node)
 
 
 def bars_of(document, node):

@@ -19,7 +19,7 @@ from pveforensics.report.next_incidents import NextIncidents, describe_duration
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer, terminal_summary
-from pveforensics.summary.migration import lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 from pveforensics.timebase import SECOND
 
 

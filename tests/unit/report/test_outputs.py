@@ -14,7 +14,6 @@ from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.terminal import terminal_summary
-from pveforensics.summary.rounding import round_durations
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
 
@@ -22,7 +21,7 @@ EVERY = {**cases.ALL, **golden_cases.GOLDEN}
 def with_pressing(*remedies):
     """Return the report of a fenced node in which these steps are left to do."""
     steps = [schema.AdvisedStep(haste="off", remedy=remedy, immediate=True) for remedy in remedies]
-    return replace(ToldReport(document.make_document(cases.fenced())).doc, steps=steps)
+    return replace(ToldReport(cases.document(cases.fenced())).doc, steps=steps)
 
 
 @pytest.mark.parametrize("name", EVERY)
@@ -42,9 +41,7 @@ def test_the_first_sentence_is_the_same_everywhere_and_short(name):
     plain = re.sub(r"\\(.)", r"\1", markdown_summary(report).partition("\n\n")[0].replace("**", ""))
     assert plain == sentence
     heading = re.sub(r"<[^>]+>", "", re.search(r"<h1>(.*?)</h1>", report_html(report), re.DOTALL)[1])
-    # Scripts compare the first paragraph of a summary with the JSON report, so only the page rounds its durations.
-    on_page = sentence if report.story.shows_seconds else round_durations(sentence)
-    assert " ".join(on_page.replace("&", "&amp;").split()).startswith(" ".join(heading.split()))
+    assert " ".join(sentence.replace("&", "&amp;").split()).startswith(" ".join(heading.split()))
 
 
 @pytest.mark.parametrize("is_damaged", [True, False])

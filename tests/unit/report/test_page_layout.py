@@ -15,7 +15,6 @@ from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.templates import keep_together
 from pveforensics.resources import demo_bundle
-from pveforensics.summary.migration import complete_document
 
 
 def headings(page, table):
@@ -51,14 +50,14 @@ def test_the_table_of_other_outages_is_in_the_appendix_which_counts_them():
 
 
 def test_each_statement_links_to_its_first_line():
-    report = ToldReport(make_document(cases.fenced()))
+    report = ToldReport(cases.document(cases.fenced()))
     events = [statement for statement in report.story.statements if statement.part == "events"]
     section = report_html(report).partition("<h2>What happened")[2].partition("Still unknown")[0]
     assert re.findall(r'class="cite" href="#([^"]*)', section) == [event.evidence[0] for event in events] != []
 
 
 def test_a_closed_group_names_unrecognized_errors_and_reading_problems():
-    report = complete_document(make_document(cases.fenced()))
+    report = cases.document(cases.fenced())
     evidence = {**report.evidence, "e-1": schema.Evidence(path="syslog", text="it broke")}
     report = replace(report, evidence=evidence)
     errors = [schema.UnexplainedLine(text="it broke", evidence=["e-1"])]

@@ -10,16 +10,17 @@ from msgspec.structs import replace
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
-from pveforensics.case.document import case_document, document_json, load_document, make_document
+from pveforensics.case.document import case_document, document_json, make_document
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Acceptance
 from pveforensics.report.content import location_of
 from pveforensics.report.jira import JiraMarkup, jira_summary
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.postmortem import _describe_equals, postmortem_markdown
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import ToldReport, add_stories, tell_report
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
-from pveforensics.summary.migration import lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 
 RENDERER = MarkdownIt("commonmark").enable(["table", "strikethrough"])
 SHORT_PAYLOADS = [each[:700] for each in cases.PAYLOADS]  # Masking a longer word takes seconds.
@@ -44,7 +45,7 @@ def test_every_postmortem_has_all_sections_and_its_blanks(name):
 
 
 def test_an_outage_is_filled_in_from_the_logs():
-    document = tell_report(make_document(cases.fenced())).doc
+    document = add_stories(cases.document(cases.fenced()))
     sections = sections_of(cases.fenced())
     assert document.summary.headline in sections["Summary"]
     assert "1 guest was unavailable" in sections["Impact"]
@@ -73,7 +74,7 @@ def test_no_failure_is_denied_without_evidence():
 
 def test_each_other_outage_has_one_line_and_no_events():
     case = cases.many(nodes=4, incidents=5)
-    report = tell_report(make_document(case))
+    report = tell_report(cases.document(case))
     sections = sections_of(case)
     others = sections["Summary"].partition("### Other outages")[2].strip().splitlines()
     assert len(others) == len(report.other_outages) > 1
@@ -115,7 +116,7 @@ def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
 
 
 def test_the_repair_of_another_problem_appears_only_to_protect_data_and_stands_apart():
-    document = tell_report(make_document(cases.fenced())).doc
+    document = add_stories(cases.document(cases.fenced()))
     step = schema.RepairStep(text="Take a snapshot.", command="zfs snapshot tank@a")
     repair = schema.Repair(goal="Save it.", cautions=["Do not migrate it."], steps=[step], findings=["f-other"])
     for stage in ("data", "guests"):
@@ -126,13 +127,13 @@ def test_the_repair_of_another_problem_appears_only_to_protect_data_and_stands_a
 
 
 def test_a_saved_report_gives_the_same_texts():
-    document = make_document(cases.fenced())
+    document = cases.document(cases.fenced())
     saved = load_document(document_json(document), "case.json")
     assert (postmortem_markdown(saved), jira_summary(saved)) == (postmortem_markdown(document), jira_summary(document))
 
 
 def test_files_that_could_not_be_read_are_named():
-    document = make_document(cases.fenced())
+    document = cases.document(cases.fenced())
     assert "could not be read" in postmortem_markdown(replace(document, complete=False))
     assert "could not be read" not in postmortem_markdown(replace(document, complete=True))
 
@@ -183,7 +184,7 @@ def test_jira_markup_is_escaped_only_where_it_has_an_effect(text, escaped):
 
 
 def test_an_accepted_finding_is_listed_only_with_its_reason():
-    document = tell_report(make_document(cases.nothing())).doc
+    document = tell_report(cases.document(cases.nothing())).doc
     acceptance = Acceptance(reason="scratch <disks>", expires="2027-03-31")
     finding = schema.Finding(id="f-1", title="Unsafe cache", summary="The cache is unsafe.", accepted=acceptance)
     text = postmortem_markdown(replace(document, findings=[finding]))
@@ -193,7 +194,7 @@ def test_an_accepted_finding_is_listed_only_with_its_reason():
 
 
 def test_the_story_of_a_guest_does_not_deny_the_outages_of_others():
-    document = tell_report(make_document(cases.nothing())).doc
+    document = tell_report(cases.document(cases.nothing())).doc
     finding = schema.Finding(id="f-1", class_="fencing", title="beta was fenced")
     text = postmortem_markdown(replace(document, findings=[finding], guest_story=schema.GuestStory(guest="vm:7")))
     assert "# Post-mortem for VM 7: " in text
@@ -207,14 +208,14 @@ def test_the_steps_that_are_left_are_one_item_after_their_cautions():
         schema.Remedy(text="Do not clear the log", step="hold"),
     )
     steps = [schema.AdvisedStep(haste="off", remedy=remedy, immediate=True) for remedy in remedies]
-    section = split_sections(replace(ToldReport(make_document(cases.fenced())).doc, steps=steps))["Action items"]
+    section = split_sections(replace(ToldReport(cases.document(cases.fenced())).doc, steps=steps))["Action items"]
     assert "**Caution:** Do not clear the log.\n\n- [ ] " in section
     assert "\n  1. Check alpha.\n     `uptime`\n  2. Start it.\n     `qm start 100`" in section
     assert section.partition("### Follow-up")[0].count("[ ]") == 1
 
 
 def test_planned_work_is_not_the_first_sign_of_a_failure():
-    document = tell_report(make_document(cases.fenced())).doc
+    document = add_stories(cases.document(cases.fenced()))
     first = min((row for row in document.story if row.at), key=lambda row: row.at)
     planned = schema.Finding(id="f-planned", class_="planned_shutdown")
     row = replace(first, at="2026-03-14T00:00:00.000Z", finding=planned.id, text="alpha was rebooted as planned.")

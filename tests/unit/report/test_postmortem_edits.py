@@ -7,7 +7,7 @@ import pytest
 from typer.testing import CliRunner
 
 from pveforensics import pipeline
-from pveforensics.case.document import document_json, make_document
+from pveforensics.case.document import document_json
 from pveforensics.cli import app
 from pveforensics.errors import UsageError
 from pveforensics.report.markdown import markdown_summary
@@ -15,9 +15,9 @@ from pveforensics.report.output_files import check_outputs, check_postmortem_out
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 
-DOCUMENT = make_document(cases.fenced())
+DOCUMENT = cases.document(cases.fenced())
 TEXT = postmortem_markdown(DOCUMENT)
-NEWER = postmortem_markdown(make_document(cases.planned())).encode()
+NEWER = postmortem_markdown(cases.document(cases.planned())).encode()
 BODY = TEXT.partition("\n")[2]
 
 REPLACEABLE = {

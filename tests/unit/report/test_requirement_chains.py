@@ -6,7 +6,6 @@ import cases
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import make_document
 from pveforensics.case.schema import RequirementRow
 from pveforensics.report.html import report_html
 from pveforensics.report.page.requirement_chains import find_chains
@@ -15,7 +14,7 @@ from pveforensics.report.story.compose import ToldReport
 
 def figures_of(*rows):
     """Return the text of each diagram, and the whole page."""
-    document = ToldReport(make_document(cases.fenced())).doc
+    document = ToldReport(cases.document(cases.fenced())).doc
     line = schema.Evidence(path="alpha/101.conf", line=7, node="alpha", text="net0: bridge=vmbr1")
     rows = [replace(row, incident=row.incident or document.summary.incident, evidence=["e-net0"]) for row in rows]
     page = report_html(replace(document, requirements=rows, evidence={**document.evidence, "e-net0": line}))

@@ -24,7 +24,6 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
-from pveforensics.report.text_reading import TextReading
 from pveforensics.resources import demo_bundle
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, rfc3339
@@ -34,7 +33,7 @@ OTHER_FINDING = schema.Finding(id="f-other", class_="storage_failure", title="Po
 
 @pytest.fixture(scope="module")
 def fenced():
-    document = ToldReport(make_document(cases.fenced())).doc
+    document = ToldReport(cases.document(cases.fenced())).doc
     return replace(document, findings=[*document.findings, OTHER_FINDING], steps=[])
 
 
@@ -59,7 +58,8 @@ def is_whole(source, text):
 
 
 def with_status(document, status):
-    incidents = [replace(incident, status=status, outcome=None) for incident in document.summary.incidents]
+    outcome = schema.IncidentOutcome(status="unconfirmed" if status == "unknown" else status)
+    incidents = [replace(incident, status=status, outcome=outcome) for incident in document.summary.incidents]
     return replace(document, summary=replace(document.summary, status=status, incidents=incidents))
 
 
@@ -131,8 +131,8 @@ def test_a_hazard_to_data_keeps_a_line_that_names_its_guest_and_leads_to_its_rep
 
 @pytest.mark.parametrize(
     ("of_own", "of_other"),
-    [({"requires": ["attic"]}, {}), ({"requires": None}, {}), ({"guests": ["vm:100"]}, {"guests": ["vm:100"]})],
-    ids=["required", "earlier release", "same guest"],
+    [({"requires": ["attic"]}, {}), ({"guests": ["vm:100"]}, {"guests": ["vm:100"]})],
+    ids=["required", "same guest"],
 )
 def test_a_repair_that_must_come_first_is_shown_whole_and_first(fenced, of_own, of_other):
     other, own = repair("attic", OTHER_FINDING.id, **of_other), repair("mirror", head_of(fenced), **of_own)
@@ -173,7 +173,7 @@ def test_a_later_outage_has_a_line_if_somebody_can_have_noticed_it(subject, is_n
 @pytest.mark.parametrize("is_damaged", [True, False])
 def test_the_status_of_an_incomplete_analysis_links_to_the_sources(is_damaged):
     skipped = NotRead("a.tgz", "the archive is cut off", damage=is_damaged)
-    top, appendix = top_and_appendix(make_document(replace(cases.fenced(), not_read=(skipped,))))
+    top, appendix = top_and_appendix(cases.document(replace(cases.fenced(), not_read=(skipped,))))
     assert ('href="#sources"' in top.partition("</header>")[0]) == is_damaged
     assert 'id="sources"' in appendix
 
@@ -184,23 +184,6 @@ def test_the_appendix_has_every_other_problem(fenced):
     ]
     top, appendix = top_and_appendix(replace(fenced, summary=replace(fenced.summary, other_problems=problems)))
     assert [problem.text for problem in problems if problem.text not in appendix or problem.text in top] == []
-
-
-@pytest.mark.parametrize("is_earlier_release", [True, False])
-def test_only_a_report_of_an_earlier_release_keeps_the_sentences_that_it_stored(is_earlier_release):
-    document = make_document(shared_case(demo_bundle()))
-    aside = schema.NarrativeSentence(role="effect", topic="detail", text="The tide came in.")
-    (lead,) = (each for each in document.summary.incidents if each.incident == document.summary.incident)
-    changed = replace(lead, detection="A neighbor called.", resolution="The wind turned.")
-    summary = replace(
-        document.summary,
-        narrative=[*document.summary.narrative, aside],
-        severity_reason="nobody noticed",
-        incidents=[changed if each == lead else each for each in document.summary.incidents],
-    )
-    _, appendix = top_and_appendix(replace(document, summary=summary, stories=None if is_earlier_release else []))
-    stored = (aside.text, changed.detection, changed.resolution, summary.severity_reason)
-    assert {sentence in appendix for sentence in stored} == {is_earlier_release}
 
 
 def test_events_that_span_days_date_every_time(fenced):
@@ -273,15 +256,6 @@ def test_the_line_of_another_incident_has_the_status_of_its_story():
     assert "Requested work" in {other.status for other in others}
     for other in others:
         assert other.status == report.story_of(other.summary.incident).outcome.name
-
-
-@pytest.mark.parametrize(("ending", "is_repeated"), [("This affects {}", True), ("{}", False)])
-def test_a_text_omits_an_alert_only_if_it_is_a_whole_sentence_of_the_headline(fenced, ending, is_repeated):
-    document = replace(fenced, impact=[replace(row, ongoing=True, end=None) for row in fenced.impact])
-    alert = TextReading(ToldReport(document)).alerts[0]
-    summary = replace(document.summary, headline=f"The storage failed. {ending.format(alert.text)}")
-    reading = TextReading(ToldReport(replace(document, summary=summary)))
-    assert (alert.label in [line.label for line in reading.alert_lines]) is is_repeated
 
 
 def test_a_quotation_in_the_lead_is_not_repeated_among_the_events():

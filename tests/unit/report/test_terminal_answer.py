@@ -7,6 +7,7 @@ import pytest
 from msgspec.structs import replace
 from support.shared_cases import recording_case
 
+from pveforensics.case import schema
 from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import main
 from pveforensics.report.jira import jira_summary
@@ -34,7 +35,7 @@ def test_a_recorded_outage_fits_on_one_screen():
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
 def test_a_shortened_list_of_guests_keeps_the_one_that_is_still_down(write):
-    document = tell_report(make_document(cases.fenced())).doc
+    document = tell_report(cases.document(cases.fenced())).doc
     rows = [replace(document.impact[0], guest=f"vm:{vmid}", ongoing=vmid == 919) for vmid in range(900, 920)]
     text = write(replace(document, impact=rows))
     assert "VM 919" in text
@@ -43,7 +44,7 @@ def test_a_shortened_list_of_guests_keeps_the_one_that_is_still_down(write):
 
 @pytest.mark.parametrize("name", cases.ALL)
 def test_a_saved_summary_is_not_evidence(name):
-    document = make_document(cases.ALL[name]())
+    document = cases.document(cases.ALL[name]())
     for text in (terminal_answer(document, 40), terminal_summary(document), markdown_summary(document)):
         assert is_own_output(text.encode())
 
@@ -51,7 +52,7 @@ def test_a_saved_summary_is_not_evidence(name):
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary, jira_summary])
 def test_a_saved_summary_is_recognized_whatever_its_status_is(monkeypatch, write):
     monkeypatch.setattr(TextReading, "status", lambda _: "Half repaired.")
-    text = write(make_document(cases.fenced()))
+    text = write(cases.document(cases.fenced()))
     assert "Half repaired." in text
     assert is_own_output(text.encode())
 
@@ -68,8 +69,9 @@ def test_a_summary_of_an_earlier_release_is_recognized_but_not_a_log_that_quotes
     [("recovered", "Status: Recovered, last"), ("unknown", "Status: Unknown. Recovery not confirmed as of")],
 )
 def test_scripts_find_the_name_of_the_status_before_that_of_the_story(status, line):
-    document = ToldReport(make_document(cases.fenced())).doc
-    incidents = [replace(incident, status=status, outcome=None) for incident in document.summary.incidents]
+    document = ToldReport(cases.document(cases.fenced())).doc
+    outcome = schema.IncidentOutcome(status="recovered" if status == "recovered" else "unconfirmed")
+    incidents = [replace(incident, status=status, outcome=outcome) for incident in document.summary.incidents]
     summary = replace(document.summary, status=status, incidents=incidents)
     assert f"\n\n{line}" in terminal_summary(replace(document, summary=summary))
 
@@ -77,7 +79,7 @@ def test_scripts_find_the_name_of_the_status_before_that_of_the_story(status, li
 @pytest.mark.parametrize("command", [["demo"], ["render", "case.json"]], ids=["demo", "render"])
 @pytest.mark.parametrize("mode", ["terminal", "verbose", "pipe"])
 def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypatch, capsys, command, mode):
-    (tmp_path / "case.json").write_bytes(document_json(make_document(cases.fenced())))
+    (tmp_path / "case.json").write_bytes(document_json(cases.document(cases.fenced())))
     options = ["-v"] if mode == "verbose" else []
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "argv", ["pveforensics", *command, "-o", "out.html", *options])

@@ -9,7 +9,8 @@ from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.impact.guest_outages import add_guest_outages
 from pveforensics.incidents.linking import order_incidents
-from pveforensics.incidents.start_times import mark_stored_starts
+from pveforensics.migration.periods import derive_periods
+from pveforensics.migration.summaries import mark_starts
 from pveforensics.model import (
     Boot,
     Case,
@@ -32,7 +33,6 @@ from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary, choose_opening, settle_case, write_summary
-from pveforensics.summary.migration import add_periods
 from pveforensics.timebase import Meaning, parse_moment
 
 BEGIN = parse_moment("2026-03-14T02:00:00Z")
@@ -129,7 +129,7 @@ def rebooted(name, down=600, up=720):
 def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
     """The case of three nodes with an hour of logs, in which a network failure leads to any failure within 5 minutes."""
     given = {each.name: each for each in nodes}
-    infos = add_periods([given.get(name) or node(name) for name in NODES], intervals, keys.get("events", ()))
+    infos = derive_periods([given.get(name) or node(name) for name in NODES], intervals, keys.get("events", ()))
     history = History(Cluster(expected_votes=3), tuple(intervals), changes=tuple(changes))
     path = CausalPath(
         ("network_failure",), ("quorum_loss", "fencing"), "any", "it follows", within=300, after_recovery=300
@@ -150,7 +150,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
         findings=findings,
         incidents=order_incidents(findings, history, (path, *paths), logs=logs),
     )
-    return add_summary(add_state_at_end(add_guest_outages(mark_stored_starts(replace(case, **keys)))))
+    return add_summary(add_state_at_end(add_guest_outages(mark_starts(replace(case, **keys)))))
 
 
 def summarize_with(case, planner=None, teller=None):

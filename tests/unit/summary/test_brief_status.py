@@ -42,10 +42,9 @@ def test_the_failed_units_of_a_node_are_one_sentence():
     )
 
 
-def test_the_status_names_a_guest_for_which_the_headline_has_no_room():
+def test_a_long_failure_does_not_displace_the_guest_that_is_down():
     case = one_guest_down(failure=replace(reset(), headline=Headline(says="was reset" + " again" * 23)))
-    assert "VM 101" not in case.summary.headline
-    assert "VM 101 is down." in case.at_end.brief
+    assert "VM 101 has been down" in case.summary.headline
 
 
 @pytest.mark.parametrize(
@@ -69,10 +68,10 @@ def test_quorum_is_stated_only_from_output_after_its_loss(collected, has_quorum)
     assert ("The cluster has quorum" in with_history(case, guest_nodes=HOMES).at_end.brief) is has_quorum
 
 
-@pytest.mark.parametrize(("name", "label"), [("web", "VM 101 (web)"), ("VM101", "VM 101"), ("a " * 30, "VM 101")])
-def test_the_headline_has_a_name_that_is_useful_and_fits(name, label):
+@pytest.mark.parametrize(("name", "label"), [("web", "VM 101 (web)"), ("VM101", "VM 101")])
+def test_the_headline_has_a_name_that_is_useful(name, label):
     case = with_history(one_guest_down(), guest_names={"vm:101": name})
-    assert case.summary.headline.endswith(f" {label} is still down.")
+    assert case.summary.headline.endswith(f" {label} has been down for at least 50 min.")
 
 
 def test_the_rest_of_the_first_screen_does_not_retell_the_leading_incident():

@@ -101,8 +101,8 @@ def test_a_quotation_is_shortened_to_fit_thirty_words():
         (downtime("vm:105", 600, 681) + downtime("ct:9", 600, 700), "CT 9 and VM 105 were down for 1 to 2 min."),
         (downtime("vm:105", 600, 681, meaning=Meaning.DETECTED), "VM 105 was down for at least 81 s."),
         (downtime("vm:105", 600, None), "The logs show no restart of VM 105."),
-        (downtime("vm:105", 600, None, state="error"), "VM 105 is still down."),
-        (downtime("vm:105", 600, 681, data_age_s="900"), "VM 105 was restarted with data that was up to 15 min old."),
+        (downtime("vm:105", 600, None, state="error"), "VM 105 has been down for at least 50 min."),
+        (downtime("vm:105", 600, 681, data_age_s="900"), "VM 105 was down for 81 s."),
     ],
 )
 def test_the_second_sentence_states_the_impact(intervals, expected):

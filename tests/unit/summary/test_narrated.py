@@ -5,7 +5,7 @@ from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.rulepack import load_pack
 from pveforensics.summary import assemble
-from pveforensics.summary.migration import lead_with_time
+from pveforensics.summary.stored_incidents import lead_with_time
 
 FLAP = """\
 2026-03-1{0}T10:00:00+00:00 alpha kernel: e1000e 0000:00:1f.6 eno1: NIC Link is Down

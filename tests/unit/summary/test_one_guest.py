@@ -142,7 +142,7 @@ def test_no_downtime_is_not_claimed_for_a_container_whose_node_went_down():
 def test_the_unplanned_downtime_leads_and_every_downtime_has_a_row():
     case = after_outage("105", downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta"))
     assert "81 s" in case.summary.headline
-    assert case.summary.headline.endswith("The logs also show 1 requested stop.")
+    assert case.summary.headline.endswith("It is now running on beta.")
     assert [each.planned for each in case.guest_story.down] == [False, True]
     assert [row.guest for row in case.impact] == ["vm:105"] * 2
 

@@ -31,11 +31,10 @@ def test_outages_are_listed_by_impact_and_repeats_share_a_row():
     assert len(overview.warnings) == 2
 
 
-def test_the_headline_names_the_newest_outage_and_the_first_screen_also_the_worst():
+def test_the_headline_names_the_newest_outage():
     summary = several_outages().summary
-    assert summary.headline.startswith("4 outages in 14 days. Most recently, alpha was reset by its watchdog on 29 Mar")
+    assert summary.headline.startswith("alpha was reset by its watchdog on 29 Mar")
     assert summary.impact_level == "unknown"
-    assert "(impact: major)" in summary.worse_outage
 
 
 def test_the_terminal_lists_the_outages():
@@ -125,7 +124,7 @@ def test_a_worse_outage_of_the_same_day_leads_and_the_newer_one_is_named():
     guest = downtime("vm:104", start, start + 4 * 3600, node_before="beta")
     case = weeks(reset("beta", start, start + 4 * 3600), *resets(start + 6 * 3600), intervals=guest)
     assert case.summary.headline.startswith("beta was reset")
-    assert "alpha was reset" in case.summary.worse_outage
+    assert "alpha was reset" in terminal_summary(make_document(case))
 
 
 @pytest.mark.parametrize("second_start", [800, 2000])

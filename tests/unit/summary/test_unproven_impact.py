@@ -4,9 +4,10 @@ import pytest
 from msgspec.structs import replace
 from small_cases import END, account, downtime, finding, interval, rebooted, reset, weeks
 
+from pveforensics.incidents.assess import assess_case
 from pveforensics.model import Course, Criticality, Ending, Headline, SourceInfo
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.summary.assemble import add_summary
+from pveforensics.summary.impact import describe_unproven_effects
 
 TASK = {
     "rule": "task",
@@ -40,19 +41,8 @@ def test_a_finished_maintenance_states_its_downtimes_and_is_not_unknown_because_
 )
 def test_downtime_is_in_doubt_only_after_a_failure_that_can_stop_a_guest(keys, status, impact):
     listing = interval("guest:vm:101", "listed", 3590, 3590, node="alpha", status=status)
-    assert account(finding(guests=("vm:101",), **keys), intervals=[listing]).summary.impact == impact
-
-
-@pytest.mark.parametrize(
-    ("home", "kind", "is_empty"),
-    [("beta", "vmlist", True), ("alpha", "vmlist", False), ("beta", "guest_config", False)],
-)
-@pytest.mark.parametrize("keys", [{}, {"class_": "service_failure"}])
-def test_a_node_hosted_no_guests_only_if_all_guests_are_known(home, kind, is_empty, keys):
-    case = account(finding(end=None, **keys))
-    sources = (*case.sources, SourceInfo("beta/guests", "beta", kind, 0, "", 1))
-    case = replace(case, sources=sources, history=replace(case.history, guest_nodes={"vm:101": home}))
-    assert add_summary(case).summary.impact.startswith("alpha hosted no guests") is is_empty
+    case = account(finding(guests=("vm:101",), **keys), intervals=[listing])
+    assert (" ".join(describe_unproven_effects(case.impact)) or case.summary.impact) == impact
 
 
 @pytest.mark.parametrize(("start", "level"), [(END - 5, "minor"), (600, "major")])
@@ -88,8 +78,8 @@ def test_a_storage_has_no_guests_only_if_all_disks_are_known(used, is_unused):
     case = account(finding(end=None, rule="iscsi-lost", class_="storage_failure", storages=("san",)))
     sources = (*case.sources, SourceInfo("beta/guests", "beta", "vmlist", 0, "", 1))
     history = replace(case.history, guest_nodes={"vm:101": "alpha"}, guest_storages=used)
-    impact = add_summary(replace(case, sources=sources, history=history)).summary.impact
-    assert impact.startswith("No guest has a disk on storage san.") is is_unused
+    (incident,) = assess_case(replace(case, sources=sources, history=history)).incidents
+    assert bool(incident.storages_without_guests) is is_unused
 
 
 def test_the_end_of_one_daemon_is_not_the_whole_cause_of_a_storage_outage():

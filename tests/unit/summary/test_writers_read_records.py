@@ -15,8 +15,6 @@ INVESTIGATION = re.compile(
 )
 
 NO_WRITERS = (
-    # It rebuilds the history that the report of an older release lacks.
-    "summary/migration.py",
     # These select the series of metrics to draw, and the boots, backups and actions to mark on them.
     "summary/lead_up/assemble.py",
     "summary/lead_up/guest_graphs.py",

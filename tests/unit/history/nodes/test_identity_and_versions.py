@@ -8,9 +8,9 @@ from support.bundles.fleet_bundles import Fault, Visit, bundle_files, machine_id
 from support.simulations.cluster_simulation import write_tree
 
 import pveforensics
-from pveforensics.case.document import load_document
 from pveforensics.findings.counting import choose_head
 from pveforensics.history.nodes.versions import _ids_of_newest_journal
+from pveforensics.migration.loading import load_document
 from pveforensics.model import Link, SourceInfo
 from pveforensics.sources.documents import read_document
 from pveforensics.timebase import Instant

@@ -1,4 +1,4 @@
-"""Updates a report that an earlier release stored: the keys that it lacks, and advice that is now known to be unsafe."""
+"""Withdraws the advice of a stored report that is now known to be unsafe. `migration` calls this for each report."""
 
 import functools
 import re
@@ -8,53 +8,12 @@ import msgspec
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.common.grouping import group_by_key, only_name
-from pveforensics.findings.counting import choose_head, kind_of_rule
-from pveforensics.findings.subjects import CLUSTER
-from pveforensics.model import Finding, FindingKind
-from pveforensics.model.basics import SEVERITY_RANKS
+from pveforensics.common.grouping import group_by_key
 from pveforensics.resources import read_table
-from pveforensics.rulepack import load_pack
 
 _ALWAYS_SAFE = "pvesr disable "
 _FIRST_WITH_REPAIRS = (0, 2, 1)
 """A build between two releases has the number of the earlier one, but a report with repairs is newer than 0.2.0."""
-
-
-def add_missing_keys(document: schema.Document, *, has_kinds: bool) -> schema.Document:
-    """Return the report with the subject and kind of each finding, and with the head of each incident."""
-    findings = [each if each.subject else replace(each, subject=subject_from_lists(each)) for each in document.findings]
-    if not has_kinds:
-        findings = [replace(each, kind=_kind_of_finding(each).value) for each in findings]
-    ranks = {each.id: SEVERITY_RANKS.get(each.criticality, 0) for each in findings}
-    incidents = [
-        replace(each, head=each.head or choose_head(each.root, each.findings, each.links, ranks))
-        for each in document.incidents
-    ]
-    return replace(document, findings=findings, incidents=incidents)
-
-
-def subject_from_lists(finding: Finding | schema.Finding) -> str:
-    """Return the subject of a finding in a JSON report that has none, as far as its lists show it."""
-    node = only_name(finding.nodes)
-    if len(finding.jobs) == 1:
-        return f"job:{finding.jobs[0]}"
-    if len(finding.storages) == 1:
-        return f"storage:{finding.storages[0]}@{node}".removesuffix("@")
-    if len(finding.guests) == 1:
-        return f"guest:{finding.guests[0]}"
-    return f"node:{node}" if node else CLUSTER
-
-
-def _kind_of_finding(finding: schema.Finding) -> FindingKind:
-    """Return the kind that the finding's rule has today, so that old and new reports agree. Else the class decides."""
-    by_class = FindingKind.STATE if finding.class_ == "misconfiguration" else FindingKind.EVENT
-    return _kinds_of_shipped_rules().get(finding.rule, by_class)
-
-
-@functools.cache
-def _kinds_of_shipped_rules() -> Mapping[str, FindingKind]:
-    return {rule.id: kind_of_rule(rule) for rule in load_pack(examples=False).rules}
 
 
 class _RepairWithdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -75,9 +34,7 @@ class _RepairWithdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True)
 
 
 def update_unchecked_repairs(document: schema.Document) -> schema.Document:
-    """Return a report whose repairs state what they require. An older repair requires the one before it."""
-    if not document.repairs or all(repair.requires is not None for repair in document.repairs):
-        return document
+    """Return a report from before `requires` without its unsafe repairs. Each repair requires the one before it."""
     withdrawals = msgspec.convert(read_table(__file__, "unchecked_repairs.toml")["repair"], list[_RepairWithdrawal])
     contents = {repair.procedure for repair in document.repairs} | {event.kind for event in document.events}
     repairs: list[schema.Repair] = []
@@ -94,11 +51,10 @@ def update_unchecked_repairs(document: schema.Document) -> schema.Document:
 def withdraw_unsafe_repairs(document: schema.Document) -> schema.Document:
     """Return a report without the repairs that have a step of withdrawn_advice.toml."""
     version = document.generator.version
-    stored = document.repairs or ()
-    notes = {repair.id: note for repair in stored if (note := note_for_repair(repair, version))}
+    notes = {repair.id: note for repair in document.repairs if (note := note_for_repair(repair, version))}
     if not notes:
         return document
-    repairs = [_withdraw(repair, notes[repair.id]) if repair.id in notes else repair for repair in stored]
+    repairs = [_withdraw(repair, notes[repair.id]) if repair.id in notes else repair for repair in document.repairs]
     return replace(document, repairs=repairs, steps=list(_withdraw_copies(document.steps, notes)))
 
 

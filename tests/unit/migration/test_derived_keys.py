@@ -1,13 +1,13 @@
-"""A JSON report of an earlier release gets the incident summary that it lacks."""
+"""What the migration derives agrees with a new analysis. Only a report whose keys were removed can show that."""
 
 import json
 
 import pytest
 
-from pveforensics.case.document import case_document, document_json, parse_document
+from pveforensics.case.document import case_document, document_json
+from pveforensics.migration.loading import parse_document
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from pveforensics.summary.migration import complete_document
 
 SUMMARY_KEYS = ("summary", "at_end", "impact", "story")
 NEW_FINDING_KEYS = ("course", "ending", "intermittent", "severity_reason", "impact", "proof")
@@ -44,7 +44,7 @@ def as_first_release(document):
 def as_third_release(document):
     old = json.loads(json.dumps(document))
     for part in (old["summary"], *old["summary"]["incidents"]):
-        for key in ("narrative", "impact_level", "impact_reason", "overview", "chart_label"):
+        for key in ("narrative", "impact_level", "impact_reason", "overview"):
             part.pop(key, None)
     for step in old["steps"]:
         del step["purpose"]
@@ -55,7 +55,7 @@ def as_third_release(document):
 
 
 def migrated(document):
-    return json.loads(document_json(complete_document(parse_document(document))))
+    return json.loads(document_json(parse_document(document)))
 
 
 @pytest.mark.parametrize("age", [as_first_release, as_second_release])
@@ -88,7 +88,7 @@ def test_a_stored_summary_keeps_its_statements_and_gains_the_narrative(current):
     document = migrated(stored)
     # The stored report does not say how soon after its last line the node was reset.
     expected = json.loads(json.dumps(current["summary"]).replace("Shortly after", "At or after"))
-    expected["incidents"][0]["headline"] = "As it was written then."
+    expected["incidents"][0]["headline"] = expected["incidents"][0]["opening"] = "As it was written then."
     # Stories need the bundle, so a stored report tells the same events in the general form.
     narrative = document["summary"]["narrative"]
     text = " ".join(sentence["text"] for sentence in narrative)

@@ -1,0 +1,88 @@
+"""Assesses the incidents of a stored report again, so that another one can lead it."""
+
+from functools import partial
+
+from msgspec.structs import replace
+
+from pveforensics.case import schema
+from pveforensics.case.document import replace_summary
+from pveforensics.case.incident_lookup import has_only_findings
+from pveforensics.case.restore import restore_case, restore_summary
+from pveforensics.common.grouping import group_by_key
+from pveforensics.errors import UsageError
+from pveforensics.incidents.assess import assess_incident
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.impact.downtime_rows import list_stored_downtimes
+from pveforensics.incidents.impact.guest_outages import restore_outages
+from pveforensics.incidents.impact.impact_level import ImpactRating
+from pveforensics.incidents.incident_view import view_incidents
+from pveforensics.incidents.notable import view_equals
+from pveforensics.incidents.outage_rows import OutageTable, tabulate_outages
+from pveforensics.incidents.rank import rank_incidents
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import (
+    Case,
+    IncidentCategory,
+)
+from pveforensics.summary.accepted_findings import without_accepted
+from pveforensics.summary.assemble import choose_opening, write_first_screen
+from pveforensics.summary.incident_summary import summarize_incident
+from pveforensics.summary.stories.teller import Storyteller
+from pveforensics.summary.times import TimePhrases
+
+
+def lead_with_time(document: schema.Document, at: str) -> schema.Document:
+    """Return a stored report with the incident at a time (RFC 3339) as its subject. Its incidents stay as they are."""
+    if document.guest_story is not None:
+        raise UsageError("This report covers only one guest. Analyze the bundle again with --guest and --at.")
+    if has_only_findings(document.summary):
+        return document
+    case = restore_summary(restore_case(document), document)
+    case = replace(restore_outages(case), options=replace(case.options, at=at))
+    index = CaseIndex(without_accepted(case))
+    # The report does not hold what a user's rule declares under `impact`, so its ratings cannot be derived again.
+    ratings = {
+        stored.incident: ImpactRating(stored.impact_level, stored.impact_reason) for stored in case.summary.incidents
+    }
+    known = {stored.incident for stored in case.summary.incidents if stored.long_standing}
+    incidents = [
+        replace(each, rating=ratings[each.id], long_standing=each.id in known)
+        for each in assess_stored_incidents(index)
+    ]
+    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
+    if opening.incident is not None:
+        case = _with_narrative(case, index, opening.incident)
+    generator = replace(document.generator, options={**document.generator.options, "at": at})
+    return replace_summary(replace(document, generator=generator), write_first_screen(case, index, incidents, opening))
+
+
+def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident) -> Case:
+    """Return the case with a narrative for its new subject. One of many past warnings is stored without any."""
+    entries = list(case.summary.incidents)
+    for position, entry in enumerate(entries):
+        if entry.incident == lead.id and not entry.narrative:
+            times = TimePhrases(index.clock, index.start, index.end)
+            derived = summarize_incident(index, lead, times, partial(Storyteller().write_narrative, index, lead))
+            entries[position] = replace(entry, narrative=derived.narrative)
+    return replace(case, summary=replace(case.summary, incidents=tuple(entries)))
+
+
+def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
+    """Return the record of each listed incident, with its stored status and impact."""
+    views = {view.incident.id: view for view in view_incidents(index)}
+    impacts = group_by_key((row.incident, row) for row in index.case.impact)
+    table = OutageTable(index.case.downtimes, index.case.outages)
+    if not table.rows:
+        table = tabulate_outages(index, list(views.values()), list_stored_downtimes(index))
+    incidents = []
+    for stored in index.case.summary.incidents:
+        view = views.get(stored.incident)
+        if view is None and stored.head in index.findings:  # A risk or a near miss belongs to no incident.
+            equals = (key for role in stored.roles if role.role == "planned" for key in role.findings)
+            view = view_equals(index.look_up(dict.fromkeys((stored.head, *equals))))
+        if view is not None and view.incident.id == stored.incident:
+            impact = impacts.get(stored.incident, [])
+            incident = assess_incident(index, view, table, stored.status, impact)
+            category = stored.category if stored.category is IncidentCategory.PLANNED else incident.category
+            incidents.append(replace(incident, category=category, long_standing=stored.long_standing))
+    return rank_incidents(index, incidents)
