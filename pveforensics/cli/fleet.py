@@ -40,7 +40,7 @@ def fleet(
         typer.Option(
             "--case",
             metavar="file|folder",
-            help="Treat each file as one case, or all files of a directory, as when each node sent its own archive.",
+            help="Treat each file as one case, or all files of a directory.",
         ),
     ] = "file",
     listing: Annotated[

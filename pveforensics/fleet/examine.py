@@ -27,6 +27,7 @@ from pveforensics.errors import (
     UsageError,
     is_out_of_memory,
 )
+from pveforensics.fleet.node_archives import find_share
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.fleet.storage_choice import storage_for
 from pveforensics.fleet.store import OutputStore, name_document
@@ -115,6 +116,8 @@ def examine(source: BundleSource, options: RunOptions) -> Examination:
         result = replace(result, severity=worst.criticality.value, worst_rule=worst.rule)
     if is_report:
         result = replace(result, rules=document.generator.rules_sha256)
+    else:
+        result = replace(result, share=find_share(document, case.events))
     if not document.complete:
         has_bug = any(entry.is_internal_error for entry in document.not_read)
         result = replace(

@@ -27,6 +27,13 @@ _SAVE_EVERY_S = 2.0
 """Entries wait this long to be saved together. If they are lost, their JSON reports are still found and reused."""
 
 
+class JoinedCase(msgspec.Struct, frozen=True):
+    """The result of analyzing the bundles of several nodes together. `parts` has their own JSON reports by location."""
+
+    parts: dict[str, str]
+    result: Examination
+
+
 class LedgerEntry(msgspec.Struct, frozen=True):
     """A case as it was last seen, and its result under the given `settings` and `rules`."""
 
@@ -37,6 +44,8 @@ class LedgerEntry(msgspec.Struct, frozen=True):
     schema: str = LEDGER_SCHEMA
     checked: str = ""
     """The size and time that the stored JSON report had when it was last found intact."""
+    joined: JoinedCase | None = None
+    """The case that counts in place of this one, together with the bundles of other nodes."""
 
 
 class Ledger:

@@ -17,6 +17,8 @@ def matches_glob(source: BundleSource, entry: LedgerEntry | None, glob: str) -> 
     A path matches if the pattern matches its end or the end of one of its directories.
     """
     labels = [source.customer, source.ticket, *((entry.result.case_id, row_id(source)) if entry else ())]
+    if entry and entry.joined:
+        labels.append(entry.joined.result.case_id)
     if any(fnmatchcase(label, glob) for label in labels if label):
         return True
     path_glob = glob.removeprefix("./").rstrip("/")

@@ -96,7 +96,7 @@ def run_fleet(
         document=document,
         with_report=sum(result.document is not None for result in results),
         examined=update.examined,
-        vanished=len(update.vanished),
+        vanished=update.without_files,
         retryable=sum(result.problem in RETRIED_PROBLEMS for result in results),
         is_complete=not missing_reports and all(result.problem in (None, "no_bundle") for result in results),
         worst_findings=[

@@ -51,6 +51,21 @@ class RunOptions(Struct, frozen=True):
     """With --accept, the entries that hold today. A result is outdated when they change or expire."""
 
 
+class ClusterShare(Struct, frozen=True):
+    """The part of a cluster that a bundle has: the logs of `nodes`, from `start_us` to `end_us`.
+
+    `addresses` has every node that the bundle names, with its first corosync address or an empty string. `marks`
+    stand for what all nodes of a cluster log alike, and are empty if the bundle has the configuration.
+    """
+
+    cluster: str
+    nodes: tuple[str, ...]
+    addresses: dict[str, str]
+    marks: tuple[str, ...]
+    start_us: int
+    end_us: int
+
+
 class Examination(Struct, frozen=True):
     """The result of `examine`.
 
@@ -70,6 +85,8 @@ class Examination(Struct, frozen=True):
     """The hash of the rules that a JSON report was made with, if the case is that report and not a bundle."""
     worst_rule: str = ""
     """The rule of the finding that has this severity. An older ledger does not record it."""
+    share: ClusterShare | None = None
+    """What the bundle has of its cluster, if other bundles may have further nodes."""
 
 
 class LostTask(Struct, frozen=True):

@@ -7,7 +7,8 @@ from msgspec.structs import replace
 
 from pveforensics.fleet import plan
 from pveforensics.fleet.examine import examine, identify, result_of_damaged_case, settings_key
-from pveforensics.fleet.ledger import Ledger, LedgerEntry
+from pveforensics.fleet.ledger import JoinedCase, Ledger, LedgerEntry
+from pveforensics.fleet.node_archives import group_shares, join_sources
 from pveforensics.fleet.progress import ProgressMeter, ShowProgress
 from pveforensics.fleet.sources import SearchRoot
 from pveforensics.fleet.store import CASES, OutputStore
@@ -31,8 +32,7 @@ class CaseUpdate:
     """One pass over the given cases. Call `forget` first, and then `analyze`."""
 
     def __init__(self, workplace: Workplace, ledger: Ledger, sources: Sequence[BundleSource]) -> None:
-        self.examined = 0
-        self.vanished: set[str] = set()
+        self._vanished: set[str] = set()
         """The cases that stay although their files no longer exist."""
         self._workplace = workplace
         self._ledger = ledger
@@ -43,6 +43,17 @@ class CaseUpdate:
         self._damage: dict[str, str] = {}
         """The reason by name for each stored JSON report that cannot be used."""
         self._case_ids: dict[str, str] = {}
+        self._examined: set[str] = set()
+
+    @property
+    def examined(self) -> int:
+        """The number of listed cases that this run has analyzed."""
+        return sum(entry.source.location in self._examined for entry in self.listed_entries())
+
+    @property
+    def without_files(self) -> int:
+        """The number of listed cases that have a file which no longer exists."""
+        return len({self._listed_entry(self._entries[location]).source.location for location in self._vanished})
 
     def forget(self, glob: str) -> int:
         """Remove the matching cases from the ledger and from this run, and return their number."""
@@ -74,20 +85,22 @@ class CaseUpdate:
                 self._refresh(source)
         # Starting with the largest keeps one long analysis from running alone at the end.
         self._examine(sorted(pending, key=lambda source: (-source.size.bit_length(), source.location)))
+        self._join_nodes(retry=retry)
         self._ledger.rewrite()
-        self._workplace.store.remove_cases_except({each.result.document or "" for each in self._entries.values()})
+        entries = (*self._entries.values(), *self.listed_entries())
+        self._workplace.store.remove_cases_except({entry.result.document or "" for entry in entries})
 
     def repeat(self, locations: Sequence[str]) -> None:
         """Analyze cases again after `analyze`. Those that this run was not given keep their JSON reports."""
-        sources = [self._given[location] for location in locations if location in self._given]
-        if not sources:
+        if not locations:
             return
-        for source in sources:
-            if document := self._entries[source.location].result.document:
-                self._workplace.store.delete(document)
-        examined = self.examined
-        self._examine(sources)
-        self.examined = max(examined, len(sources))
+        for location, entry in self._entries.items():
+            listed = self._listed_entry(entry)
+            is_given = self._given.keys() >= set(entry.joined.parts if entry.joined else [location])
+            if is_given and listed.source.location in locations and listed.result.document:
+                self._workplace.store.delete(listed.result.document)
+        self._examine([self._given[location] for location in locations if location in self._given])
+        self._join_nodes(retry=False)
         self._ledger.rewrite()
 
     def listed_entries(self) -> list[LedgerEntry]:
@@ -95,11 +108,74 @@ class CaseUpdate:
 
         The ledger still refers to that report, so that it is not deleted and counts again once it is restored.
         """
-        entries = []
+        listed: dict[str, LedgerEntry] = {}
         for entry in self._entries.values():
-            damage = self._damage.get(entry.result.document or "")
-            entries.append(replace(entry, result=result_of_damaged_case(entry.result, damage)) if damage else entry)
-        return entries
+            counted = self._listed_entry(entry)
+            listed[counted.source.location] = counted
+            if entry.joined and not entry.joined.result.document:  # The parts still count if their case has failed.
+                listed[entry.source.location] = entry
+        joined_ids = {
+            entry.result.case_id: entry.joined.result.case_id
+            for entry in self._entries.values()
+            if entry.joined and entry.joined.result.document
+        }
+        # The copy of a part is a duplicate of the joined case.
+        return [
+            replace(
+                entry, result=replace(entry.result, case_id=joined_ids.get(entry.result.case_id, entry.result.case_id))
+            )
+            for entry in listed.values()
+        ]
+
+    def _listed_entry(self, entry: LedgerEntry) -> LedgerEntry:
+        if entry.joined:
+            source = join_sources([self._entries[location].source for location in entry.joined.parts])
+            return LedgerEntry(source, entry.joined.result, entry.settings, entry.rules)
+        damage = self._damage.get(entry.result.document or "")
+        return replace(entry, result=result_of_damaged_case(entry.result, damage)) if damage else entry
+
+    def _join_nodes(self, *, retry: bool) -> None:
+        """Analyze the bundles together that different nodes of one cluster sent for one period.
+
+        A joined case stays as it is if this run was not given all of its bundles.
+        """
+        valid = self._take_joined_cases(retry=retry)
+        settled = [joined for joined in valid if not joined.parts.keys() <= self._given.keys()]
+        for joined in settled:
+            self._record_joined(joined)
+        shares = {
+            entry.source: entry.result.share
+            for location, entry in self._entries.items()
+            if entry.result.share and location in self._given and not entry.joined
+        }
+        earlier = {tuple(joined.parts): joined for joined in valid}
+        pending: dict[BundleSource, dict[str, str]] = {}
+        for group in group_shares(shares):
+            parts = {source.location: self._entries[source.location].result.document or "" for source in group}
+            if unchanged := earlier.get(tuple(parts)):
+                self._record_joined(unchanged)
+            else:
+                pending[join_sources(group)] = parts
+        for source, result in self._run_analyses(list(pending), "Analyzing nodes together"):
+            self._record_joined(JoinedCase(pending[source], result))
+
+    def _take_joined_cases(self, *, retry: bool) -> list[JoinedCase]:
+        """Remove the joined cases from the entries, and return those that are intact and whose parts are unchanged."""
+        cases = {tuple(each.joined.parts.items()): each.joined for each in self._entries.values() if each.joined}
+        for location, entry in self._entries.items():
+            self._entries[location] = replace(entry, joined=None)
+        documents = {(location, entry.result.document) for location, entry in self._entries.items()}
+        unchanged = (joined for parts, joined in cases.items() if documents.issuperset(parts))
+        return [joined for joined in unchanged if self._is_final(joined.result, retry=retry)]
+
+    def _is_final(self, result: Examination, *, retry: bool) -> bool:
+        if result.problem == "unreadable" or (retry and result.problem in RETRIED_PROBLEMS):
+            return False
+        return result.document is None or self._workplace.store.find_result(result.document) is not None
+
+    def _record_joined(self, joined: JoinedCase) -> None:
+        for location in joined.parts:
+            self._entries[location] = replace(self._entries[location], joined=joined)
 
     def _check_stored_cases(self) -> None:
         """Find the damaged cases. A JSON report is opened only if its size or time has changed since its last check."""
@@ -125,7 +201,7 @@ class CaseUpdate:
                 del self._given[location]
         for location in plan.find_regrouped(self._entries, self._given):
             del self._entries[location]
-        self.vanished = plan.find_vanished(self._entries, self._given, roots)
+        self._vanished = plan.find_vanished(self._entries, self._given, roots)
 
     def _identify(self) -> None:
         """Take the case ids of unchanged files from the ledger, and hash the new files that could be duplicates."""
@@ -141,12 +217,12 @@ class CaseUpdate:
 
     def _drop_vanished(self) -> None:
         """Keep a case without files only if it was analyzed and has not been moved elsewhere."""
-        present = {case_id for location, case_id in self._case_ids.items() if location not in self.vanished}
-        for location in sorted(self.vanished):
+        present = {case_id for location, case_id in self._case_ids.items() if location not in self._vanished}
+        for location in sorted(self._vanished):
             result = self._entries[location].result
             if result.document is None or result.case_id in present:
                 del self._entries[location]
-                self.vanished.remove(location)
+                self._vanished.remove(location)
 
     def _needs_analysis(self, source: BundleSource, *, retry: bool) -> bool:
         entry = self._entry_of(source)
@@ -166,11 +242,15 @@ class CaseUpdate:
         self._entries[source.location] = replace(entry, source=source, result=result)
 
     def _examine(self, sources: Sequence[BundleSource]) -> None:
+        for source, result in self._run_analyses(sources, "Analyzing"):
+            self._record(source, result)
+
+    def _run_analyses(self, sources: Sequence[BundleSource], step: str) -> Iterator[tuple[BundleSource, Examination]]:
         workplace = self._workplace
-        meter = ProgressMeter("Analyzing", [source.size for source in sources], workplace.show_progress)
+        meter = ProgressMeter(step, [source.size for source in sources], workplace.show_progress)
         for source, result in workplace.engine.run(examine, self._while_space_remains(sources), workplace.options):
-            self._record(source, self._describe_loss(source, result) if isinstance(result, LostTask) else result)
-            self.examined += 1
+            yield source, self._describe_loss(source, result) if isinstance(result, LostTask) else result
+            self._examined.add(source.location)
             meter.advance(source.size)
 
     def _while_space_remains(self, sources: Sequence[BundleSource]) -> Iterator[BundleSource]:

@@ -1,0 +1,96 @@
+"""`fleet` analyzes the archives of different nodes of one cluster and period as one case."""
+
+import json
+import shutil
+from pathlib import Path
+
+import pytest
+from pyarrow import parquet
+from support.bundles.fleet_bundles import Fault, Visit, write_bundle
+from support.command_line import run
+
+pytestmark = pytest.mark.usefixtures("inline_fleet")
+
+NODES = ("alpha", "beta", "gamma")
+CLUSTER = Visit(hours=3, faults=(Fault("disk-errors", "beta"),))
+
+
+def send(directory, path, node, **changes):
+    others = tuple(each for each in NODES if each != node)
+    return write_bundle(directory / "in" / path, CLUSTER._replace(without=others, **changes))
+
+
+def fleet(directory, *options):
+    """Return the status of each case by the last part of its path, and the notices of the run."""
+    done = run("fleet", "in", *options, cwd=directory)
+    assert done.returncode == 0, done.stderr
+    rows = parquet.read_table(directory / "fleet/lake/cases").to_pylist()
+    return {Path(row["path"]).name: row["status"] for row in rows}, done.stderr
+
+
+def failed_disks(directory):
+    rules = parquet.read_table(directory / "fleet/lake/findings").column("rule").to_pylist()
+    return rules.count("disk-errors")
+
+
+def test_a_case_grows_with_each_node_and_outlasts_its_files(tmp_path):
+    send(tmp_path, "acme/a.tgz", "alpha", hours=4)
+    beta = send(tmp_path, "acme/b.tgz", "beta")
+    assert fleet(tmp_path)[0] == {"a.tgz + b.tgz": "analyzed"}
+    send(tmp_path, "acme/c.tgz", "gamma")
+    shutil.copy(beta, beta.with_name("copy.tgz"))
+    whole = {"a.tgz + b.tgz + c.tgz": "analyzed", "copy.tgz": "duplicate"}
+    assert fleet(tmp_path)[0] == whole
+    (cluster,) = json.loads((tmp_path / "fleet/fleet.json").read_text())["clusters"]
+    assert "Disk" in (tmp_path / "fleet" / cluster["report"]).read_text().partition("</title>")[0]
+    assert failed_disks(tmp_path) == 1
+    assert "examined 0 of 2 cases" in fleet(tmp_path)[1]
+    (tmp_path / "in/acme/c.tgz").unlink()
+    assert fleet(tmp_path)[0] == whole
+    assert fleet(tmp_path, "--forget", "c.tgz")[0] == {"a.tgz + b.tgz": "analyzed", "copy.tgz": "duplicate"}
+
+
+@pytest.mark.parametrize(
+    ("path", "node", "changes"),
+    [
+        ("acme/b.tgz", "beta", {"day": "2026-04-01"}),
+        ("acme/b.tgz", "beta", {"name": "test"}),
+        ("acme/b.tgz", "beta", {"network": "198.51"}),
+        ("acme/b.tgz", "alpha", {"hours": 4}),
+        ("other/b.tgz", "beta", {}),
+    ],
+)
+def test_another_period_cluster_or_customer_and_the_same_node_stay_apart(tmp_path, path, node, changes):
+    send(tmp_path, "acme/a.tgz", "alpha")
+    send(tmp_path, path, node, **changes)
+    assert fleet(tmp_path)[0] == {"a.tgz": "analyzed", "b.tgz": "analyzed"}
+
+
+def test_of_overlapping_collections_the_nearest_are_joined(tmp_path):
+    for hours in (3, 6):
+        send(tmp_path, f"acme/a{hours}.tgz", "alpha", hours=hours)
+        send(tmp_path, f"acme/b{hours}.tgz", "beta", hours=hours)
+    assert fleet(tmp_path)[0].keys() == {"a3.tgz + b3.tgz", "a6.tgz + b6.tgz"}
+
+
+@pytest.mark.parametrize(
+    ("message", "are_joined"),
+    [
+        ("pmxcfs[7]: [status] notice: update cluster info (cluster name  prod, version = 3)", True),
+        ("corosync[8]:   [TOTEM ] A new membership (1.2a) was formed. Members joined: 3", True),
+        ("pmxcfs[7]: [dcdb] notice: data verification successful", True),
+        ("pveproxy[9]: worker 4711 started", False),
+    ],
+)
+def test_logs_without_a_configuration_are_joined_if_they_show_one_cluster(tmp_path, message, are_joined):
+    (tmp_path / "in").mkdir()
+    for node in ("elm", "oak"):
+        (tmp_path / f"in/{node}.log").write_text(f"2026-03-01T09:00:00+00:00 {node} {message}\n")
+    assert list(fleet(tmp_path)[0]) == (["elm.log + oak.log"] if are_joined else ["elm.log", "oak.log"])
+
+
+def test_redacted_archives_are_joined_too(tmp_path):
+    send(tmp_path, "acme/a.tgz", "alpha")
+    send(tmp_path, "acme/b.tgz", "beta")
+    assert fleet(tmp_path, "--redact")[0] == {"case1": "analyzed"}
+    assert failed_disks(tmp_path) == 1
