@@ -475,6 +475,17 @@ def _purpose_of(task: NodeTask, error: str) -> str:
     return PURPOSES.get(task.type, "start" if error.startswith("start failed") else "other")
 
 
+_HELPER = LazyPattern(r"^start failed: command '(?:/\S*/)?(?P<program>[\w.-]+)[ ']")
+_LAUNCHERS = ("kvm", "qemu-system-", "taskset", "numactl", "set", "systemd-run")
+"""These run QEMU itself, whose exit does not show which part of the VM failed."""
+
+
+def _failed_helper(error: str, reason: str) -> str:
+    """Return the program other than QEMU with whose exit a start failed, unless a reason says more."""
+    found = None if reason else _HELPER.match(error)
+    return found["program"] if found and not found["program"].startswith(_LAUNCHERS) else ""
+
+
 def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -> Interval:
     """Return the state of a failed task. Its `reason` is the original error, without the lines that passed it on."""
     error = shorten_command(task.status)[:300]
@@ -500,6 +511,7 @@ def _failure_interval(task: NodeTask, undated_errors: Mapping[str, list[str]]) -
         "reason": reason,
         "quote": _quotable_error(task, reason),
         "volume": _volume_in(reason),
+        "helper": _failed_helper(task.status, reason),
         "named_volume": next(iter(_VOLUME_NAME.findall(task.status)), ""),
         "full_storage": _full_backup_storage(task),
         "unavailable_storage": _unavailable_storage(reason),

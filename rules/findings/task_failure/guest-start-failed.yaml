@@ -6,7 +6,7 @@ summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: “{t
 headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"
-  because: "[[the migration from {task.fields.left_on} had not moved its disk on storage {task.fields.left_storage}]]"
+  because: "[[the migration from {task.fields.left_on} had not moved its disk on storage {task.fields.left_storage}]][[its helper program {task.fields.helper} failed]]"
   detail: "[[{task.fields.quote}]]"
 check: "Failed guest start tasks"
 course: event
@@ -34,7 +34,11 @@ diagnose:
     command: "pvenode task list --errors 1 --limit 10[[ --vmid {vmid}]]"
     where: {upid: "", reason: ""}
 avoid: []
-fix: []
+fix:
+  - text: "Check the part of the VM that {task.fields.helper} prepares[[, and its volume {task.fields.named_volume}]]. The task log has the complete command"
+    aim: restore
+    where: {helper: {not: ""}}
+    while: down
 why: |
   A start fails if a resource that the guest needs is unavailable. For an HA guest, HA retries, possibly on other nodes,
   and then sets the error state.

@@ -116,6 +116,7 @@ def test_a_local_disk_stays_one(lines):
             "/usr/bin/swtpm socket --tpmstate backend-uri=file:///dev/ssd/vm-100-disk-1,mode=0600 --tpm2",
             "vm-100-disk-1",
         ),
+        ("/usr/bin/qemu-storage-daemon --blockdev driver=raw,file=/dev/ssd/vm-100-disk-2", "qemu-storage-daemon"),
     ],
 )
 def test_a_failed_helper_explains_the_start_that_ran_it(command, part):
@@ -124,6 +125,13 @@ def test_a_failed_helper_explains_the_start_that_ran_it(command, part):
     (repair,) = report.repairs
     assert repair.procedure == "guest-start-error"
     assert any(part in step.text for step in repair.steps)
+
+
+@pytest.mark.parametrize("command", ["/usr/bin/kvm -id 100", "/usr/bin/taskset --cpu-list 1 /usr/bin/kvm -id 100"])
+def test_qemu_itself_is_no_helper(command):
+    begun, (ended, result) = task(1000, "qmstart", 100)
+    report = analyzed(begun, (ended, result.replace(" OK", f" start failed: command '{command}' failed: exit code 1")))
+    assert [repair.procedure for repair in report.repairs] == ["guest-start-unexplained"]
 
 
 def reason_of_pasted_start(*lines):
