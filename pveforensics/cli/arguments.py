@@ -190,7 +190,7 @@ Since = Annotated[
     typer.Option(
         metavar="T",
         help="Start of the time range, for example -2h, 'yesterday 22:00', 09:00 or 2026-11-22T09:00Z. "
-        "Relative times are counted from the last log line.",
+        "-2h counts from the last log line.",
     ),
 ]
 Until = Annotated[str | None, typer.Option(metavar="T", help="End of the time range, in the same formats as --since.")]
@@ -216,7 +216,7 @@ Now = Annotated[
     str | None,
     typer.Option(
         metavar="T",
-        help="Creation time to record in the output. Set this option to make the output reproducible.",
+        help="Time of the analysis, from which 'yesterday' counts. Set this option to make the output reproducible.",
         callback=run_stamp,
     ),
 ]

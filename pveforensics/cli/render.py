@@ -80,7 +80,8 @@ def render(
 
 def _lead_with(document: "Document", time: str) -> "Document":
     """Return the report led by the incident at the time of --at. Raises UsageError if that is invalid."""
-    from pveforensics.clocks.dating.window import parse_incident_time
+    from pveforensics.clocks.dating.window import parse_incident_time, present_of
+    from pveforensics.model import Options
     from pveforensics.report.clock import clock_of
     from pveforensics.report.phrases import time_us
     from pveforensics.summary.stored_incidents import lead_with_time
@@ -91,7 +92,9 @@ def _lead_with(document: "Document", time: str) -> "Document":
     end_us = time_us(document.at_end.at)
     end_of_logs = None if end_us is None else Instant(end_us)
     span = clock_of(document).span
-    at = parse_incident_time(time, end_of_logs, document.summary.clock, Instant(span[0]) if span else None).iso()
+    first = Instant(span[0]) if span else None
+    presents = [present_of(Options(now=now)) for now in (None, document.generator.now)]
+    at = parse_incident_time(time, end_of_logs, document.summary.clock, first, presents=presents).iso()
     return lead_with_time(document, at)
 
 

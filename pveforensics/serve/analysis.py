@@ -34,6 +34,7 @@ from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.subject_choices import list_choices, name_choices
 from pveforensics.rulepack import load_pack
 from pveforensics.serve.case_options import ACCEPT_FILE, FIELDS_OF_OPTIONS, describe_window_error, split_zones
+from pveforensics.serve.dated_options import date_options
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
     BRIEF,
@@ -89,7 +90,8 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     _write_texts(content, order)
     guests = list_known_guests(case.history, case.events)
     _store(order, SUBJECTS, [msgspec.json.encode(list_choices(document, guests))])
-    return _summarize(document, case.summary, content.impact_reason)
+    result = _summarize(document, case.summary, content.impact_reason)
+    return msgspec.structs.replace(result, dated_options=date_options(order.options, case))
 
 
 def write_missing_texts(order: ChildOrder) -> AnalysisResult:

@@ -88,7 +88,7 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
         "sentence": record.result.sentence,
         "state": record.state.value,
         "complete": record.result.is_complete,
-        **msgspec.structs.asdict(record.result),
+        **{key: value for key, value in msgspec.structs.asdict(record.result).items() if key != "dated_options"},
         **msgspec.structs.asdict(record.options.without_secrets()),  # An earlier release stored notes as typed.
         "reading": record.reading,
         "files": msgspec.to_builtins(record.files),

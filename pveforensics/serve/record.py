@@ -122,6 +122,8 @@ class AnalysisResult(Struct, frozen=True, kw_only=True):
     day: str | None = None
     reason: str | None = None
     advice: str | None = None
+    dated_options: dict[str, str] = {}
+    """The options that had a day such as `yesterday`, with the date that it stood for."""
 
     @property
     def has_report(self) -> bool:
@@ -173,6 +175,7 @@ class CaseRecord(Struct, kw_only=True):
         """Enter the final state."""
         self.state = CaseState.DONE if result.has_report else CaseState.FAILED
         self.result = result
+        self.options = replace(self.options, **result.dated_options)
         self.reading = None
 
     def bundle_path(self, number: int) -> Path:

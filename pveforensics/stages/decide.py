@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.backup_server_steps import drop_node_steps
 from pveforensics.case.compile import compile_case
-from pveforensics.clocks.dating.window import parse_incident_time
+from pveforensics.clocks.dating.window import parse_incident_time, present_of
 from pveforensics.common.span_index import span_of_times
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
@@ -87,5 +87,6 @@ def _date_incident_time(case: Case) -> Case:
         return replace(case, options=replace(case.options, outages=subjects, at=start, ended=end))
     text = case.options.at
     first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
-    at = parse_incident_time(text, case.at_end.at, find_wall_clock(case.nodes), first).iso() if text else None
+    clock, presents = find_wall_clock(case.nodes), [present_of(case.options)]
+    at = parse_incident_time(text, case.at_end.at, clock, first, presents=presents).iso() if text else None
     return replace(case, options=replace(case.options, at=at))

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from pveforensics.clocks.dating.typed_notes import clean_statement, split_note
 from pveforensics.clocks.dating.typed_times import read_time
-from pveforensics.clocks.dating.window import parse_incident_time
+from pveforensics.clocks.dating.window import parse_incident_time, present_of
 from pveforensics.model import Case, IncidentCategory, IncidentSummary, Status
 from pveforensics.model.case import CAUSE, FIX, Annotation
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
@@ -12,7 +12,7 @@ from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
 def make_annotations(case: Case, notes: Iterable[str], cause: str | None, fix: str | None) -> tuple[Annotation, ...]:
     """Return each note once, in order of time and with the undated ones last. Raises UsageError for an invalid one."""
-    dated = dict.fromkeys(split_note(note, lambda time: _date_note(case, time)) for note in notes)
+    dated = dict.fromkeys(split_note(note, lambda time: date_note(case, time)) for note in notes)
     annotations = [Annotation(at, text, _incident_at(case, at) if at else None) for at, text in dated]
     for kind, statement in ((CAUSE, cause), (FIX, fix)):
         if statement is not None:
@@ -20,14 +20,14 @@ def make_annotations(case: Case, notes: Iterable[str], cause: str | None, fix: s
     return tuple(sorted(annotations, key=lambda note: note.at.us if note.at else FOREVER_US))
 
 
-def _date_note(case: Case, time: str) -> Instant:
+def date_note(case: Case, time: str) -> Instant:
     """Return the time of a note. Without a date, it is the last or the next such time, whichever is nearer the incident.
 
     Unlike `--at`, a note can be about work that was done after the logs were collected.
     """
     first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
     last, clock = case.at_end.at, case.summary.clock
-    past = parse_incident_time(time, last, clock, first, option="--note")
+    past = parse_incident_time(time, last, clock, first, presents=[present_of(case.options)], option="--note")
     readings = read_time(time)
     if last is None or not readings or any(typed.month or typed.days_back is not None for typed in readings):
         return past

@@ -24,7 +24,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.serve import analysis, supervisor
 from pveforensics.serve.messages import ChildOrder
-from pveforensics.serve.record import TEXT_FILES, CaseOptions
+from pveforensics.serve.record import TEXT_FILES, CaseOptions, CaseRecord
 
 LOG = b"2026-03-14T02:16:00+00:00 alpha corosync[1]:   [KNET  ] link: host: 2 link: 0 is down\n"
 
@@ -287,3 +287,24 @@ def test_only_an_upload_with_a_system_log_gets_an_all_clear(start, has_logs):
         text = client.get(address, headers=BROWSER).text
         assert ("No failure found" in text, "Impact: none" in text) == (has_logs, has_logs)
         assert ("Outage not ruled out" in text) is not has_logs
+
+
+def test_a_case_stores_the_date_of_a_relative_day(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(analysis, "utc_now", lambda: datetime.datetime(2026, 3, 15, 7, tzinfo=datetime.UTC))
+    (tmp_path / "syslog").write_bytes(LOG.replace(b"03-14", b"03-12") + LOG)
+    typed = {
+        "at": "yesterday 02:10",
+        "ended": "02:15",
+        "logs_since": "Friday",
+        "notes": "yesterday 02:12 Called\n-2m Left",
+    }
+    order = order_for(tmp_path, ["syslog"], outage="alpha", **typed)
+    record = CaseRecord(id="1", uploaded=analysis.utc_now(), options=order.options)
+    record.end_with(analysis.write_reports(order, lambda _: None))
+    dated = {"at": "2026-03-14 02:10", "logs_since": "2026-03-13", "notes": "2026-03-14 02:12: Called\n-2m Left"}
+    assert record.options == CaseOptions(outage="alpha", **typed | dated)
+    first = (tmp_path / "ticket.md").read_text()
+    monkeypatch.setattr(analysis, "utc_now", lambda: datetime.datetime(2026, 4, 1, tzinfo=datetime.UTC))
+    analysis.write_reports(msgspec.structs.replace(order, options=record.options), lambda _: None)
+    assert (tmp_path / "ticket.md").read_text() == first

@@ -21,11 +21,15 @@ class UnknownZoneError(ValueError):
 
 
 class LoggedPeriod(NamedTuple):
-    """The times of the first and the last log line. `zone` is None before the bundle has been read."""
+    """The times of the first and the last log line. `zone` is None before the bundle has been read.
+
+    `presents` are the times from which somebody may have counted `yesterday`, the likeliest first.
+    """
 
     first: dt.datetime
     last: dt.datetime
     zone: dt.tzinfo | None
+    presents: tuple[dt.datetime, ...] = ()
 
     def is_near(self, moment: dt.datetime) -> bool:
         """Return whether a time is within a day of the logs, so that the start of their first day counts."""
@@ -35,8 +39,21 @@ class LoggedPeriod(NamedTuple):
 def moment_of(typed: TypedTime, logs: LoggedPeriod) -> dt.datetime | None:
     """Return the moment in UTC that a reading stands for, or None if there is no such day.
 
-    A missing day or year is the latest one that fits the logs. Raises UnknownZoneError.
+    A missing day or year is the latest one that fits the logs. A day such as `yesterday` counts from the present if
+    the logs have that time, and otherwise from their last line. Raises UnknownZoneError.
     """
+    from_logs = _moment_until_last(typed, logs)
+    if from_logs is None or not typed.has_relative_day:
+        return from_logs
+    counted = ((_moment_until_last(typed, logs._replace(last=present)), present) for present in logs.presents)
+    near = [moment for moment, present in counted if moment and moment <= present and logs.is_near(moment)]
+    length = dt.timedelta() if typed.has_clock else _DAY
+    logged = [moment for moment in (*near, from_logs) if logs.first - length <= moment <= logs.last]
+    # If the logs have neither time, they may just begin too late or end too early on the day that was meant.
+    return next(iter(logged or near), from_logs)
+
+
+def _moment_until_last(typed: TypedTime, logs: LoggedPeriod) -> dt.datetime | None:
     today = logs.last.astimezone(logs.zone or dt.UTC).date()
     if typed.days_back is not None:
         day: dt.date | None = today - typed.days_back * _DAY

@@ -76,6 +76,11 @@ class TypedTime(NamedTuple):
     has_clock: bool = False
     """Whether it states a time of day. Otherwise, its `time` is only the start of its day."""
 
+    @property
+    def has_relative_day(self) -> bool:
+        """Whether its day depends on when it was typed, as for `yesterday` or a weekday without a date."""
+        return self.days_back is not None or (self.weekday is not None and self.day is None)
+
 
 def seconds_back(text: str) -> float | None:
     """Return the seconds in a relative time such as `-1h30m`, `2h` or `2 hours ago`, or None for any other text."""

@@ -11,8 +11,8 @@ from pveforensics.clocks.dating.typed_times import TypedTime, read_time, seconds
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
 from pveforensics.model import Coverage, NodeClock, Options, WallClock
-from pveforensics.model.wording import full_time_words
-from pveforensics.timebase import DAY, Instant, find_main_zone, load_zone
+from pveforensics.model.wording import full_time_words, local_time
+from pveforensics.timebase import DAY, Instant, find_main_zone, load_zone, parse_moment
 
 _FORMS = "-2h, '2 hours ago', 'yesterday 22:00', 'Friday 22:00', 09:00, 'Nov 22 09:00' or 2026-11-22T09:00:00Z"
 _EARLIEST_END = Instant.of_datetime(dt.datetime(1990, 1, 2, tzinfo=dt.UTC))
@@ -33,18 +33,38 @@ def parse_window(
     Relative and incomplete times refer to logs from `first` to `last`, in the cluster's time `zone`. Without a zone,
     the bundle has not been read yet, and the times are estimates. Raises UsageError for an invalid time.
     """
-    since = _parse_option("--since", options.since, first, last, zone)
-    until = _parse_option("--until", options.until, first, last, zone)
+    presents = [present_of(options)]
+    since = _parse_option("--since", options.since, first, last, zone, presents)
+    until = _parse_option("--until", options.until, first, last, zone, presents)
     if since is None or until is None or since <= until:
         return since, until
     if zone is None and not _is_order_certain(options, last):
         return since, None
     # If the logs end within a range such as 02:10 to 02:30, its end does not mean the day before.
     if last is not None and seconds_back(options.until or "") is None:
-        until = _parse_option("--until", options.until, first, _end_of_day(last, zone), zone) or until
+        until = _parse_option("--until", options.until, first, _end_of_day(last, zone), zone, presents) or until
     if since > until:
         raise UsageError(f"--since {options.since} is later than --until {options.until}")
     return since, until
+
+
+def present_of(options: Options) -> Instant:
+    """Return the time of the analysis, from which a day such as `yesterday` counts."""
+    return parse_moment(options.now) if options.now else Instant.of_datetime(dt.datetime.now(dt.UTC))
+
+
+def has_relative_day(text: str) -> bool:
+    """Return whether a time such as `yesterday 22:00` or `Friday` would mean another date on a later day."""
+    return seconds_back(text) is None and any(typed.has_relative_day for typed in read_time(text))
+
+
+def with_date(text: str, moment: Instant, clock: WallClock) -> str:
+    """Return a time that has a relative day with the date of its `moment` instead, in the form that it was typed."""
+    typed, *_ = read_time(text)
+    if typed.zone or typed.utc_time:
+        return moment.iso()
+    local = local_time(moment, clock)
+    return f"{local:%Y-%m-%d %H:%M:%S}".removesuffix(":00") if typed.has_clock else f"{local:%Y-%m-%d}"
 
 
 def _is_order_certain(options: Options, last: Instant | None) -> bool:
@@ -107,14 +127,19 @@ def parse_ticket_times(
     def reference_of(text: str) -> Instant | None:
         return newest if seconds_back(text) is None else last or newest
 
-    start = parse_incident_time(options.at, reference_of(options.at), clock, first)
+    presents = [present_of(options)]
+    start = parse_incident_time(options.at, reference_of(options.at), clock, first, presents=presents)
     day_end = _end_of_day(start, zone) if _is_only_date(options.at) else None
     if not options.ended:
         return TicketTimes(start, None, day_end)
     # A time without a day belongs to the start, however long the logs continue.
     has_no_day = _has_no_day(options.ended)
     reference = start.plus(_LONGEST_WITHOUT_DAY_S - _ROUGH_TIME_S) if has_no_day else reference_of(options.ended)
-    end = parse_incident_time(options.ended, reference, clock, first, option="--ended")
+    # If the start was counted from the present, so is the end, even though it may be after the logs.
+    are_relative = has_relative_day(options.at) and has_relative_day(options.ended)
+    if are_relative and start == parse_incident_time(options.at, presents[0], clock, first):
+        reference = presents[0]
+    end = parse_incident_time(options.ended, reference, clock, first, presents=presents, option="--ended")
     if _is_only_date(options.ended):
         end = _end_of_day(end, zone)
     elif has_no_day and _HALF_OF_DAY.search(options.at) and _HOUR_OF_DIAL.fullmatch(options.ended.strip()):
@@ -140,11 +165,12 @@ def parse_incident_time(
     clock: WallClock | None = None,
     first: Instant | None = None,
     *,
+    presents: Sequence[Instant] = (),
     option: str = "--at",
 ) -> Instant:
     """Return the time of `--at` for logs from `first` to `last`. Raises UsageError if it cannot be dated.
 
-    Without a `clock`, the bundle has not been read yet, and the time is an estimate.
+    Without a `clock`, the bundle has not been read yet, and the time is an estimate. See `LoggedPeriod` for `presents`.
     """
     if last is None:
         moment = parse_incident_time(text, _LATEST_END, clock, option=option)
@@ -155,7 +181,7 @@ def parse_incident_time(
     if seconds_back(text) is None:
         # People round. If the logs end at 10:07, then 10:15 does not mean the day before.
         last = min(last.plus(_ROUGH_TIME_S), _end_of_day(last, zone))
-    parsed = _parse_option(option, text, first, last, zone)
+    parsed = _parse_option(option, text, first, last, zone, presents)
     if parsed is None or not 0 <= parsed.us <= _LATEST_END.us + 10 * DAY:
         raise UsageError(f"{option} {text}: expected a time such as {_FORMS}")
     return parsed
@@ -178,7 +204,12 @@ def window_note(since: Instant | None, until: Instant | None, zone: dt.tzinfo) -
 
 
 def _parse_option(
-    option: str, text: str | None, first: Instant | None, last: Instant | None, zone: dt.tzinfo | None
+    option: str,
+    text: str | None,
+    first: Instant | None,
+    last: Instant | None,
+    zone: dt.tzinfo | None,
+    presents: Sequence[Instant],
 ) -> Instant | None:
     """Parse `text`, the value of `--since`, `--until` or `--at`. The result is None if the option is not set.
 
@@ -193,7 +224,9 @@ def _parse_option(
         return last.plus(-seconds) if last is not None and seconds < 1e10 else None
     # Without a dated line, an arbitrary day supplies the missing parts, so that the text is still validated.
     newest = last or _EARLIEST_END
-    logs = LoggedPeriod((first or newest).as_datetime(), newest.as_datetime(), zone)
+    logs = LoggedPeriod(
+        (first or newest).as_datetime(), newest.as_datetime(), zone, tuple(each.as_datetime() for each in presents)
+    )
     try:
         return Instant.of_datetime(_choose_moment(f"{option} {text}", read_time(text), logs))
     except UnknownZoneError as error:

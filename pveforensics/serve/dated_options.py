@@ -1,0 +1,36 @@
+"""Puts dates in place of days such as `yesterday` in the options of a case, so that a later analysis keeps them."""
+
+from pveforensics.clocks.dating.typed_notes import split_note
+from pveforensics.clocks.dating.window import has_relative_day, with_date
+from pveforensics.model import Case
+from pveforensics.serve.record import CaseOptions
+from pveforensics.summary.annotations import date_note
+from pveforensics.timebase import Instant, parse_moment
+
+
+def date_options(chosen: CaseOptions, case: Case) -> dict[str, str]:
+    """Return the new value of each option that has such a day, by the name of its field."""
+    times = {
+        "at": (chosen.at, case.options.at),
+        "ended": (chosen.ended, case.options.ended),
+        "logs_since": (chosen.logs_since, case.options.since),
+        "logs_until": (chosen.logs_until, case.options.until),
+    }
+    dated = {
+        name: with_date(text, parse_moment(moment), case.summary.clock)
+        for name, (text, moment) in times.items()
+        if text and moment and has_relative_day(text)
+    }
+    notes = tuple(_date_note(note, case) for note in chosen.note_list)
+    return dated if notes == chosen.note_list else dated | {"notes": "\n".join(notes)}
+
+
+def _date_note(note: str, case: Case) -> str:
+    tried: list[str] = []
+
+    def date(time: str) -> Instant:
+        tried.append(time)
+        return date_note(case, time)
+
+    at, text = split_note(note, date)
+    return f"{with_date(tried[-1], at, case.summary.clock)}: {text}" if at and has_relative_day(tried[-1]) else note
