@@ -125,7 +125,7 @@ def analyze(
     if collection:
         collecting.run_collection(collection, options, quiet=quiet)
     with redaction.reading(quiet=quiet) as hooks:
-        case = run(bundles, pack, options, **hooks)
+        case = run(collecting.collected_bundles(collection) if collection else bundles, pack, options, **hooks)
     pack_size = f"{len(pack.signatures)} signatures, {len(pack.rules)} rules"
     del pack  # The reports reuse its memory.
     forget_loaded_forms()

@@ -80,7 +80,7 @@ def collect(
     To collect and analyze in one step, run `pveforensics analyze --ssh root@NODE` instead.
     Without ssh access, copy the script to a node with Proxmox VE 6 to 9, and run it as root.
     It runs only queries and needs no additional packages.
-    Secrets in configuration files are masked or omitted. Logs are copied unchanged.
+    Recognized secrets and notes are masked, in logs too.
     With --cluster, the script collects all nodes over the cluster's own ssh, even without quorum.
     Run `sh collect.sh --help` for its other options.
 

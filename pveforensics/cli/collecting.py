@@ -26,10 +26,6 @@ if TYPE_CHECKING:
 _DAY_S = 86_400
 _DEFAULT_SPAN_S = 14 * _DAY_S
 """Without --since, the script collects this period."""
-_ARCHIVE_CAUTION = (
-    "Caution: The logs in the archive are not masked. "
-    "Binary journals hold the command lines of processes, including the password of a cluster join."
-)
 _MARGIN_S = 2 * _DAY_S
 """The cluster's time zone is not known before the collection, and it can move a time such as 09:00 by over a day."""
 
@@ -111,6 +107,13 @@ def bundles_to_read(bundles: Sequence[str] | None, plan: PlannedCollection | Non
     return [plan.archive] if plan else list(bundles or ())
 
 
+def collected_bundles(plan: PlannedCollection) -> list[str]:
+    """Return the archives that the collection has written."""
+    from pveforensics.collector.received_archive import collected_archives
+
+    return collected_archives(Path(plan.archive))
+
+
 def _source_advice() -> str:
     if shutil.which("pveversion"):
         return "This is a Proxmox VE node. To collect and analyze its cluster, run `pveforensics analyze --local`."
@@ -135,8 +138,10 @@ def _directory_of(report: str | None) -> Path:
 
 
 def _unused_path(directory: Path, stem: str) -> Path:
-    names = (f"{stem}.tgz" if number == 1 else f"{stem}-{number}.tgz" for number in itertools.count(1))
-    return next(directory / name for name in names if not os.path.lexists(directory / name))
+    from pveforensics.collector.received_archive import private_archive_of
+
+    paths = (directory / (f"{stem}.tgz" if number == 1 else f"{stem}-{number}.tgz") for number in itertools.count(1))
+    return next(path for path in paths if not os.path.lexists(path) and not os.path.lexists(private_archive_of(path)))
 
 
 def run_collection(plan: PlannedCollection, options: "Options", *, quiet: bool) -> None:
@@ -183,13 +188,14 @@ def announce_archive(plan: PlannedCollection | None, *, is_stdout_taken: bool) -
     """Name the archive, if one was collected, after the other files of the run."""
     if plan is None:
         return
-
-    outputs.print_notices([_ARCHIVE_CAUTION])
-    label = "archive (not redacted, do not share)" if plan.is_redacted else "archive"
-    if is_stdout_taken:
-        outputs.print_notices([f"{label}: {plan.archive}"])
-    else:
-        outputs.print_file_name(label, plan.archive)
+    archive, *private = collected_bundles(plan)
+    files = [("archive (not redacted, do not share)" if plan.is_redacted else "archive", archive)]
+    files += [("logs that could not be masked (do not share)", path) for path in private]
+    for label, path in files:
+        if is_stdout_taken:
+            outputs.print_notices([f"{label}: {path}"])
+        else:
+            outputs.print_file_name(label, path)
 
 
 def _collection_start(options: "Options") -> int | None:

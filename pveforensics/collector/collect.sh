@@ -6,8 +6,8 @@
 # It works without quorum and does not activate, mount or import any storage. Every command has a time limit. A command that
 # hangs in the kernel is left running.
 #
-# Secrets stay on the node. Only known files are copied from /etc/pve, and their passwords, keys, tokens and notes are masked.
-# priv/ and config.db are never included. Logs are copied unchanged, so review them before you share the archive.
+# Secrets stay on the node. Only known files are copied from /etc/pve, and priv/ and config.db are never included.
+# Recognized passwords, keys, tokens and notes are masked, in logs too. A log that cannot be masked goes into *.PRIVATE.tgz.
 #
 # For tests, PVEFORENSICS_ROOT sets a prefix for every path.
 

@@ -12,13 +12,13 @@ import shlex
 import subprocess
 import tempfile
 from collections.abc import Callable, Iterator
-from contextlib import contextmanager, suppress
+from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 from typing import BinaryIO, Literal, NamedTuple
 
 from msgspec import Struct
 
-from pveforensics.collector.received_archive import ArchiveReceiver, MissingNode, read_missing_nodes
+from pveforensics.collector.received_archive import ArchiveReceiver, MissingNode, private_archive_of, read_missing_nodes
 from pveforensics.collector.script import collect_script
 from pveforensics.common.disk import create_private, hidden_name, naming_failures
 from pveforensics.common.interrupts import cleaning_up, holding_stops
@@ -83,6 +83,8 @@ def collect_archive(
 ) -> CollectionResult:
     """Collect all nodes into a new file with mode 0600, which appears only if it is complete.
 
+    Logs that cannot be masked go into `private_archive_of(archive)`, which otherwise does not exist.
+
     Raises UsageError if the request is invalid or the file exists or cannot be written, and InputError if no complete
     archive arrives. A missing node is not an error.
     """
@@ -93,8 +95,10 @@ def collect_archive(
         messages.append(_parse_message(line))
         show_progress(messages[-1])
 
-    with _new_file(archive) as file:
-        receiver = ArchiveReceiver(file)
+    private = private_archive_of(archive)
+    _require_unused(private)
+    with _new_file(archive) as file, ExitStack() as later_files:
+        receiver = ArchiveReceiver(file, lambda: later_files.enter_context(_new_file(private)))
         with _running(command) as process:
             _relay(process, receiver, note_line)
         if process.returncode not in (0, _EXIT_NODE_MISSING) or not receiver.is_complete:

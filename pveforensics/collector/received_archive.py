@@ -1,7 +1,8 @@
-"""Separates the archive of the collection script from what a login shell prints, and reads which nodes it lacks."""
+"""Separates the archives of the collection script from what a login shell prints, and reads which nodes they lack."""
 
 import tarfile
 import zlib
+from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
@@ -9,6 +10,7 @@ _GZIP_MAGIC = b"\x1f\x8b\x08"
 _GZIP_WINDOW = 16 + zlib.MAX_WBITS
 _TAR_END = bytes(1024)
 _STEP_BYTES = 2**20
+_PRIVATE_BEGINS = b"\npveforensics-private-begins\n"
 
 
 class MissingNode(NamedTuple):
@@ -19,10 +21,14 @@ class MissingNode(NamedTuple):
 
 
 class ArchiveReceiver:
-    """Writes the gzip members of a stream to a file and verifies their checksums. Text around them is dropped."""
+    """Writes the gzip members of a stream to a file and verifies their checksums. Text around them is dropped.
 
-    def __init__(self, file: BinaryIO) -> None:
+    If the script announces a private archive, the members after that line go to the file that `open_private` returns.
+    """
+
+    def __init__(self, file: BinaryIO, open_private: Callable[[], BinaryIO]) -> None:
         self.has_begun = False
+        self._open_private = open_private
         self._file = file
         self._member: zlib._Decompress | None = None
         self._pending = b""
@@ -44,8 +50,11 @@ class ArchiveReceiver:
         data = self._pending + data
         start = data.find(_GZIP_MAGIC)
         if start < 0:
-            self._pending = data[-len(_GZIP_MAGIC) :]
+            self._pending = data[-len(_PRIVATE_BEGINS + _GZIP_MAGIC) :]
             return b""
+        if data.endswith(_PRIVATE_BEGINS, 0, start):
+            self._is_damaged = not self.is_complete
+            self._file, self._tail = self._open_private(), b""
         self.has_begun = True
         self._pending = b""
         self._member = zlib.decompressobj(_GZIP_WINDOW)
@@ -64,6 +73,17 @@ class ArchiveReceiver:
         if member.eof:
             self._member = None
         return rest
+
+
+def private_archive_of(archive: Path) -> Path:
+    """Return the path of the archive with the logs that could not be masked."""
+    return archive.with_name(f"{archive.name.removesuffix('.tgz')}.PRIVATE.tgz")
+
+
+def collected_archives(archive: Path) -> list[str]:
+    """Return the archives of one collection, which are analyzed together."""
+    private = private_archive_of(archive)
+    return [str(archive), str(private)] if private.exists() else [str(archive)]
 
 
 def read_missing_nodes(archive: Path) -> tuple[MissingNode, ...]:

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from pveforensics.common.masking import forms_for_grep
+from pveforensics.common.masking import forms_for_collector
 from pveforensics.version import __version__
 
 _SCRIPT_PARTS = ("node", "processes", "space", "cluster", "metrics", "queries", "main")
@@ -20,15 +20,20 @@ _QUERY_PARTS = (
     "changes",
     "cluster",
 )
+_PERL_PROGRAMS = (
+    ("@SHARED_QUERIES@", "queries", _SHARED_QUERY_PARTS),
+    ("@QUERIES@", "queries", _QUERY_PARTS),
+    ("@MASKING@", "masking", ("lines", "journals", "files")),
+)
 
 
 def collect_program() -> str:
     """Return the shell code that runs on each node, with the version, the queries and the secret patterns filled in."""
     program = "\n".join(_shell_source(f"collect_parts/{name}.sh") for name in _SCRIPT_PARTS)
-    for placeholder, parts in (("@SHARED_QUERIES@", _SHARED_QUERY_PARTS), ("@QUERIES@", _QUERY_PARTS)):
-        queries = "\n".join(_shell_source(f"collect_parts/queries/{name}.pl") for name in parts)
-        program = program.replace(placeholder, queries)
-    return program.replace("@SECRET_FORMS@", "\n".join(forms_for_grep()))
+    for placeholder, directory, parts in _PERL_PROGRAMS:
+        code = "\n".join(_shell_source(f"collect_parts/{directory}/{name}.pl") for name in parts)
+        program = program.replace(placeholder, code)
+    return program.replace("@SECRET_FORMS@", "\n".join(map("\t".join, forms_for_collector())))
 
 
 def collect_script() -> bytes:

@@ -20,6 +20,7 @@ from typing import NamedTuple
 
 from pveforensics.common import marks, typed_input
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.setting_values import listed_key_expression
 from pveforensics.resources import read_table
 
 MASK = marks.MASK
@@ -222,12 +223,28 @@ _URL_PATH = LazyPattern(_with_parts("{url_path}"))
 _FAILED_NOTIFICATION = LazyPattern(_with_parts("{failed_notification}"))
 
 
-def forms_for_grep() -> list[str]:
-    r"""Return the patterns for secrets, rewritten so that `grep -oP` in the collector script prints only the secret.
+def forms_for_collector() -> Iterator[tuple[str, str, str]]:
+    """Yield the rows that the Perl program of `collect` applies: a kind, the strings that it needs, and an expression."""
+    for needed, hint in (("|".join(_WORDS), _TABLE["with_words"]), *_TABLE["without_words"]):
+        yield "hint", needed, hint
+    exceptions = _exceptions_as_lookaheads()
+    for form, (expression, masked) in zip(_SECRETS, _FORMS, strict=True):
+        lookahead = exceptions.get(masked, exceptions["value"])
+        needed = "|".join(_WORDS if form.has_name else sorted(form.needed))
+        yield masked, needed, expression.replace("(?P<value>", rf"{lookahead}\K(?P<value>")
+    yield "part", "url_path", _URL_PATH.pattern
+    notes = _TABLE["notes"]
+    later_options = notes["later_options"].replace("{listed_key}", listed_key_expression())
+    yield "part", "rest_of_note", notes["rest_of_note"].replace("{later_options}", later_options)
+    for needed, expression in notes["forms"]:
+        yield "note", needed, expression.replace("{later_options}", later_options)
 
-    `\K` drops the text before the secret from the match. In Python, `_is_plain`, `_mask_named` and `_mask_spoken`
-    spare harmless values, such as placeholders, token timeouts, key paths and ordinary words. grep cannot call them, so
-    the same exceptions are built here as negative lookaheads.
+
+def _exceptions_as_lookaheads() -> dict[str, str]:
+    """Return, for each way to mask a value, a lookahead that fails before a harmless one.
+
+    In Python, `_is_plain`, `_mask_named` and `_mask_spoken` spare values such as placeholders, token timeouts, key
+    paths and ordinary words. The script of `collect` cannot call them.
     """
     quotes, end = r"[\\\"'`]*", r"(?=[\s,;&\"'`\\}\]]|$)"
     signs = (":", "=", " ", ": ", " = ", '":', '": ', " is ", " was ", " to ")  # A lookbehind needs a fixed length.
@@ -241,12 +258,11 @@ def forms_for_grep() -> list[str]:
         rf"(?!{after_timeout}{_NUMBER.pattern}{end})(?!{after_key}{quotes}/)"
     )
     sentence = rf"(?!(?<=: )(?-i:{_PROSE.pattern}{_NEXT_WORD.pattern}))"
-    exceptions = {"named": plain + sentence, "spoken": rf"{plain}(?!(?-i:{_PROSE.pattern})[.,:]*{end})"}
-    return [
-        expression.replace("(?P<value>", rf"{exceptions.get(masked, plain)}\K(?P<value>")
-        for expression, masked in _FORMS
-        if masked != "urls"
-    ]
+    spoken = rf"{plain}(?!(?-i:{_PROSE.pattern})[.,:]*{end})"
+    lookaheads = {"value": plain, "named": plain + sentence, "spoken": spoken}
+    # A value that is already masked must match, or the expression would try the text before it. The script keeps it.
+    is_masked = f"(?={quotes}{re.escape(MASK)})"
+    return {masked: f"(?:{is_masked}|{lookahead})" for masked, lookahead in lookaheads.items()}
 
 
 KEY_EDGE = re.compile(r"-----(?:BEGIN|END) [\w ]*(?:PRIVATE|Static) ")

@@ -80,6 +80,12 @@ def is_listed_key(key: str) -> bool:
     return bool(_listed_key(key))
 
 
+def listed_key_expression() -> str:
+    """Return a regular expression for the keys that are known, as options spell them."""
+    keys = (key.replace("-", "[-_]").replace("#", r"\d+") for key in sorted(_LISTED_KEYS) if "." not in key)
+    return f"(?:{'|'.join(keys)})"
+
+
 @functools.lru_cache(maxsize=1024)  # All guests have the same few keys.
 def _listed_key(key: str) -> str:
     """Return the longest end of a dotted key that the table lists, or an empty string."""

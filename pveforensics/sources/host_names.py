@@ -15,7 +15,7 @@ from pveforensics.timebase import DAY, SECOND
 
 NAMED = "host_named"
 """This is the kind of a log line that sets the name of a machine."""
-JOURNAL_DIRECTORY = LazyPattern(r"(?:^|/)journal/(?!0{32})(?P<machine_id>[0-9a-f]{32})/[^/]+\.journal~?$")
+JOURNAL_DIRECTORY = LazyPattern(r"(?:^|/)journal/(?!0{32})(?P<machine_id>[0-9a-f]{32})/[^/]+\.journal~?(?:\.tsv)?$")
 """journald keeps the files of one machine in a directory that is named after its ID."""
 _STOPPED = ("clean_", "journal_stopped")
 """The kinds of the lines that a machine logs while it shuts down begin like this."""

@@ -9,7 +9,7 @@ _PACKED = LazyPattern(r"\.(gz|xz|zst|bz2|lz4|lzma|Z)$")
 _NUMBERED = LazyPattern(r"^(?P<stem>.+?)\.(?P<number>\d{1,3})(?P<tail>\.log|\.txt)?$")
 _DATED = LazyPattern(r"^(?P<stem>.+?)[-.](?P<date>20\d{6}(?:-?\d{2,6})?)(?P<tail>\.log|\.txt)?$")
 
-_ARCHIVED_JOURNAL = LazyPattern(r"@[0-9a-f-]+\.journal~?$")
+_ARCHIVED_JOURNAL = LazyPattern(r"@[0-9a-f-]+\.journal~?(?:\.tsv)?$|\.journal\.tsv$")
 
 FEWEST_PROGRAMS = 4
 

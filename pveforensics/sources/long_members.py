@@ -15,7 +15,7 @@ from typing import NamedTuple
 
 from pveforensics.bundle.limits import MIB
 from pveforensics.bundle.member import HEAD, BundleMember
-from pveforensics.sources.logs.formats.recognize import is_binary_journal, recognize
+from pveforensics.sources.logs.formats.recognize import is_journal_file, recognize
 from pveforensics.sources.member_reader import LOG_ONLY, MemberReader, MemberReading
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.workers import Finish, running_in_worker, runs_in_parallel
@@ -98,7 +98,7 @@ class LongMemberReader:
         self._reader.sample = self._reader.sample or head
         if not runs_in_parallel(MOST_WORKERS, self._workers) or not _can_copy_to_memory():
             return [self._reader.read(member)]
-        self._reader.prepare_workers(self._workers, journals=is_binary_journal(head))
+        self._reader.prepare_workers(self._workers, journals=is_journal_file(head))
         if len(self._running) >= self._workers:
             self._finish_oldest()
         resources = self._resources.enter_context(contextlib.ExitStack())

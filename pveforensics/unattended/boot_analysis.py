@@ -4,6 +4,7 @@ from pathlib import Path
 
 from pveforensics.case.document import document_pieces
 from pveforensics.case.incident_lookup import incidents_by_finding
+from pveforensics.collector.received_archive import collected_archives
 from pveforensics.incidents.selection import find_node_ends
 from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze, finish_case
@@ -30,7 +31,7 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
     pack = load_pack((), examples=False)
     with collect_accept_warnings() as accept_warnings:
         options, error = add_accept_file(Options(lead=reboots), accept_file, pack)
-        case, document = finish_case(analyze([str(result / ARCHIVE)], pack, options), None)
+        case, document = finish_case(analyze(collected_archives(result / ARCHIVE), pack, options), None)
     notice = f"ACCEPT_FILE is ignored: {error}" if error else describe_accept_warnings(list(accept_warnings.values()))
     content = ToldReport(document)
     with write_outputs() as outputs:

@@ -10,6 +10,7 @@ from msgspec.structs import replace
 from pveforensics.case.document import document_json, make_document
 from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.schema import Document
+from pveforensics.collector.received_archive import collected_archives
 from pveforensics.common.disk import replace_file
 from pveforensics.compare.baselines import read_configuration
 from pveforensics.compare.document import make_comparison
@@ -90,7 +91,7 @@ def _analyze(archive: Path, accept_file: str) -> tuple[Document, str]:
     """Return the report, and the error in the file of accepted findings. That error must not stop the checks."""
     pack = load_pack((), examples=False)
     options, accept_error = add_accept_file(Options(), accept_file, pack)
-    return make_document(analyze([str(archive)], pack, options)), accept_error
+    return make_document(analyze(collected_archives(archive), pack, options)), accept_error
 
 
 def _write_changes(previous: Path, result: Path, document: Document) -> None:

@@ -10,6 +10,7 @@ from contextlib import contextmanager, suppress
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
+from pveforensics.collector.received_archive import private_archive_of
 from pveforensics.common.disk import try_lock
 from pveforensics.errors import PveForensicsError
 from pveforensics.unattended.journal import log_info
@@ -25,7 +26,8 @@ HTML_CHANGES = "changes.html"
 JSON_CHANGES = "changes.json"
 MAIL_TEXT = "mail.txt"
 
-_OWN_NAMES = "|".join(map(re.escape, (ARCHIVE, HTML_REPORT, JSON_REPORT, HTML_CHANGES, JSON_CHANGES, MAIL_TEXT)))
+_ARCHIVES = (ARCHIVE, private_archive_of(Path(ARCHIVE)).name)
+_OWN_NAMES = "|".join(map(re.escape, (*_ARCHIVES, HTML_REPORT, JSON_REPORT, HTML_CHANGES, JSON_CHANGES, MAIL_TEXT)))
 # A run that was killed leaves its files under hidden temporary names.
 _OWN_FILE = re.compile(rf"{_OWN_NAMES}|\.({_OWN_NAMES})\..+")
 _RESULT_NAME = "%Y%m%dT%H%M%SZ"

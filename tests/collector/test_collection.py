@@ -42,6 +42,7 @@ ARCHIVE = packed(
         "alpha/padding": "\0" * 3_000_000,
     }
 )
+PRIVATE = packed({"alpha/var/log/syslog.1": "2026-03-15T08:00:00+01:00 alpha kernel: eno1: Link down\n"})
 
 
 @pytest.fixture
@@ -94,13 +95,13 @@ def test_ssh_gets_the_script_and_the_limits_and_its_chatter_is_dropped(fake_ssh,
 
 @pytest.mark.parametrize("step", [1, 7, 100_000])
 def test_the_archive_is_found_however_the_stream_is_split(step):
-    stream = b"\x1b[1mMotd\x1f\n" + ARCHIVE + b"logout\n"
-    file = io.BytesIO()
-    receiver = ArchiveReceiver(file)
+    stream = b"\x1b[1mMotd\x1f\n" + ARCHIVE + b"\npveforensics-private-begins\n" + PRIVATE + b"logout\n"
+    file, private = io.BytesIO(), io.BytesIO()
+    receiver = ArchiveReceiver(file, lambda: private)
     for start in range(0, len(stream), step):
         receiver.write(stream[start : start + step])
     assert receiver.is_complete
-    assert file.getvalue() == ARCHIVE
+    assert (file.getvalue(), private.getvalue()) == (ARCHIVE, PRIVATE)
 
 
 @pytest.mark.parametrize(
@@ -205,9 +206,19 @@ def test_analyze_keeps_the_archive_next_to_the_report_and_names_the_missing_node
     assert code == 0
     assert out.endswith("report: out/r.html\narchive: out/alpha-evidence-20260315T100000Z-2.tgz\n")
     assert err.startswith(f"pveforensics: warning: beta could not be collected ({NO_ROUTE}).")
-    assert err.count("\n") == 2
+    assert err.count("\n") == 1
     assert earlier.read_text() == "evidence"
     assert Path("out/alpha-evidence-20260315T100000Z-2.tgz").read_bytes() == ARCHIVE
+
+
+def test_analyze_also_saves_reads_and_names_the_private_archive(fake_ssh, analyze):
+    tools = fake_ssh('cat "$ARCHIVE"; echo; echo pveforensics-private-begins; cat "$ARCHIVE.private"')
+    (tools / "archive.private").write_bytes(PRIVATE)
+    code, out, _ = analyze("--ssh", "root@alpha", "-o", "r.html", "--now", "2026-03-15T10:00Z")
+    assert code == 0
+    assert out.endswith("(do not share): alpha-evidence-20260315T100000Z.PRIVATE.tgz\n")
+    assert Path("alpha-evidence-20260315T100000Z.PRIVATE.tgz").read_bytes() == PRIVATE
+    assert "syslog.1" in Path("r.html").read_text()
 
 
 def test_a_ticket_is_answered_from_the_collected_archive(fake_ssh, analyze):
@@ -234,7 +245,6 @@ def test_with_redact_no_name_is_shown_and_the_archive_is_marked(fake_ssh, analyz
     assert code == 0
     assert "node #1: 12 MiB in 28 s\n" in err
     assert "A node could not be collected: No route to host." in err
-    assert "password of a cluster join" in err
     assert "archive (not redacted, do not share): PRIVATE-evidence-" in err
     assert "alpha" not in err
     assert "beta" not in err

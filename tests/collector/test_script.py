@@ -101,7 +101,7 @@ def test_the_archive_goes_to_stdout_alone(make_node):
     done = node.collect("-o", "-", "--access-logs")
     assert done.returncode == 0
     files = members(io.BytesIO(done.stdout))
-    assert files["alpha/var/log/auth.log"].decode() == SECRET
+    assert files["alpha/var/log/auth.log"] == b"********"
     assert sorted(each.name for each in node.home.iterdir()) == ["path", "root", "tmp"]
 
 
@@ -256,15 +256,15 @@ def test_beyond_the_limit_for_all_commands_the_rest_is_skipped_and_named(make_no
 def test_journals_are_taken_that_were_written_in_the_window(make_node):
     node = make_node(
         files={
-            f"var/log/journal/0123/{name}": "x" for name in ("system.journal", "system@1.journal", "user@2.journal~")
+            f"var/log/journal/0123/{name}": "" for name in ("system.journal", "system@1.journal", "user@2.journal~")
         },
         stubs={"pvesr": None, "pvecm": None},
     )
     os.utime(node.root / "var/log/journal/0123/system@1.journal", (1770000000, 1770000000))
     files = members(node.bundle("alpha.tgz"))
     assert [name.rpartition("/")[2] for name in sorted(files) if "/journal/" in name] == [
-        "system.journal",
-        "user@2.journal~",
+        "system.journal.tsv",
+        "user@2.journal~.tsv",
     ]
 
 
@@ -275,10 +275,10 @@ def test_journals_are_taken_that_a_wrong_clock_has_made_old(make_node, first_day
         f" 0 {'b' * 32} Mon {first_day} 08:00:00 CEST Sun 2026-03-15 10:00:00 CET",
     )
     path = "var/log/journal/0123/system@1.journal~"
-    node = make_node(files={path: "x"}, stubs={**QUIET, "journalctl": "\n".join(f"echo '{boot}'" for boot in boots)})
+    node = make_node(files={path: ""}, stubs={**QUIET, "journalctl": "\n".join(f"echo '{boot}'" for boot in boots)})
     second_of_june = 1748844000
     os.utime(node.root / path, (second_of_june, second_of_june))
-    assert (f"alpha/{path}" in members(node.bundle("alpha.tgz"))) is is_taken
+    assert (f"alpha/{path}.tsv" in members(node.bundle("alpha.tgz"))) is is_taken
 
 
 def test_logs_beyond_the_size_limit_stay_and_are_named(make_node):
@@ -298,15 +298,6 @@ def test_a_current_log_beyond_the_size_limit_keeps_its_newest_lines(make_node):
     assert set(log.splitlines()) == {b"an old line", b"newest"}
     assert len(log) < 1 << 20
     assert manifest(files)["var/log/syslog"][0] == "cut"
-
-
-def test_the_newest_journal_beyond_the_size_limit_is_collected_as_text(make_node):
-    path = "var/log/journal/0/system.journal"
-    journalctl = """[ "$1" = --file ] && awk 'BEGIN { while (n++ < 200000) print n }'"""
-    node = make_node(files={path: bytes(3_000_000)}, stubs={"pvesr": None, "pvecm": None, "journalctl": journalctl})
-    files = members(node.bundle("alpha.tgz", "--max-size=1"))
-    assert files[f"alpha/{path}.txt"].endswith(b"\n200000\n")
-    assert manifest(files)[path][0] == "cut"
 
 
 def test_an_error_does_not_split_a_line_of_the_output(make_node):

@@ -81,7 +81,7 @@ def test_text_that_is_not_a_secret_is_kept(gathered):
 
 
 def test_a_secret_found_in_one_file_is_removed_from_the_others(gathered):
-    assert gathered["proc/cmdline"] == "root=/dev/sda1 rd.luks.key=(masked) quiet\n"
+    assert gathered["proc/cmdline"] == "root=/dev/sda1 rd.luks.key=(masked) quiet"
     assert gathered["etc/hosts"] == "192.0.2.11 alpha (masked) (masked)\n"
 
 
@@ -103,7 +103,7 @@ def test_fabrics_are_collected_without_the_passwords_and_keys_of_frr(gathered):
     assert "walnut" not in gathered["etc/frr/frr.conf"]
 
 
-def test_only_logs_are_archived_if_masking_fails(make_node):
+def test_no_setting_is_archived_if_masking_fails(make_node):
     texts = texts_of(make_node(stubs=dict.fromkeys(STUBS) | {"uname": "echo alpha", "grep": "exit 2"}))
-    assert {name.split("/")[0] for name in texts} == {"collect", "var"}
+    assert list(texts) == ["collect/manifest.tsv"]
     assert "masking failed" in texts["collect/manifest.tsv"]

@@ -194,11 +194,17 @@ failure_reason() {
     fi
 }
 
-# Move the received part of the archive to $inbox/part, and succeed if it is intact.
+# Move the received part of the archive to $inbox/part, and any private one to $inbox/private. Succeed if they are intact.
 accept_part() {
     offset=$(grep -a -b -m 1 -x -F "$PART_BEGINS" "$inbox/received" | cut -d : -f 1)
     [ -n "$offset" ] || return 1
     tail -c "+$((offset + ${#PART_BEGINS} + 2))" "$inbox/received" >"$inbox/part" || return 1
+    private_offset=$(grep -a -b -m 1 -x -F "$PRIVATE_BEGINS" "$inbox/part" | cut -d : -f 1)
+    if [ -n "$private_offset" ]; then
+        tail -c "+$((private_offset + ${#PRIVATE_BEGINS} + 2))" "$inbox/part" >"$inbox/private" || return 1
+        head -c $((private_offset - 1)) "$inbox/part" >"$inbox/received" && mv "$inbox/received" "$inbox/part" || return 1
+        tar -tzf "$inbox/private" >/dev/null 2>&1 || return 1
+    fi
     tar -tzf "$inbox/part" >"$inbox/listing" 2>/dev/null && [ -s "$inbox/listing" ]
 }
 
@@ -225,7 +231,7 @@ fetch() {
         say "$1: $(size_words "$size") in $(($(now) - began)) s"
     else
         reason=$(failure_reason "$1")
-        rm -f "$inbox/part" "$inbox/received"
+        rm -f "$inbox/part" "$inbox/private" "$inbox/received"
         printf 'missing\t%s\t%s\n' "$1" "$reason" >"$inbox/row"
         say "$1: missing: $reason"
     fi
@@ -274,7 +280,7 @@ join_parts() {
     first=$(nodes_with collected | head -n 1)
     manifest=$(head -n 1 "$work/nodes/$first/listing" | tr -cd 'A-Za-z0-9-')/collect/cluster.tsv
     mkdir -p "$work/archive/${manifest%/*}"
-    printf '# pveforensics collect @VERSION@ --cluster\noutcome\twhat\twhy\n# schema: pveforensics.collect/1\n' | cat - "$work/rows" >"$work/archive/$manifest" || return
+    printf '# pveforensics collect @VERSION@ --cluster\noutcome\twhat\twhy\n# schema: pveforensics.collect/2\n' | cat - "$work/rows" >"$work/archive/$manifest" || return
     tar -c -b 1 -I "$COMPRESS_PART" --owner=0 --group=0 --numeric-owner -C "$work/archive" -- "$manifest" || return
     for member in $(nodes_with collected); do
         cat "$work/nodes/$member/part" || return
@@ -282,6 +288,8 @@ join_parts() {
     done
     head -c 1024 /dev/zero | gzip
 }
+
+join_private_parts() { cat "$work/nodes"/*/private && head -c 1024 /dev/zero | gzip; }
 
 # Say how to get the evidence of each missing node.
 advise() {
@@ -321,7 +329,8 @@ collect_cluster() {
     fi
     asked=$(cat "$work/asked")
     count=$(grep -c . "$work/asked")
-    open_output "$(cluster_name | grep . || echo cluster)"
+    archive_name=$(cluster_name | grep . || echo cluster)
+    open_output "$archive_name"
     fit_logs "$work" "$count"
     [ -z "$part" ] || fit_logs "$part" "$count"
     node_options="--since @$since --limit $total --command-limit $longest --max-size $((most / 1024))${access:+ --access-logs}"
@@ -334,6 +343,7 @@ collect_cluster() {
         fail 1 'No node could be collected, so no archive was written.'
     fi
     write_archive join_parts
+    if exists "$work/nodes"/*/private; then write_private_archive join_private_parts "$archive_name"; fi
     say "The archive has $collected of $count nodes."
     advise
     [ "$collected" = "$count" ] || exit 4

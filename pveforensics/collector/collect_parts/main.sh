@@ -8,7 +8,8 @@ Usage: sh collect.sh [-o FILE] [--since WHEN] [--access-logs]
                       [--login-limit SECONDS]]
 
 Collect the evidence of this Proxmox VE node, or of its whole cluster, into a
-.tgz archive for `pveforensics analyze`.
+.tgz archive for `pveforensics analyze`. Recognized secrets and notes are masked.
+A log that cannot be masked goes into a second archive, *.PRIVATE.tgz.
 
   -o, --output FILE    Write the archive to FILE, or to standard output if FILE
                        is '-' (default: ./<node>-evidence-<time>.tgz).
@@ -22,7 +23,7 @@ Collect the evidence of this Proxmox VE node, or of its whole cluster, into a
                        have a shorter built-in limit.
       --max-size MIB   Maximum size of the uncompressed logs and metrics
                        (default: 2048). The size is also limited to half of
-                       the free space in the output directory.
+                       the free space in the output directory and in $TMPDIR.
       --cluster        Collect all nodes in corosync.conf over ssh into one
                        archive (default: ./<cluster>-evidence-<time>.tgz).
                        The options above apply to each node.
@@ -129,17 +130,10 @@ open_output() {
     part=$(mktemp "$directory/.pveforensics.XXXXXX") || fail 1 "Cannot create a file in the directory of $output."
 }
 
-# With a heartbeat, another program receives the archive and prints this itself.
-warn_about_logs() {
-    [ -z "$heartbeat" ] || return 0
-    say 'Caution: The logs in the archive are not masked. Binary journals hold the command lines of processes, including the password of a cluster join.'
-}
-
 # write_archive COMMAND: Write the output of the command to the archive, which appears only if it is complete.
 write_archive() {
     if [ "$output" = - ]; then
         "$1" || fail 1 'Cannot write the archive.'
-        warn_about_logs
         return
     fi
     if ! "$1" >"$part"; then
@@ -148,8 +142,35 @@ write_archive() {
     fi
     mv -f "$part" "$output" || fail 1 "Cannot write $output."
     part=''
-    warn_about_logs
     say "Created $output with sha256 $(sha256sum "$output" | cut -d ' ' -f 1)"
+}
+
+# write_private_archive COMMAND NAME: Write the logs that could not be masked next to the archive.
+# Standard output has room for one archive, so the private one stays on this node, unless a program separates the two.
+write_private_archive() {
+    if [ -n "$heartbeat" ]; then
+        printf '\n%s\n' "$PRIVATE_BEGINS"
+        "$1" || fail 1 'Cannot write the private archive.'
+        return
+    fi
+    if [ "$output" != - ]; then
+        stem=${output%.tgz}
+        stem=${stem%.tar.gz}
+    elif directory=$(first_usable "$started_in" "${work%/*}"); then
+        stem=$directory/$2-evidence-$(date -u +%Y%m%dT%H%M%SZ)
+    else
+        stem=$started_in/$2-evidence
+    fi
+    private=$stem.PRIVATE.tgz number=1
+    while [ -e "$private" ] || [ -L "$private" ]; do
+        number=$((number + 1))
+        private=$stem-$number.PRIVATE.tgz
+    done
+    if part=$(mktemp "${private%/*}/.pveforensics.XXXXXX") && "$1" >"$part" && mv "$part" "$private"; then
+        say "Warning: Some logs could not be masked. They are in $private on $node. Analyze both archives, but do not share that one."
+    else
+        say "Warning: Some logs could not be masked, and are missing, because $private could not be written."
+    fi
 }
 
 main() {

@@ -35,8 +35,6 @@ note() { printf '%s\t%s\t%s\n' "$1" "$2" "$3" >>"$base/collect/manifest.tsv"; }
 
 # The analysis reads no more than this of the output of a command.
 OUTPUT_BYTES=33554432
-# The end of a large log is copied to the temporary directory, up to this size.
-LOG_END_KIB=262144
 # While this is set, bounded also stops a command whose output is larger.
 stop_at_bytes=''
 # With this exit status, a command has also printed its whole result.
@@ -158,84 +156,29 @@ run_pve() {
 
 # --- secrets -------------------------------------------------------------------------------------
 
-# Print the forms that secrets take, one expression for `grep -P` per line. They are the forms that pveforensics masks in its reports.
-secret_forms() {
-    cat <<'END'
+# Proxmox VE runs on this Perl, and Debian cannot be installed without it.
+PERL=/usr/bin/perl
+# Logs that are not masked after this many seconds go to the private archive.
+MASKING_SECONDS=600
+
+# The rows after the program are the forms of secrets that pveforensics masks in its reports.
+write_masking_program() {
+    cat >"$work/mask.pl" <<'END_OF_MASKING'
+@MASKING@
+__DATA__
 @SECRET_FORMS@
-END
+END_OF_MASKING
 }
 
-# Print "FILE NUL OFFSET:SECRET" for each secret in the files that were gathered.
-find_secrets() (
-    # `read` would take a system call for each byte of the expressions.
-    set -f
-    IFS='
-'
-    for form in $(secret_forms); do
-        grep -r -a -b -o -H -Z -P -e "$form" .
-        [ $? -le 1 ] || exit 1
-    done
-)
-
-# Print "FILE TAB OFFSET:SECRET" for each place to mask. A secret that is not an ordinary word, number or path is also
-# looked for in all other places, as it is and as URLs and the audit log encode it. grep finds them all in one pass.
-locate_secrets() {
-    true >"$work/known" && tr '\0' '\t' <"$work/secrets" | known=$work/known name=$node awk -F '\t' '
-        function encoded(text, format, kept,    i, c, result) {
-            for (i = 1; i <= length(text); i++) { c = substr(text, i, 1); result = result (c ~ kept ? c : sprintf(format, code[c])) }
-            return result
-        }
-        BEGIN { for (i = 1; i < 256; i++) code[sprintf("%c", i)] = i }
-        {
-            secret = substr($0, length($1) + 2)
-            offset = secret + 0
-            sub(/^[0-9]+:/, "", secret)
-            if (match(secret, /^\\*["\047`]/)) { offset += RLENGTH; secret = substr(secret, RLENGTH + 1) }
-            if (secret == "") next
-            print $1 "\t" offset ":" secret
-            if (length(secret) < 6 || secret ~ /^([A-Z]?[a-z]+|[A-Z]+|[^A-Za-z]+|\/[a-z]+\/.*)$/ || secret == ENVIRON["name"]) next
-            if (seen[secret]++) next
-            print secret "\n" encoded(secret, "%%%02X", "[A-Za-z0-9._~-]") "\n" encoded(secret, "%02X", "^$") >ENVIRON["known"]
-        }' || return
-    grep -r -a -b -o -H -Z -F -f "$work/known" . >"$work/repeated"
-    [ $? -le 1 ] && tr '\0' '\t' <"$work/repeated"
-}
-
-# Copy each gathered file to $work/masked without the secrets that the input locates in it.
-replace_secrets() {
-    masked=$work/masked list=$work/gathered.list awk -F '\t' '
-        function by_offset(file, line, offset,    i, last, result) {
-            for (i = 1; i <= length(line); i++) {
-                if ((file, offset + i - 1) in size) {
-                    if (i > last) result = result "(masked)"
-                    if (i - 1 + size[file, offset + i - 1] > last) last = i - 1 + size[file, offset + i - 1]
-                }
-                if (i > last) result = result substr(line, i, 1)
-            }
-            return result
-        }
-        function copy(file,    target, line, offset, bytes, in_key) {
-            target = ENVIRON["masked"] "/" file
-            printf "" >target
-            while ((getline line <file) > 0) {
-                bytes = length(line) + 1
-                if (file in has_secret) line = by_offset(file, line, offset)
-                offset += bytes
-                if (line ~ /-----END/) in_key = 0
-                print (in_key ? "(masked)" : line) >target
-                if (line ~ /-----BEGIN [A-Za-z0-9 ]*(PRIVATE|Static|CERTIFICATE)[A-Za-z0-9 ]*-----\r?$/) in_key = 1
-            }
-            close(file)
-            close(target)
-        }
-        {
-            secret = substr($0, length($1) + 2)
-            offset = secret + 0
-            sub(/^[0-9]+:/, "", secret)
-            has_secret[$1]
-            if (length(secret) > size[$1, offset]) size[$1, offset] = length(secret)
-        }
-        END { while ((getline file <ENVIRON["list"]) > 0) copy("./" file) }'
+# mask_files LIST: Mask the gathered files into $work/masked, and the logs of the list into $work/copies.
+# Each line of the list has the last KiB to take, or 0 for all, and a path. $work/results gets a row for each of them.
+mask_files() {
+    cp -R "$gathered/." "$work/masked" || return
+    room=$(free_kib "$work")
+    deadline=$(($(now) + 2 * MASKING_SECONDS))
+    bounded $((2 * MASKING_SECONDS)) "$work/results" /dev/null \
+        "$PERL" "$work/mask.pl" "$work" "$1" $((${room:-999999999} * 3 / 4)) "$MASKING_SECONDS" "$node"
+    [ "$code" = 0 ]
 }
 
 # for_files COMMAND...: Run a command with the lines of the input as further arguments, as few times as possible.
@@ -300,14 +243,15 @@ keep() {
     rm -rf "$1"
 }
 
-# Remove the NUL bytes that a crash can leave in a file, because they could hide a secret from awk.
-remove_nul_bytes() {
+# Remove the NUL bytes that a crash can leave in a file, because they could hide a secret from the filters.
+remove_nul_bytes() (
+    cd "$gathered" || exit
     grep -r -l -a -P '\x00' . >"$work/damaged"
     [ $? -le 1 ] || return
     while IFS= read -r path; do
         tr -d '\0' <"$path" >"$work/cleaned" && touch -r "$path" "$work/cleaned" && mv "$work/cleaned" "$path" || return
     done <"$work/damaged"
-}
+)
 
 # Run each filter once, on all files that need it.
 apply_filters() {
@@ -327,7 +271,7 @@ apply_filters() {
     done
 }
 
-# List each gathered file in $work/changed or $work/unchanged. Masking ends the last line, which is no change.
+# List each gathered file in $work/changed or $work/unchanged.
 compare_masked() {
     true >"$work/changed" && true >"$work/unchanged" && directory=$work awk '
         function is_same(original, masked,    has_line, line, other) {
@@ -345,14 +289,17 @@ compare_masked() {
         }' <"$work/gathered.list"
 }
 
-# Write a masked copy of each gathered file to $work/masked, and fail if any step fails.
-make_masked_copies() (
-    cd "$gathered" || exit
-    find . -type d | (cd "$work/masked" && for_files mkdir -p) || exit
-    remove_nul_bytes && find_secrets >"$work/secrets" || exit
-    locate_secrets >"$work/located" && replace_secrets <"$work/located" || exit
-    cd "$work/masked" && apply_filters && compare_masked
-)
+# Mask the gathered files and the logs together, because each can reveal a secret of the other. Fail if a gathered file is left unmasked.
+make_masked_copies() {
+    true >"$work/results"
+    remove_nul_bytes && write_masking_program || return
+    if ! mask_files "$work/chosen-logs"; then
+        # The kernel may have killed the program, or a log may have hung it.
+        rm -rf "${work:?}/copies"/*
+        mask_files /dev/null || { true >"$work/results" && return 1; }
+    fi
+    (cd "$work/masked" && apply_filters && compare_masked)
+}
 
 # copy_to_archive DIRECTORY [OPTION]: Copy the files that the input names, with their modification times.
 copy_to_archive() (
@@ -369,7 +316,7 @@ note_files() {
 # Move the gathered files and command output into the archive, masked. Nothing else leads there, so a failure leaves them out.
 mask_gathered() {
     if ! make_masked_copies; then
-        note failed 'etc, proc, commands' 'these were left out because masking failed (it requires awk and grep -P)'
+        note failed 'etc, proc, commands' 'these were left out because masking failed (it requires Perl, awk and grep -P)'
         return
     fi
     if ! {
@@ -522,40 +469,25 @@ add_in_place() {
     note taken "${1#./}" "$2 bytes"
 }
 
-# take_end ./PATH: Copy the newest lines of a current text log or a system journal that exceeds the size limit. Fail for any other file.
+# add_for_masking ./PATH: Select a log, of which the archive gets a masked copy.
+add_for_masking() { printf '0 %s\n' "${1#./}" >>"$work/chosen-logs"; }
+
+# take_end ./PATH: Select the newest lines of a current text log or a system journal that exceeds the size limit. Fail for any other file.
 # They take half of what is left of the limit, so that the following logs still have room.
-# shellcheck disable=SC2016  # the inner shell expands them
 take_end() {
     case $1 in
-    */syslog | */messages | *.log) copy=$1 reader='tail -c "$0" "$1"' ;;
+    */syslog | */messages | *.log) ;;
     */system*.journal | */system*.journal~)
-        # The end of a binary journal is unreadable alone. Converting it is slow, so only the newest few are converted.
-        converted=$((${converted:-0} + 1))
-        [ "$converted" -le 3 ] || return
-        # Each line has more than 32 bytes, so only tail shortens the text.
-        copy=$1.txt reader='journalctl --file "$1" -o short-iso-precise --no-pager -n $(($0 / 32)) | sed "/^-- No entries/d" | tail -c "$0"'
+        # The end of each older journal would be a shorter scrap between gaps.
+        cut_journals=$((${cut_journals:-0} + 1))
+        [ "$cut_journals" -le 3 ] || return
         ;;
     *) return 1 ;;
     esac
     kib=$(((most - taken) / 2))
-    [ "$kib" -le "$LOG_END_KIB" ] || kib=$LOG_END_KIB
-    free=$(free_kib "$work")
-    [ -z "$free" ] || [ "$kib" -le $((free / 4)) ] || kib=$((free / 4))
     [ "$kib" -ge 16 ] || return
-    mkdir -p "$base/${1%/*}"
-    bounded 30 "$work/end" /dev/null sh -c "$reader" $((kib * 1024)) "$1"
-    [ "$code" = 0 ] && [ -s "$work/end" ] || return
-    bytes=$(find "$work/end" -printf %s)
-    if [ "$bytes" -lt $((kib * 1024)) ]; then
-        mv "$work/end" "$base/$copy" && touch -r "$1" "$base/$copy" || return
-        taken=$((taken + bytes / 1024))
-        note taken "${copy#./}" "$bytes bytes"
-        return
-    fi
-    sed -i 1d "$work/end" && [ -s "$work/end" ] && mv "$work/end" "$base/$copy" || return
-    touch -r "$1" "$base/$copy"
     taken=$((taken + kib))
-    note cut "${1#./}" "only the newest $kib KiB were collected because the size limit was reached (--max-size)"
+    printf '%s %s\n' "$kib" "${1#./}" >>"$work/chosen-logs"
 }
 
 # choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
@@ -568,9 +500,41 @@ choose() {
             take_end "$path" || note 'left out' "${path#./}" 'the size limit was reached (--max-size)'
         else
             taken=$((taken + size / 1024))
-            add_in_place "$path" "$size"
+            case $path in
+            # Login records have no free text, and the nightly check has already masked its baselines.
+            */wtmp | */wtmp.db | *.baseline) add_in_place "$path" "$size" ;;
+            *) add_for_masking "$path" ;;
+            esac
         fi
     done <"$work/sorted"
+}
+
+# keep_private PATH WHY: Put a log that could not be masked into the private archive. One that was rotated away is only noted.
+keep_private() {
+    if [ -r "$1" ]; then
+        printf './%s\0' "$1" >>"$work/private"
+        note private "$1" "the log could not be masked, because $2"
+    else
+        note failed "$1" 'the log could not be read'
+    fi
+}
+
+# List each selected log for the archive or for the private one. Only a copy that was reported as masked gets into the archive.
+list_logs() {
+    if ! [ -s "$work/results" ]; then
+        sed 's/^\([0-9]*\) \(.*\)/private\t\1\t\2\tPerl failed/' "$work/chosen-logs" >"$work/results"
+    fi
+    tab=$(printf '\t')
+    while IFS=$tab read -r outcome kib path detail; do
+        [ "$outcome" = private ] || printf './%s\0' "$path" >>"$work/copied-logs"
+        case $outcome,$kib in
+        private,0) keep_private "$path" "$detail" ;;
+        private,*) note 'left out' "$path" 'the size limit was reached (--max-size)' ;;
+        taken,0) note taken "$path" "$detail bytes" ;;
+        masked,0) note masked "$path" "$detail bytes, in which passwords, keys, tokens or notes were masked" ;;
+        *) note cut "$path" "only the newest $kib KiB were collected because the size limit was reached (--max-size)" ;;
+        esac
+    done <"$work/results"
 }
 
 # Print the first day of each boot whose clock began on an earlier day than the boot before it had reached.
@@ -589,12 +553,12 @@ misdated_journals() {
 }
 
 logs() {
-    : >"$work/logs"
+    for list in logs chosen-logs copied-logs private; do : >"$work/$list"; done
     choose sys/fs/pstore var/lib/systemd/pstore -size -1024k
     choose var/log/pve/tasks -maxdepth 1 \( -name index -o -name index.1 -o -name active \)
     # The current journal comes before all that can be large, because it has the newest evidence.
     choose run/log/journal var/log/journal -name system.journal -newermt "@$since"
-    choose var/lib/pveforensics/check/baselines -name '*.baseline' # The nightly check has already masked them.
+    choose var/lib/pveforensics/check/baselines -name '*.baseline'
     choose var/log/pve/replicate var/log/corosync
     choose var/log -maxdepth 1 \( -name wtmp -o -name wtmp.db -o -name 'dpkg.log' -o -name 'dpkg.log.1' \)
     choose var/log/apt \( -name history.log -o -name 'history.log.[12]*' -o -name term.log -o -name 'term.log.1*' \)
@@ -818,21 +782,30 @@ commands() {
 # Compress a tar stream that has blocks of 512 bytes, without its end marker. Such parts can be concatenated into one archive.
 COMPRESS_PART='head -c -1024 | gzip'
 
-# Write the archive to standard output. It contains the collected files and the logs in a directory named after the node.
-# Sorting puts the manifest first, so that a reader knows which of the following files are exact copies.
+# A node that sends its archive to a program sends the private archive after this line.
+PRIVATE_BEGINS=pveforensics-private-begins
+
+# pack ARGUMENTS...: Write an archive to standard output, with the files in a directory that is named after the node.
 pack() {
-    if [ -n "$as_part" ]; then set -- -b 1 -I "$COMPRESS_PART"; else set -- -z; fi
-    exec timeout -k 5 1800 tar -c "$@" --owner=0 --group=0 --numeric-owner --ignore-failed-read --warning=no-file-changed \
-        --sort=name --transform "s,^\\./,$node/,S" -C "$work/archive" "$node" -C "$root" --no-recursion --null -T "$work/logs"
+    if [ -n "$as_part" ]; then set -- -b 1 -I "$COMPRESS_PART" "$@"; else set -- -z "$@"; fi
+    exec timeout -k 5 1800 tar -c --owner=0 --group=0 --numeric-owner --ignore-failed-read --warning=no-file-changed \
+        --sort=name --transform "s,^\\./,$node/,S" "$@"
 }
 
-# Run pack and wait for it. tar exits with status 1 if a log grew while it was being read, which is not an error.
+# Run pack and wait for it. tar exits with status 1 if a file grew while it was being read, which is not an error.
 packed() {
-    pack &
+    pack "$@" &
     adopt
     await
     [ "$code" -le 1 ]
 }
+
+# Sorting puts the manifest first, so that a reader knows which of the following files are exact copies.
+pack_node() {
+    packed -C "$work/archive" "$node" --no-recursion --null -C "$work/copies" -T "$work/copied-logs" -C "$root" -T "$work/logs"
+}
+
+pack_private() { packed --no-recursion --null -C "$root" -T "$work/private"; }
 
 logs_and_metrics() {
     require_space
@@ -851,29 +824,33 @@ warn_of_timeouts() {
 
 collect_node() {
     open_output "$node"
+    fit_logs "$work" 1
     [ -z "$part" ] || fit_logs "$part" 1
     base=$work/archive/$node
     gathered=$work/gathered
     most_bytes=$OUTPUT_BYTES
     readonly work root node base gathered output since access most total longest
-    mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked/commands"
+    mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked" "$work/copies"
     : >"$work/gathered.list"
     cd "$root" || fail 1 "Cannot change to the directory $root."
     {
         printf '# pveforensics collect @VERSION@ on %s\n# began %s\n' "$node" "$(stamp)"
-        printf 'outcome\twhat\twhy\n# schema: pveforensics.collect/1\n'
+        printf 'outcome\twhat\twhy\n# schema: pveforensics.collect/2\n'
     } >"$base/collect/manifest.tsv"
     say "Collecting evidence from $node. The commands take up to $total seconds."
     files
     etc_pve
     commands
-    together mask_gathered logs_and_metrics
+    logs_and_metrics
+    mask_gathered
+    list_logs
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
     if grep -q '/log/.*(--max-size)$' "$base/collect/manifest.tsv"; then
         say "Warning: Some logs were left out, because --max-size or the free space limits them to $((most / 1024)) MiB."
     fi
     warn_of_timeouts
     require_space
-    write_archive packed
+    write_archive pack_node
+    [ ! -s "$work/private" ] || write_private_archive pack_private "$node"
     say "Items that could not be collected: $(grep -c -e '^failed' -e '^limit' -e '^hangs' -e '^skipped' "$base/collect/manifest.tsv"). See collect/manifest.tsv in the archive for details."
 }

@@ -9,7 +9,7 @@ from collections.abc import Iterable, Iterator
 
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.text_encodings import PLAIN_SPACING, SPECIAL_SPACING, decode_pieces
-from pveforensics.sources.logs.formats.recognize import is_binary_journal
+from pveforensics.sources.logs.formats.recognize import is_journal_file
 from pveforensics.sources.members import DecodedMember, MadeMember, TextMember
 from pveforensics.sources.saved_text.encodings import encode_lines, encode_text, log_encoding
 from pveforensics.sources.saved_text.line_changes import LineChange, sample_lines, split_lines
@@ -30,7 +30,7 @@ def decode_member(member: TextMember) -> TextMember:
     A binary file and a plain text, which nearly all files are, are returned unchanged.
     """
     head = member.head(HEAD)
-    if not head or is_binary_journal(head):
+    if not head or is_journal_file(head):
         return member
     encoding = log_encoding(head)
     if encoding == "binary":

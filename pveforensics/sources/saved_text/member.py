@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import decode_pieces, is_binary
-from pveforensics.sources.logs.formats.recognize import is_binary_journal
+from pveforensics.sources.logs.formats.recognize import is_journal_file
 from pveforensics.sources.members import TextInPieces, TextMember
 from pveforensics.sources.saved_text import (
     cut_lines,
@@ -163,7 +163,7 @@ def restore_member(member: TextMember) -> TextMember | RestoredMember:
     Nearly all files already consist of plain lines and are returned unchanged.
     """
     head = member.head(HEAD)
-    if is_binary(head) or is_binary_journal(head):
+    if is_binary(head) or is_journal_file(head):
         return member
     sample = sample_lines(head.decode(errors="surrogateescape"), is_partial=len(head) >= HEAD)
     changes, problems = _plan_restoration(sample, member.mtime)

@@ -50,6 +50,6 @@ def test_an_archive_of_a_newer_collector_is_refused(tmp_path):
     assert re.findall(rb"# schema: ([\w./]+)", collect_script()) == [MANIFEST_SCHEMA.encode()] * 2
     path = tmp_path / "oak/collect/manifest.tsv"
     path.parent.mkdir(parents=True)
-    path.write_text("# pveforensics collect 9 on oak\nwhat\tresult\n# schema: pveforensics.collect/2\n")
+    path.write_text("# pveforensics collect 9 on oak\nwhat\tresult\n# schema: pveforensics.collect/3\n")
     with pytest.raises(NewerFormatError, match=UPGRADE):
         analyze([str(tmp_path)], load_pack(examples=False), Options())

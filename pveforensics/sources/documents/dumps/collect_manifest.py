@@ -2,7 +2,7 @@
 
 import re
 import sys
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from pveforensics.bundle.names import printable
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
-from pveforensics.model import LIMIT, NOT_COLLECTED, join_names
+from pveforensics.model import LIMIT, NOT_COLLECTED, NotRead, join_names
 from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
@@ -19,7 +19,8 @@ from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import Document, DocumentReading, TimeHint, UndatedSnapshot
 
 KIND = "collect_manifest"
-MANIFEST_SCHEMA = "pveforensics.collect/1"
+MANIFEST_SCHEMA = "pveforensics.collect/2"
+_WITH_BINARY_JOURNALS = "pveforensics.collect/1"
 FAILED_COMMAND, OTHER_COMMAND = "failed_command", "command_output"
 """The kinds of collected output that no reader recognizes.
 
@@ -32,7 +33,7 @@ STORED = LazyPattern(r"collect/manifest\.tsv$")
 _TITLE = LazyPattern(r"# pveforensics collect (?P<version>\S+)(?: on (?P<node>\S+))?")
 _MOMENT = LazyPattern(r"# (began|ended) ")
 _ETC_PVE_TIMEOUT = LazyPattern(r"/etc/pve (?:does not respond|could not be read \(find exit status 1(?:24|37)\))")
-_CURRENT_LOG = LazyPattern(r"var/log/syslog|(?:var|run)/log/journal/\w+/system\.journal(?:\.txt)?")
+_CURRENT_LOG = LazyPattern(r"var/log/syslog|(?:var|run)/log/journal/\w+/system\.journal(?:\.txt|\.tsv)?")
 _SSH_PROBLEMS = {
     "Host key verification failed": "host_key",
     "Permission denied (": "login",
@@ -52,6 +53,7 @@ _LOGIN_PROBLEMS = {
     "closed by remote host": "closed",
 }
 """Why a node could not be collected. Any other reason, such as a full disk, may lie with the collecting node."""
+_ONLY_PRIVATE = "it could not be masked, so it is only in the archive whose name ends with .PRIVATE.tgz"
 _MOST_NAMED_LOGS = 2
 _COLUMNS = "outcome\twhat\twhy"
 
@@ -146,8 +148,19 @@ def require_known_manifests(documents: Iterable[Document]) -> None:
     """Raise UsageError if a newer script collected the files, because their meaning may have changed."""
     for document in documents:
         for dump in document.snapshots:
-            if dump.kind == KIND:
+            if dump.kind == KIND and dump.fields.get("schema") != _WITH_BINARY_JOURNALS:
                 require_known_format(dump.fields.get("schema"), MANIFEST_SCHEMA, printable(document.path))
+
+
+def find_private_logs(documents: Iterable[Document], paths: Collection[str]) -> Iterator[NotRead]:
+    """Yield the logs that a manifest lists as private, unless their archive was given too. `paths` are all files."""
+    for document in documents:
+        folder = STORED.sub("", document.path)
+        for dump in document.snapshots:
+            logs = [row["what"] for row in dump.rows if row["outcome"] == "private"] if dump.kind == KIND else []
+            for log in logs:
+                if not any(path.endswith(f"{dump.node}/{log}") for path in paths):
+                    yield NotRead(folder + log, _ONLY_PRIVATE)
 
 
 READER = DocumentReader(KIND, lambda page: 0.95 if is_original(page) else 0.0, read)

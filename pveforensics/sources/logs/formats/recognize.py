@@ -13,6 +13,11 @@ from pveforensics.sources.task_types import TASK_PANEL
 HEAD = 65_536
 """The number of bytes at the beginning of a file that are used to recognize it."""
 
+BINARY_JOURNAL, JOURNAL_TABLE = "journal-binary", "journal-table"
+TABLE_ENDS = b"# pveforensics.journal/1 "
+"""This begins the last line of the table that `collect` makes of a journal."""
+
+_TABLE_BEGINS = re.compile(rb"\d{15,16}\t\d{1,16}\t[0-9a-f]{32}\t|" + re.escape(TABLE_ENDS))
 _LINES = 400
 _JOURNAL_MAGIC = b"LPKSHHRH"
 _BY_NAME = ("kern.log", "auth.log", "daemon.log", "messages", "user.log", "cron.log", "mail.log", "debug")
@@ -31,16 +36,22 @@ class FileKind(NamedTuple):
 NOTHING = FileKind((), 0.0, "unknown")
 
 
-def is_binary_journal(head: bytes) -> bool:
-    """Return whether a file is a binary systemd journal."""
-    return head.startswith(_JOURNAL_MAGIC)
+def is_journal_file(head: bytes) -> bool:
+    """Return whether a file is a binary systemd journal, or the table that `collect` makes of one."""
+    return head.startswith(_JOURNAL_MAGIC) or is_journal_table(head)
+
+
+def is_journal_table(head: bytes) -> bool:
+    """Return whether a file is the table that `collect` makes of a journal."""
+    return _TABLE_BEGINS.match(head) is not None
 
 
 @functools.lru_cache(maxsize=1)  # A file is recognized once to choose its worker, and again to read it.
 def recognize(head: bytes, path: str = "") -> FileKind:
     """Return the formats and the kind of a file from its first 64 KiB. `path` only decides between similar kinds."""
-    if is_binary_journal(head):
-        return FileKind(("journal-binary",), 1.0, "journal-binary")
+    if is_journal_file(head):
+        form = JOURNAL_TABLE if is_journal_table(head) else BINARY_JOURNAL
+        return FileKind((form,), 1.0, form)
     if is_binary(head):
         return NOTHING
     text = head.replace(b"\0", b"").decode("utf-8", "replace")

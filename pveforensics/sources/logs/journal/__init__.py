@@ -1,29 +1,36 @@
-"""Reads a binary systemd journal, even an open or damaged one, as the lines that journalctl would print."""
+"""Reads a systemd journal as the lines that journalctl would print.
+
+It may be a binary file, even an open or damaged one, or the table that `collect` makes of such a file.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
+from itertools import chain
 from typing import Any
 
 from msgspec.structs import replace
 
 from pveforensics.bundle.limits import size_words
 from pveforensics.rulepack.signatures import SignatureIndex
-from pveforensics.sources.logs.formats.recognize import FileKind
+from pveforensics.sources.logs.formats.recognize import BINARY_JOURNAL, FileKind, is_journal_table
 from pveforensics.sources.logs.journal.buffer import JournalBuffer
 from pveforensics.sources.logs.journal.carve import COMPACT, REGULAR, JournalObjects, as_words, best_layout
 from pveforensics.sources.logs.journal.entries import (
     EntryColumns,
+    FieldValues,
     JournalClockStep,
+    JournalContent,
     find_boot_parts,
     read_columns,
     repair_times,
 )
 from pveforensics.sources.logs.journal.fields import JournalFields
-from pveforensics.sources.logs.journal.header import JournalHeader, read_header
+from pveforensics.sources.logs.journal.header import JournalCounts, describe_losses, read_header
 from pveforensics.sources.logs.journal.lines import write_lines
 from pveforensics.sources.logs.journal.origins import find_origins
 from pveforensics.sources.logs.journal.payload import FieldUnpacker
+from pveforensics.sources.logs.journal.table import read_table
 from pveforensics.sources.logs.scan import scan_log
-from pveforensics.sources.readings import BootPart, MatchedLine, ScannedLog, WrittenStamp
+from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
 
 MOST = 1 << 30
 """The entries in this many bytes at the end of a journal are read. By default, journald starts a new file earlier."""
@@ -40,40 +47,43 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
     Entries count as lines, numbered from 1 in the order of writing. Memory use depends on the size of the file, not on
     its decompressed size. Damage is listed in `problems` and never raises an exception.
     """
+    unread = iter(chunks)
+    first = next(unread, b"")
+    every_chunk = chain([first], unread)
+    content = read_table(every_chunk, MOST) if is_journal_table(first) else _read_binary(every_chunk)
+    fields, problems = content.fields, content.problems
+    entries, stepped = repair_times(content.entries)
+    if len(stepped) > MOST_CLOCK_STEPS:
+        problems.append(f"limit: only the newest {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
+    derived = [*_clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:]), *find_origins(entries, fields)]
+    name = f"{content.form} {content.header.features}".rstrip() if content.header is not None else content.form
+    scan = scan_log(path, write_lines(entries, fields), index, recognition=FileKind((name,), 1.0, "journal"), **how)
+    records = tuple(sorted((*derived, *scan.records), key=lambda record: record.line))
+    parts = tuple(find_boot_parts(entries))
+    return replace(scan, format=name, records=records, boot_parts=parts, problems=(*problems, *scan.problems))
+
+
+def _read_binary(chunks: Iterable[bytes]) -> JournalContent:
     buffer = JournalBuffer(chunks, MOST)
     size, data = buffer.size, buffer.data
     header, cells = read_header(bytes(data[:4096])), as_words(data)
-    lines: Iterable[bytes] = ()
-    problems = (
-        [f"only the first {len(data):,} of {size:,} bytes were read, because TMPDIR is full"]
-        if len(data) < size
-        else []
-    )
-    derived: Iterable[MatchedLine] = ()
-    parts: tuple[BootPart, ...] = ()
-    if len(cells) > _LEAST:
-        stated_layout = None
-        if header is not None:
-            stated_layout = COMPACT if header.compact else REGULAR
-        every = best_layout(cells, stated_layout)
-        found = _with_newest_entries(every)
-        if older := len(every.entry) - len(found.entry):
-            problems.append(
-                f"limit: the journal exceeds {size_words(MOST)}, so its oldest {older:,} entries were not read"
-            )
-        unpacker = FieldUnpacker(size)
-        fields = JournalFields(found, data, unpacker)
-        entries, stepped = repair_times(read_columns(found, fields))
-        problems += _problems(size, header, older + len(entries.at), len(every.entry), unpacker)
-        if len(stepped) > MOST_CLOCK_STEPS:
-            problems.append(f"limit: only the newest {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
-        derived = [*_clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:]), *find_origins(entries, fields)]
-        parts = tuple(find_boot_parts(entries))
-        lines = write_lines(entries, fields)
-    name = f"journal-binary {header.features}".rstrip() if header is not None else "journal-binary"
-    scan = scan_log(path, lines, index, recognition=FileKind((name,), 1.0, "journal"), **how)
-    records = tuple(sorted((*derived, *scan.records), key=lambda record: record.line))
-    return replace(scan, format=name, records=records, boot_parts=parts, problems=(*problems, *scan.problems))
+    problems = []
+    if len(data) < size:
+        problems.append(f"only the first {len(data):,} of {size:,} bytes were read, because TMPDIR is full")
+    if len(cells) <= _LEAST:
+        return read_table((), MOST)._replace(form=BINARY_JOURNAL, problems=problems)
+    stated_layout = None
+    if header is not None:
+        stated_layout = COMPACT if header.compact else REGULAR
+    every = best_layout(cells, stated_layout)
+    found = _with_newest_entries(every)
+    if older := len(every.entry) - len(found.entry):
+        problems.append(f"limit: the journal exceeds {size_words(MOST)}, so its oldest {older:,} entries were not read")
+    unpacker = FieldUnpacker(size)
+    fields = JournalFields(found, data, unpacker)
+    entries = read_columns(found, fields)
+    counts = JournalCounts(size, older + len(entries.at), len(every.entry), unpacker.failed, unpacker.skipped)
+    return JournalContent(BINARY_JOURNAL, header, entries, fields, [*problems, *describe_losses(header, counts)])
 
 
 def _with_newest_entries(found: JournalObjects) -> JournalObjects:
@@ -82,32 +92,8 @@ def _with_newest_entries(found: JournalObjects) -> JournalObjects:
     return found._replace(entry=found.entry[first:], entry_size=found.entry_size[first:])
 
 
-def _problems(
-    size: int, header: JournalHeader | None, entries: int, shapes: int, unpacker: FieldUnpacker
-) -> Iterator[str]:
-    """Yield a description of everything that is missing or damaged, compared with what the header states.
-
-    `entries` counts the intact entries, and `shapes` counts all objects that look like an entry, intact or not.
-    """
-    if unpacker.failed:
-        yield f"{unpacker.failed:,} compressed fields are damaged or too large and were not searched"
-    if unpacker.skipped:
-        yield f"{unpacker.skipped:,} compressed fields were not searched, because the size limit was reached"
-    if header is None:
-        yield f"the journal header is damaged, but {entries:,} entries were recovered by scanning"
-        return
-    if header.unknown:
-        yield f"the journal uses unknown features ({header.unknown:#x}), but {entries:,} entries were recovered by scanning"
-    if header.stated_size > size:
-        yield f"the file is truncated ({size:,} of {header.stated_size:,} bytes, {entries:,} entries)"
-    if entries < header.entries:
-        yield f"{header.entries - entries:,} of {header.entries:,} entries are lost or damaged"
-    elif entries < shapes:
-        yield f"{shapes - entries:,} damaged entries were skipped"
-
-
 def _clock_step_records(
-    entries: EntryColumns, fields: JournalFields, steps: Sequence[JournalClockStep]
+    entries: EntryColumns, fields: FieldValues, steps: Sequence[JournalClockStep]
 ) -> Iterator[MatchedLine]:
     """Yield a record for each step of the wall clock. The monotonic clock proves it, even if no message reports it."""
     # Column 3 holds `_HOSTNAME`, following the order of `fields.NAMES`.

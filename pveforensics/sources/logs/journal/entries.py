@@ -2,12 +2,14 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import NamedTuple
+from typing import NamedTuple, Protocol
 
 import numpy as np
 
+from pveforensics.sources.logs.byte_words import EightBytes
 from pveforensics.sources.logs.journal.carve import JournalObjects
 from pveforensics.sources.logs.journal.fields import JournalFields
+from pveforensics.sources.logs.journal.header import JournalHeader
 from pveforensics.sources.logs.scan.log_page import Indexes
 from pveforensics.sources.readings import BootPart
 from pveforensics.timebase import DAY, SECOND
@@ -37,24 +39,44 @@ class EntryColumns(NamedTuple):
     fields: Indexes
 
 
+class FieldValues(Protocol):
+    """Gives the values at the positions in `EntryColumns.fields`."""
+
+    def texts(self, offsets: Indexes) -> list[str]:
+        """Return the value at each position as one line."""
+
+    def numbers(self, offsets: Indexes) -> Indexes:
+        """Return the value at each position as an integer, or `NO_NUMBER`."""
+
+
+class JournalContent(NamedTuple):
+    """What a journal holds in either `form`, with unrepaired times, and a description of each loss."""
+
+    form: str
+    header: JournalHeader | None
+    entries: EntryColumns
+    fields: FieldValues
+    problems: list[str]
+
+
 def read_columns(found: JournalObjects, fields: JournalFields) -> EntryColumns:
     """Return all intact entries with their unrepaired times."""
     sound, places = fields.places()
     entries = found.entry.compress(sound)
     # Words 3 and 4 of an entry hold the wall clock and the monotonic clock.
     at, monotonic = (found.cells.take(entries + word).astype(np.int64) for word in (3, 4))
-    return EntryColumns(at, monotonic, *_boots(found, entries), places[sound])
+    boot_ids = np.stack((found.cells.take(entries + 5), found.cells.take(entries + 6)), axis=1)
+    return EntryColumns(at, monotonic, *number_boots(boot_ids), places[sound])
 
 
-def _boots(found: JournalObjects, places: Indexes) -> tuple[Indexes, tuple[str, ...]]:
-    """Return the boot number of each entry, and the boot IDs.
+def number_boots(ids: EightBytes) -> tuple[Indexes, tuple[str, ...]]:
+    """Return the boot number of each entry, and the boot IDs. `ids` has two words for each entry.
 
     An ID that appears in only one entry, between entries of one other boot, is treated as damaged and replaced.
     """
-    ids = np.stack((found.cells.take(places + 5), found.cells.take(places + 6)), axis=1)
     starts = np.flatnonzero(np.append(True, (ids[1:] != ids[:-1]).any(axis=1))[: len(ids)])
     boot_of_run = [boot.tobytes().hex() for boot in ids[starts].astype("<u8")]
-    run_lengths = np.diff(np.append(starts, len(places)))
+    run_lengths = np.diff(np.append(starts, len(ids)))
     entries_per_boot: Counter[str] = Counter()
     for name, length in zip(boot_of_run, run_lengths.tolist(), strict=True):
         entries_per_boot[name] += length

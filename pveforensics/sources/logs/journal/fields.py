@@ -32,7 +32,7 @@ NAMES = (
 NO_NUMBER = -1
 _OTHER_FIELD, _FIRST_NAME = 1, 2
 _WORD = 8
-_LONGEST_NUMBER = 17
+LONGEST_NUMBER = 17
 _PLACE_VALUES = 10 ** np.arange(15, -1, -1, dtype=np.int64)
 """The microseconds since 1970 have had 16 digits since 2001."""
 
@@ -98,7 +98,7 @@ class JournalFields:
         is_left = (offsets != 0) & (numbers == NO_NUMBER)
         values = [payload.partition(b"=")[2] for payload in self._payloads(offsets[is_left])]
         numbers[is_left] = [
-            int(value) if value.isdigit() and len(value) <= _LONGEST_NUMBER else NO_NUMBER for value in values
+            int(value) if value.isdigit() and len(value) <= LONGEST_NUMBER else NO_NUMBER for value in values
         ]
         return numbers
 
@@ -134,14 +134,14 @@ class JournalFields:
 
 
 def _as_lines(payloads: list[bytes]) -> list[str]:
-    """Return `_as_line` of each payload. They are decoded together unless one is truncated or has a NUL byte."""
+    """Return `as_line` of each payload. They are decoded together unless one is truncated or has a NUL byte."""
     texts = b"\0".join(payloads).replace(b"\n", b" ").decode("utf-8", "replace").split("\0")
     if len(texts) != len(payloads) or max(map(len, payloads)) > _REACH:
-        return list(map(_as_line, payloads))
+        return list(map(as_line, payloads))
     return [text.partition("=")[2] for text in texts]
 
 
-def _as_line(payload: bytes) -> str:
+def as_line(payload: bytes) -> str:
     """Return the value in a payload as one line, with a mark if it is truncated."""
     value = payload[:_REACH].partition(b"=")[2].replace(b"\n", b" ").decode("utf-8", "replace")
     return value + _CUT_MARK if len(payload) > _REACH else value

@@ -1,4 +1,4 @@
-"""Finds where a command-line tool was run, which only the field `_SYSTEMD_UNIT` of a binary journal shows.
+"""Finds where a command-line tool was run, which only the field `_SYSTEMD_UNIT` of a journal shows.
 
 The tools log every task as root@pam, whether cron, a timer or the root shell of some account ran them.
 """
@@ -8,8 +8,8 @@ from collections.abc import Iterator
 
 import numpy as np
 
-from pveforensics.sources.logs.journal.entries import EntryColumns
-from pveforensics.sources.logs.journal.fields import NAMES, JournalFields
+from pveforensics.sources.logs.journal.entries import EntryColumns, FieldValues
+from pveforensics.sources.logs.journal.fields import NAMES
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
 
 ORIGIN = "journal_origin"
@@ -27,7 +27,7 @@ _WORK_ON_GUEST = re.compile(r"<root@pam> (?:starting task UPID:(?:[^:]+:){5}|upd
 _ROOT_SHELL = re.compile(r" *(?P<user>[\w.@\\-]+) : TTY=.* ; COMMAND=\S*/(?:(?:ba|da|z|fi)?sh|su)(?: -l?)?$")
 
 
-def find_origins(entries: EntryColumns, fields: JournalFields) -> list[MatchedLine]:
+def find_origins(entries: EntryColumns, fields: FieldValues) -> list[MatchedLine]:
     """Return a record for each of the newest processes of a tool that a service ran, or a shell that sudo opened."""
     programs = entries.fields[:, _COLUMNS[0]]
     distinct = np.unique(programs)

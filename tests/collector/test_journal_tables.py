@@ -1,0 +1,117 @@
+"""The table that `collect` makes of a journal is read as the journal itself, also if that is damaged."""
+
+import random
+from types import SimpleNamespace
+
+import pytest
+from fake_node import QUIET, build
+from journal_files import INDEX, REMOTE, START, entry, needs_remote, random_entries, real, written
+from msgspec.structs import replace
+from test_masked_logs import with_programs
+from test_script import manifest, members
+
+from pveforensics.sources.logs import journal
+from pveforensics.sources.logs.journal import CLOCK_STEP, scan_journal
+
+DIRECTORY = f"var/log/journal/{'a' * 32}"
+ENTRIES = random_entries(300)
+STEPPED = [entry(n, at=START + n * 10**6 - (n > 9) * 3600 * 10**6, mono=(5 + n) * 10**6) for n in range(20)]
+WORK = "<root@pam> starting task UPID:alpha:00001301:00006001:69B4C3B6:qmstop:105:root@pam:"
+ODD = [entry(0, "qm", WORK, _SYSTEMD_UNIT="cron.service"), entry(1, "a\tb", "\\n\0\r\n" + "long " * 3000)]
+
+
+def flipped(data, count):
+    damaged, draw = bytearray(data), random.Random(7)
+    for _ in range(count):
+        damaged[draw.randrange(4096, len(data))] ^= 1 << draw.randrange(8)
+    return bytes(damaged)
+
+
+def with_hole(data):
+    """A crash leaves the pages empty that had not been written yet."""
+    start = data.index(int(random_entries(4000)[2000]["__REALTIME_TIMESTAMP"]).to_bytes(8, "little"))
+    return data[:start] + bytes(16384) + data[start + 16384 :]
+
+
+WRITTEN = {
+    **{
+        f"packed-{packing}-{compact}": written(ENTRIES, compact=compact, packing=packing)
+        for packing in (0, 1, 2, 4)
+        for compact in (False, True)
+    },
+    **{f"headless-{compact}": bytes(272) + written(ENTRIES, compact=compact)[272:] for compact in (False, True)},
+    "stepped": written(STEPPED, state=1),
+    "odd": written([*ODD, entry(2, message="")]),
+    "cut": written(ENTRIES)[:50_001],
+    "flipped": flipped(written([entry(n, "kernel", f"line {n}") for n in range(600)], compact=True), 60),
+    "bad-field": written(ENTRIES, packing=4).replace(b"\x28\xb5\x2f\xfd", bytes(4), 1),
+    "empty": written([]),
+    "blank": bytes(8192),
+}
+REAL = [f"real-{state}-{compact}" for state in ("whole", "hole") for compact in (False, True)]
+
+
+@pytest.fixture(scope="module")
+def exported(tmp_path_factory):
+    """Each journal and its table, by name."""
+    journals = dict(WRITTEN)
+    for compact in (False, True) if REMOTE else ():
+        data = real(tmp_path_factory.mktemp("real"), random_entries(4000), compact=compact)[0]
+        journals |= {f"real-whole-{compact}": data, f"real-hole-{compact}": with_hole(data)}
+    files = {f"{DIRECTORY}/{name}.journal~": data for name, data in journals.items()}
+    node = build(tmp_path_factory.mktemp("journals") / "alpha", files=files, stubs=QUIET)
+    archived = members(with_programs(node, "xz", "zstd").bundle("alpha.tgz"))
+    return {name: (data, archived[f"alpha/{DIRECTORY}/{name}.journal~.tsv"]) for name, data in journals.items()}
+
+
+def read(data):
+    """Return the scan of a journal without the name of its form, and its lines."""
+    lines = []
+    chunks = [data[start : start + 70_000] for start in range(0, len(data), 70_000)]
+    scan = scan_journal("system.journal", chunks, INDEX, sink=SimpleNamespace(text=lambda _, text: lines.append(text)))
+    return replace(scan, format=scan.format.partition(" ")[2]), b"\n".join(lines).splitlines()
+
+
+@pytest.mark.parametrize("name", [*WRITTEN, *(pytest.param(name, marks=needs_remote) for name in REAL)])
+def test_a_table_has_the_lines_boots_clock_steps_and_losses_of_its_journal(exported, name):
+    binary, table = map(read, exported[name])
+    assert table == binary
+    assert bool(table[1]) == (name not in ("empty", "blank"))
+
+
+def test_the_examples_have_a_clock_step_and_losses(exported):
+    assert [record.kind for record in read(exported["stepped"][1])[0].records].count(CLOCK_STEP) == 1
+    assert all(read(exported[name][1])[0].problems for name in ("cut", "flipped", "bad-field", "headless-True"))
+
+
+def test_a_cut_table_is_named_and_keeps_its_whole_rows(exported):
+    table = exported["packed-0-True"][1][:20_000]
+    scan, _ = read(table)
+    assert scan.lines == table.count(b"\n")
+    assert scan.problems == (f"the file is truncated after {scan.lines} entries",)
+
+
+def test_only_the_newest_entries_of_an_endless_table_are_read(exported, monkeypatch):
+    monkeypatch.setattr(journal, "MOST", 50_000)
+    *rows, last = exported["packed-0-True"][1].splitlines(keepends=True)
+    scan, _ = read(b"".join([*rows * 9, last]))
+    assert scan.problems[0].endswith(f"its oldest {9 * len(rows) - scan.lines:,} entries were not read")
+
+
+def test_a_damaged_size_does_not_carry_the_next_field_into_the_table(make_node):
+    data = bytearray(written([entry(0, "kernel", "short", _CMDLINE="join tulip"), entry(1)]))
+    data[data.index(b"MESSAGE=short") - 56] = 250
+    node = make_node(files={f"{DIRECTORY}/system.journal": bytes(data)}, stubs=QUIET)
+    table = members(node.bundle("alpha.tgz"))[f"alpha/{DIRECTORY}/system.journal.tsv"]
+    assert b"short" in table
+    assert b"tulip" not in table
+
+
+def test_a_journal_beyond_the_size_limit_keeps_its_newest_entries(make_node):
+    path = f"{DIRECTORY}/system.journal"
+    node = make_node(files={path: written([entry(n, message=f"line {n}") for n in range(4000)])}, stubs=QUIET)
+    files = members(node.bundle("alpha.tgz", "--max-size=1"))
+    scan, _ = read(files[f"alpha/{path}.tsv"])
+    assert b"\tline 3999\n" in files[f"alpha/{path}.tsv"]
+    assert (0 < scan.lines < 4000, scan.problems) == (True, ())
+    assert manifest(files)[f"{path}.tsv"][0] == "cut"
