@@ -1,5 +1,7 @@
 """The table that `collect` makes of a journal is read as the journal itself, also if that is damaged."""
 
+import json
+import os
 import random
 from types import SimpleNamespace
 
@@ -7,9 +9,14 @@ import pytest
 from fake_node import QUIET, build
 from journal_files import INDEX, REMOTE, START, entry, needs_remote, random_entries, real, written
 from msgspec.structs import replace
+from support.command_line import run
+from support.recordings.index import recording_path
+from support.recordings.unpacking import unpack
 from test_masked_logs import with_programs
 from test_script import manifest, members
 
+from pveforensics.sources.host_names import JOURNAL_DIRECTORY
+from pveforensics.sources.logfiles import log_of_file
 from pveforensics.sources.logs import journal
 from pveforensics.sources.logs.journal import CLOCK_STEP, scan_journal
 
@@ -115,3 +122,33 @@ def test_a_journal_beyond_the_size_limit_keeps_its_newest_entries(make_node):
     assert b"\tline 3999\n" in files[f"alpha/{path}.tsv"]
     assert (0 < scan.lines < 4000, scan.problems) == (True, ())
     assert manifest(files)[f"{path}.tsv"][0] == "cut"
+
+
+def report_of(bundle):
+    """Return the JSON report without what tells the two forms of a journal apart."""
+    done = run("analyze", "bundle", "--json", "r.json", "--jobs", "1", "--now", "2027-01-01T00:00Z", cwd=bundle.parent)
+    assert done.returncode == 0, done.stderr
+    text = (bundle.parent / "r.json").read_text().replace("journal-table", "journal-binary")
+    return json.loads(text, object_hook=lambda keys: keys | {"size": 0, "sha256": ""})
+
+
+@pytest.mark.parametrize("name", ["power-cut-resets-clock", "clock-lost-in-power-cut"])
+def test_the_tables_of_a_recorded_crash_give_the_same_report(make_node, tmp_path, name):
+    bundle = unpack(recording_path(name), tmp_path / "bundle")
+    expected = report_of(bundle)
+    journals = {f"var/log/journal/{n}/a.journal": path for n, path in enumerate(bundle.glob("**/log/journal/*/*"))}
+    assert any(path.name.endswith("~") for path in journals.values())
+    node = make_node(files={place: path.read_bytes() for place, path in journals.items()}, stubs=QUIET)
+    tables = members(with_programs(node, "zstd").bundle("alpha.tgz"))
+    for place, path in journals.items():
+        # The path of a file is part of the IDs in a report, so the table takes the name and the time of its journal.
+        modified = path.stat().st_mtime_ns
+        path.write_bytes(tables[f"alpha/{place}.tsv"])
+        os.utime(path, ns=(modified, modified))
+    assert report_of(bundle) == expected
+
+
+def test_the_name_of_a_table_shows_its_log_and_its_machine():
+    archived = f"alpha/{DIRECTORY}/system@0006-ab12.journal~.tsv"
+    assert log_of_file(archived) == log_of_file(f"alpha/{DIRECTORY}/system.journal.tsv")
+    assert JOURNAL_DIRECTORY.search(archived)["machine_id"] == "a" * 32

@@ -50,8 +50,7 @@ def is_journal_table(head: bytes) -> bool:
 def recognize(head: bytes, path: str = "") -> FileKind:
     """Return the formats and the kind of a file from its first 64 KiB. `path` only decides between similar kinds."""
     if is_journal_file(head):
-        form = JOURNAL_TABLE if is_journal_table(head) else BINARY_JOURNAL
-        return FileKind((form,), 1.0, form)
+        return _kind_of_journal(head)
     if is_binary(head):
         return NOTHING
     text = head.replace(b"\0", b"").decode("utf-8", "replace")
@@ -66,6 +65,11 @@ def recognize(head: bytes, path: str = "") -> FileKind:
     formats = tuple(name for name, _ in counts.most_common())
     score = min(max(sum(shape.weight for shape in shapes) / len(lines), minimum_score), 1.0)
     return FileKind(formats, score, _kind(Counter(shape.kind for shape in shapes).most_common(1)[0][0], text, path))
+
+
+def _kind_of_journal(head: bytes) -> FileKind:
+    form = JOURNAL_TABLE if is_journal_table(head) else BINARY_JOURNAL
+    return FileKind((form,), 1.0, form)
 
 
 def _kind(kind: str, text: str, path: str) -> str:
