@@ -106,6 +106,8 @@ def _collect_aliases(aliases: Iterable[tuple[str, str]], collector: Collector) -
 def _collect_from_document(document: Document, collector: Collector) -> None:
     collector.read_path(document.path)
     collector.add("host", document.hostname)
+    if collector.is_repeated("copy", document.sha256, document.path.partition("/etc/pve/")[2] or document.path):
+        return  # Each node has the same files in /etc/pve.
     for kind, name in document.private_names:
         collector.add(kind, mask_secrets(name))
     for cluster in document.clusters:

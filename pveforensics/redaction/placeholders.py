@@ -51,7 +51,7 @@ class _MarkingReplacer(Replacer):
         return start, end
 
     def _ends(self, text: str, context: Context) -> list[int]:
-        return [hit.end for hit in self.find(text, context) if hit.original.is_ordinary]
+        return [hit.end for hit in self.hits(text, context) if hit.original.is_ordinary]
 
 
 class Marker(Rewriter):

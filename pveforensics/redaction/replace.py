@@ -104,6 +104,8 @@ class Replacer:
         self._short_lengths = short[::-1]
         self._starts = any_of(lengths)
         self._places = functools.lru_cache(maxsize=2**4)(lambda text, kind: [*find_places(text, kind, is_quoted=True)])
+        # A line is searched for its text and again for its highlighted span.
+        self.hits = functools.lru_cache(maxsize=2**4)(lambda text, context: [*self.find(text, context)])
         self.replace = functools.lru_cache(maxsize=2**14)(self._replace)
 
     def _add(self, kind: str, name: str, pseudonym: str) -> None:
@@ -133,7 +135,7 @@ class Replacer:
 
     def _replace(self, text: str, context: Context) -> str:
         pieces, position = [], 0
-        for hit in self.find(text, context):
+        for hit in self.hits(text, context):
             pieces += [text[position : hit.start], hit.original.pseudonym]
             position = hit.end
         return _REMOVED.sub(MASK, "".join(pieces) + text[position:])
@@ -145,7 +147,7 @@ class Replacer:
         outward, so that the span includes the whole pseudonym.
         """
         start, end = span
-        for hit in self.find(text, Context.QUOTE):
+        for hit in self.hits(text, Context.QUOTE):
             growth = len(hit.original.pseudonym) - (hit.end - hit.start)
             if hit.start < span[0]:
                 start += growth if hit.end <= span[0] else hit.start - span[0]
@@ -157,8 +159,9 @@ class Replacer:
     def _longest_at(self, text: str, lowered: str, start: int, context: Context) -> Hit | None:
         """Return the longest original that begins at `start` and is used as a name there, or None."""
         lengths = self._lengths.get(lowered[start : start + _PREFIX], self._short_lengths)
-        for end in (start + length for length in lengths if start + length <= len(text)):
-            for original in self._originals.get(lowered[start:end], ()):
+        for length in lengths:
+            end = start + length
+            for original in self._originals.get(lowered[start:end], ()) if end <= len(text) else ():
                 hit = Hit(start, end, original)
                 if _stands_apart(lowered, hit) and (not original.is_ordinary or self._is_name(text, hit, context)):
                     return hit
@@ -194,7 +197,7 @@ def _stands_apart(text: str, hit: Hit) -> bool:
     if text[hit.end - 1].isdigit() and after[:1].isdigit():
         return False
     # A node may be named after a city, but the city in `Europe/Berlin` is part of a time zone.
-    if _TIME_ZONE.search(text, max(0, hit.start - 12), hit.start):
+    if before.endswith("/") and _TIME_ZONE.search(text, max(0, hit.start - 12), hit.start):
         return False
     if hit.original.is_distinctive:
         return True

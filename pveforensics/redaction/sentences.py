@@ -11,7 +11,7 @@ from msgspec.structs import astuple
 
 from pveforensics import model
 from pveforensics.case import schema
-from pveforensics.redaction.replace import Context, Replacer
+from pveforensics.redaction.replace import Context, Replacer, any_of
 from pveforensics.timebase import Instant
 
 SUFFIX = "0zq"
@@ -29,11 +29,14 @@ class Sentences:
         self._by_field: dict[tuple[str, str], str] = {}
         self._by_lowercase: dict[str, str] = {}
         names = "|".join(map(re.escape, sorted(replacer.ordinary_spellings(), key=len, reverse=True)))
+        self._ordinary = any_of(replacer.ordinary_spellings())
         self._placeholder = re.compile(f"({names}){SUFFIX}", re.IGNORECASE)
 
     def learn(self, value: object) -> None:
         """Remember the texts in a result that was made from facts with placeholders."""
         for key, marked in dict.fromkeys(_texts_in(value)):
+            if not self._ordinary.search(marked.lower()):
+                continue  # A search cannot go wrong in it.
             plain = _SUFFIX_IN_ANY_CASE.sub("", marked)
             # If the same text was written with a name and with a word, the doubt is decided for the pseudonym.
             self._by_field[key, plain] = max(marked, self._by_field.get((key, plain), ""), key=len)

@@ -42,6 +42,7 @@ _SENTENCE_FIELDS = frozenset({"why"})
 """Fields of an interval that hold a sentence of the program. The others hold parts of lines."""
 _LINKS = re.compile(r"(?:\S+-\S+/\S+ ?)+")
 """Corosync links, each as two nodes and a number: `mail-backup/0`."""
+_BETWEEN_ITEMS = re.compile(r",? and |[, ]+")
 _HASH_LENGTHS = {"sha256": 64, "machine_id": 32}
 _ID = re.compile(r"(e|ev|f|i|r)-[0-9a-f]{12}")
 _WORD = re.compile(r"[\w:+./-]*")
@@ -201,8 +202,7 @@ class Rewriter:
     def _lists_hosts(self, key: str, text: str) -> bool:
         """Return whether a field, whatever it is called, holds nothing but the names of hosts."""
         hosts = self._map.names.get("host", {})
-        items = re.split(r",? and |[, ]+", text.lower())
-        return key not in WORD_FIELDS and all(item in hosts for item in items)
+        return key not in WORD_FIELDS and all(map(hosts.__contains__, _BETWEEN_ITEMS.split(text.lower())))
 
     def _mapping(self, mapping: Mapping[str, Any], owner: Any, key: str) -> dict[str, Any]:
         """Return a redacted mapping. Its keys change only in `fields`, and where they are ids or nodes."""
