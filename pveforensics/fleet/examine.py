@@ -226,7 +226,9 @@ def _lacked_memory(not_read: Iterable[NotRead]) -> bool:
 def _explain_unrecognized(error: NothingRecognizedError) -> tuple[CaseProblem, str]:
     if _lacked_memory(error.not_read):
         return _OUT_OF_MEMORY
-    damage = next((entry.reason for entry in error.not_read if entry.damage), None)
+    # An empty archive alone is no bundle, so no later run could make more of it.
+    damaged = (entry for entry in error.not_read if entry.damage and entry.archive_fault != "empty")
+    damage = next((entry.reason for entry in damaged), None)
     if damage:
         return "damaged", f"no file could be read ({damage})"
     if len(error.not_read) == 1:

@@ -68,6 +68,17 @@ def corosync_conf(name, number):
     return f"nodelist {{\n{node}\n}}\ntotem {{\ncluster_name: {name}\nversion: 2\n}}\n".encode()
 
 
+def test_an_empty_archive_beside_a_good_one_makes_the_case_incomplete(start):
+    client = start()
+    bundle = tarball(compose.SCENARIOS["isolated-node-fenced"]().files)
+    files = [("bundle", ("fence.tgz", bundle)), ("bundle", ("gamma.tgz", b""))]
+    page = client.post("/cases?wait=0", files=files).json()["page"]
+    while (case := client.get(f"{page}?wait=50").json())["exit"] is None:
+        pass
+    assert (case["exit"], case["complete"]) == (4, False)
+    assert "The archive gamma.tgz is empty." in client.get(page, headers=BROWSER).text
+
+
 def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     client = start()
     bundle = tarball(compose.SCENARIOS["isolated-node-fenced"]().files)

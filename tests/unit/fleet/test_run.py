@@ -122,7 +122,7 @@ def test_every_file_has_one_row_with_its_status(desk):
         **dict.fromkeys(["acme/empty.tgz", "birch/empty.tgz", "birch/page.tgz"], "not_analyzed"),
     }
     assert cases["acme/again.tgz"]["duplicate_of"] == cases["acme/june.tgz"]["case_id"]
-    assert "empty file" in cases["birch/empty.tgz"]["reason"]
+    assert "the archive is empty" in cases["birch/empty.tgz"]["reason"]
     assert len({row["case_id"] for row in cases.values()}) == len(cases)
     assert cases["birch/june.tgz"]["customer"] == "birch"
 
