@@ -171,6 +171,15 @@ def test_errors_name_nothing(run, command):
     assert (code in (2, 3), leaks(printed)) == (True, [])
 
 
+def test_the_refusal_of_two_clusters_names_neither(run, tmp_path):
+    message = "pmxcfs[38]: [status] notice: update cluster info (cluster name  {}, version = 3)"
+    for node, cluster in (("quokka", "marzipan"), ("wendelin", "bakery")):
+        (tmp_path / f"{node}.log").write_text(f"2026-11-22T11:13:10+00:00 {node} {message.format(cluster)}\n")
+    code, printed = run("analyze", "../quokka.log", "../wendelin.log", "--redact")
+    assert (code, leaks(printed)) == (2, [])
+    assert "from cluster 'cluster'" in printed
+
+
 def test_a_node_named_like_a_word_is_replaced_in_an_explanation():
     redactor = Redactor(read_map(None))
     redactor.collector.add_node("mail", 1)
