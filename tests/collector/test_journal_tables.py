@@ -19,6 +19,7 @@ from pveforensics.sources.host_names import JOURNAL_DIRECTORY
 from pveforensics.sources.logfiles import log_of_file
 from pveforensics.sources.logs import journal
 from pveforensics.sources.logs.journal import CLOCK_STEP, scan_journal
+from pveforensics.sources.logs.journal.carve import as_words, best_layout
 
 DIRECTORY = f"var/log/journal/{'a' * 32}"
 ENTRIES = random_entries(300)
@@ -132,9 +133,20 @@ def report_of(bundle):
     return json.loads(text, object_hook=lambda keys: keys | {"size": 0, "sha256": ""})
 
 
-@pytest.mark.parametrize("name", ["power-cut-resets-clock", "clock-lost-in-power-cut"])
-def test_the_tables_of_a_recorded_crash_give_the_same_report(make_node, tmp_path, name):
+def step_clock(path):
+    """Set the wall clock of the second half of a journal ahead by 90 seconds."""
+    data = bytearray(path.read_bytes())
+    found = best_layout(as_words(data), None)
+    found.cells[found.entry[len(found.entry) // 2 :] + 3] += 90 * 10**6
+    path.write_bytes(data)
+    assert CLOCK_STEP in [record.kind for record in read(bytes(data))[0].records]
+
+
+@pytest.mark.parametrize(("name", "has_step"), [("power-cut-resets-clock", False), ("clock-lost-in-power-cut", True)])
+def test_the_tables_of_a_recorded_crash_give_the_same_report(make_node, tmp_path, name, has_step):
     bundle = unpack(recording_path(name), tmp_path / "bundle")
+    if has_step:
+        step_clock(next(bundle.glob("**/*.journal~")))
     expected = report_of(bundle)
     journals = {f"var/log/journal/{n}/a.journal": path for n, path in enumerate(bundle.glob("**/log/journal/*/*"))}
     assert any(path.name.endswith("~") for path in journals.values())
