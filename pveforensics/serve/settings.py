@@ -7,13 +7,13 @@ from urllib.parse import urlsplit
 
 from msgspec import Struct
 
-from pveforensics.bundle.limits import GIB, KIB, MIB
+from pveforensics.bundle.limits import GIB
+from pveforensics.common.sizes import read_size
 from pveforensics.errors import UsageError
 
 DAY_S = 86_400
 _LONGEST_S = 36_500 * DAY_S
 _SECONDS = {"s": 1, "m": 60, "h": 3600, "d": DAY_S}
-_BYTES = {"": 1, "k": KIB, "m": MIB, "g": GIB, "t": 1024 * GIB}
 _HOST = r"(?:\[(?P<ipv6>[0-9A-Fa-f:.]+)\]|(?P<name>[\w.-]+))"
 
 
@@ -88,8 +88,7 @@ def parse_url(text: str | None, host: str) -> str:
 
 def parse_size(text: str) -> int:
     """Return the bytes of `--max-size`. The units are binary. Raises UsageError."""
-    found = re.fullmatch(r"([0-9]{1,15}(?:\.[0-9]+)?) ?([kmgt]?)(?:i?b)?", text.lower())
-    size = int(float(found[1]) * _BYTES[found[2]]) if found else 0
+    size = 0 if "," in text else int(read_size(text) or 0)  # A comma may separate thousands.
     if not size:
         raise UsageError(f"--max-size {text}: The size is not valid. Use a format such as 500M or 4G.")
     return size

@@ -8,6 +8,7 @@ from msgspec import Struct, field
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sizes import read_size
 from pveforensics.model import NO_FIELDS, Evidence, join_names
 from pveforensics.timebase import Instant
 
@@ -430,11 +431,6 @@ def without_port(host: str) -> str:
     return host.partition(":")[0] if host.count(":") == 1 else host
 
 
-_SIZE = LazyPattern(r"(?P<number>\d{1,9}(?:[.,]\d{1,9})?)(?P<unit>[mgt]?)")
-_MIB_PER_UNIT = {"": 0, "m": 1, "g": 1024, "t": 1024**2}
-
-
 def parse_mib(size: str) -> int:
     """Return a size such as `1.50g` in MiB, or 0 if it has another form."""
-    found = _SIZE.fullmatch(size)
-    return int(float(found["number"].replace(",", ".")) * _MIB_PER_UNIT[found["unit"]]) if found else 0
+    return int(read_size(size) or 0) >> 20

@@ -5,12 +5,11 @@ proves nothing unless the list was collected after the run had finished. The rep
 that was. See pve-guest-common:src/PVE/Replication.pm and pve-storage.
 """
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from enum import StrEnum
 from typing import NamedTuple
 
-from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sizes import read_size
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval
@@ -33,7 +32,6 @@ from pveforensics.timebase import SECOND, Instant, duration_words
 SLACK_S = 900
 NEVER = 1 << 40
 
-_SIZE = LazyPattern(r"(?P<number>\d{1,15}(?:\.\d{1,4})?)(?P<unit>[KMGTP]?)B?", re.ASCII)
 _WHY_UNSURE = "the two snapshot lists may have been collected at different times or during a replication run"
 
 
@@ -418,7 +416,7 @@ def _copy_was_written_to(pair: VolumePair) -> Iterator[CopyFault]:
     # Where the container has run since the snapshot, even a small amount is its own.
     is_container_volume = pair.disk.name.startswith(("subvol", "basevol"))
     tolerated_bytes = 1024 * 1024 if is_container_volume and not pair.was_source else 0
-    if _bytes_of(written) > tolerated_bytes:
+    if (read_size(written) or 0) > tolerated_bytes:
         lines = distinct_lines(pair.away.listing.evidence.get(pair.dataset))
         facts = {
             "written": f"{written} bytes" if written.isdigit() else written,
@@ -433,14 +431,9 @@ def _has_snapshot(copy: CopyAtNode, dataset: str) -> bool:
         return bool(copy.snapshots)
     row = copy.listing.datasets.get(dataset, {})
     # `used` includes the reserved space, which can be many times the data.
-    least_data = _bytes_of(row.get("refer", "")) / 2 or _bytes_of(row.get("used", "")) / 100
-    return _bytes_of(row.get("written", "")) < least_data
-
-
-def _bytes_of(size: str) -> float:
-    found = _SIZE.fullmatch(size)
-    # The position of the unit in the string is the power of 1024, so `1.5M` gives 1.5 * 1024**2 bytes.
-    return float(found["number"]) * (1 << 10 * " KMGTP".index(found["unit"] or " ")) if found else 0
+    referenced, used, written = (read_size(row.get(key, "")) or 0 for key in ("refer", "used", "written"))
+    least_data = referenced / 2 or used / 100
+    return written < least_data
 
 
 def _copies_without_job(

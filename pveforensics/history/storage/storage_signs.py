@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sizes import read_size
 from pveforensics.index.by_node import first_field
 from pveforensics.index.command_outputs import thin_pool_fault
 from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows
@@ -567,25 +568,20 @@ def _identify_device(row: Mapping[str, str], smart_reports: Sequence[Snapshot]) 
     return f"{name} (serial number {serial})" if serial and "too many errors" in note else name
 
 
-_COUNT = LazyPattern(r"(\d+(?:\.\d+)?)([KMGTP]?)")
-
-
-def _amount(text: str) -> float | None:
-    """Return the number that a text such as `1.1M` stands for, or None if it is not a number."""
-    found = _COUNT.fullmatch(text)
-    return float(found[1]) * 1000 ** " KMGTP".index(found[2] or " ") if found else None
-
-
 def _is_full(available: str, size: str) -> bool:
     """Return whether less than 0.01 % is free. `df` rounds up, so at 100 % a large disk may still have gigabytes."""
-    free, whole = _amount(available), _amount(size)
+    free, whole = read_size(available, base=1000), read_size(size, base=1000)
     return free is not None and bool(whole) and free * 10_000 < (whole or 0)
 
 
 def _slow_disk_of_dump(dump: Snapshot, parts: Sequence[Mapping[str, str]]) -> Iterator[Report]:
     """Yield the disk that has ten times the slow I/Os of any other, by the SLOW column of `zpool status -s`."""
     slow_counts = sorted(
-        ((count, index) for index, row in enumerate(parts) if (count := _amount(row.get("note", ""))) is not None),
+        (
+            (count, index)
+            for index, row in enumerate(parts)
+            if (count := read_size(row.get("note", ""), base=1000)) is not None
+        ),
         reverse=True,
     )
     # If all disks are slow, the cause is the controller or the load.

@@ -4,6 +4,7 @@ import re
 
 from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sizes import read_size
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, plain_lines, score_by_lines
 from pveforensics.sources.documents.dumps.load_records import score_series
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
@@ -28,7 +29,6 @@ _TOP_PROCESS = LazyPattern(
 )
 _NOTABLE_PERCENT = 10.0
 _FREE_COMMAND = LazyPattern(r"(?:^|[/\s])free(?:[ _]*-(?P<unit>[bkmg]))?(?:\.txt)?$")
-_KIB_PER_UNIT = {"b": 1 / 1024, "k": 1, "m": 1024, "g": 1024**2, "t": 1024**3}
 
 
 def read_memory(page: DocumentPage) -> DocumentReading:
@@ -102,9 +102,7 @@ def _availability(total_kib: float, available_kib: float) -> dict[str, str]:
 
 def _kib(size: str, unit: str) -> float:
     """Return a size such as `1,5Gi` in KiB. `unit` applies if the size has none of its own."""
-    number = size.rstrip("BKMGTi")
-    own_unit = size[len(number) :][:1]
-    return float(number.replace(",", ".")) * _KIB_PER_UNIT[(own_unit or unit).lower()]
+    return (read_size(size + unit if size[-1].isdigit() else size) or 0) / 1024
 
 
 def read_pressure(page: DocumentPage) -> DocumentReading:

@@ -8,6 +8,7 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from typing import Any
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sizes import read_size
 from pveforensics.metrics.columns import name_values
 from pveforensics.metrics.node_load import node_load
 from pveforensics.sources.documents.cut_lists import limit_rows
@@ -178,13 +179,12 @@ def _iostat_samples(page: DocumentPage) -> Iterator[Sample]:
 
 
 _ATOP_HEAD = LazyPattern(r"ATOP - [\w.-]+\s+(?P<date>\d{4}/\d\d/\d\d)\s+(?P<time>\d\d:\d\d:\d\d)", re.ASCII)
-_ATOP_PART = LazyPattern(r"\|\s*(?P<name>[a-z]+\d*)\s+(?P<value>\d+(?:\.\d+)?)(?P<unit>[KMGTP%]?)", re.ASCII)
+_ATOP_PART = LazyPattern(r"\|\s*(?P<name>[a-z]+\d*)\s+(?P<value>\d+(?:\.\d+)?[KMGTP]?)", re.ASCII)
 _ATOP_DISK = LazyPattern(
     r"DSK \|\s*(?P<name>\S+) \| busy\s+(?P<busy>\d+)%.*\bavio\s+(?P<latency>\d+(?:\.\d+)?) ?(?P<unit>\S?s)\b"
 )
 _ATOP_STALLS = {"memsome": "memory_stall", "iosome": "io_stall"}
 _MILLISECONDS = {"s": 1000.0, "ms": 1.0}
-_UNITS = {"": 1.0, "%": 1.0, "B": 1.0, "K": 2.0**10, "M": 2.0**20, "G": 2.0**30, "T": 2.0**40, "P": 2.0**50}
 
 
 def _atop_samples(page: DocumentPage) -> Iterator[Sample]:
@@ -197,7 +197,7 @@ def _atop_samples(page: DocumentPage) -> Iterator[Sample]:
             latency_ms = float(disk["latency"]) * _MILLISECONDS.get(disk["unit"], 0.001)
             _add_disk(samples[-1][2], disk["name"], float(disk["busy"]), latency_ms)
         elif samples and line[:3] in ("MEM", "SWP", "CPL", "CPU", "PSI"):
-            parts = {part["name"]: float(part["value"]) * _UNITS[part["unit"]] for part in _ATOP_PART.finditer(line)}
+            parts = {part["name"]: _size(part["value"]) for part in _ATOP_PART.finditer(line)}
             samples[-1][2].update(_atop_values(line[:3], parts))
     return iter(samples)
 
@@ -234,7 +234,6 @@ _TOP_HEAD = LazyPattern(
     re.ASCII,
 )
 _TOP_PART = LazyPattern(r"(?P<value>\d+(?:[.,]\d+)?)[%kKMG]?\s*(?P<name>total|free|used|avail|id|wa)\b", re.ASCII)
-_SIZE = LazyPattern(r"(?P<value>\d+(?:[.,]\d+)?)(?P<unit>[BKMGT]?)i?$", re.ASCII)
 
 
 def score_series(page: DocumentPage) -> float:
@@ -299,8 +298,8 @@ def _number(text: str) -> float:
 
 def _size(text: str) -> float:
     """Return the value of a size such as `1.5Gi`, or NaN for any other text. A bare number is not scaled."""
-    found = _SIZE.match(text)
-    return _number(found["value"]) * _UNITS[found["unit"]] if found else math.nan
+    size = read_size(text)
+    return math.nan if size is None else size
 
 
 def _vmstat_values(row: Mapping[str, float]) -> dict[str, float]:

@@ -6,6 +6,7 @@ from itertools import pairwise
 from typing import Any
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sizes import read_size
 from pveforensics.sources.documents.dumps.command_output import CommandOutput, prompt_command, score_by_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading, UndatedSnapshot
@@ -19,8 +20,8 @@ _OSD_TREE_ROW = LazyPattern(
 )
 _OSD_TOTALS = LazyPattern(r"\b(?P<osds>\d{1,6}) (?:osds?:|total,) (?P<up>\d{1,6}) up\b")
 _USAGE = LazyPattern(
-    r"^\s*usage:\s+(?P<used>\d{1,6}(?:\.\d{1,6})?) (?P<used_unit>[KMGTP])iB used, [^/]{1,20}/ "
-    r"(?P<size>[1-9]\d{0,5}(?:\.\d{1,6})?) (?P<size_unit>[KMGTP])iB avail"
+    r"^\s*usage:\s+(?P<used>\d{1,6}(?:\.\d{1,6})? [KMGTP]iB) used, [^/]{1,20}/ "
+    r"(?P<size>[1-9]\d{0,5}(?:\.\d{1,6})? [KMGTP]iB) avail"
 )
 _MONITORS_UNREACHABLE = LazyPattern(
     r"RADOS timed out|monclient\(hunting\): authenticate timed out|error connecting to the cluster"
@@ -79,7 +80,7 @@ def _problem_of_osd(row: re.Match[str], host: str) -> str:
 
 
 def _percent_used(usage: re.Match[str]) -> str:
-    used, size = (float(usage[name]) * 1024 ** "KMGTP".index(usage[f"{name}_unit"]) for name in ("used", "size"))
+    used, size = (read_size(usage[name]) or 0 for name in ("used", "size"))
     return f"{100 * used / size:.0f}"
 
 
