@@ -20,7 +20,7 @@ from msgspec import Struct
 
 from pveforensics.collector.received_archive import ArchiveReceiver, MissingNode, private_archive_of, read_missing_nodes
 from pveforensics.collector.script import collect_script
-from pveforensics.common.disk import create_private, hidden_name, naming_failures
+from pveforensics.common.disk import naming_failures, writing_atomically
 from pveforensics.common.interrupts import cleaning_up, holding_stops
 from pveforensics.errors import InputError, UsageError
 
@@ -137,18 +137,17 @@ def _command(request: CollectionRequest) -> list[str]:
 def _new_file(path: Path) -> Iterator[BinaryIO]:
     """Provide a hidden file that gets its name when the block succeeds. It never replaces another file."""
     _require_unused(path)
-    temporary = hidden_name(path)
-    with naming_failures(str(path)), cleaning_up(lambda: temporary.unlink(missing_ok=True)):
-        with create_private(temporary) as file:
-            yield file
-            file.flush()
-            os.fsync(file.fileno())
-        try:
-            os.link(temporary, path)
-        except OSError:
-            # Either the name has been taken in the meantime, or the file system has no hard links.
-            _require_unused(path)
-            temporary.rename(path)
+    with naming_failures(str(path)), writing_atomically(path, _publish_if_unused) as file:
+        yield file
+
+
+def _publish_if_unused(temporary: Path, path: Path) -> None:
+    try:
+        os.link(temporary, path)
+    except OSError:
+        # Either the name has been taken in the meantime, or the file system has no hard links.
+        _require_unused(path)
+        temporary.rename(path)
 
 
 def _require_unused(path: Path) -> None:

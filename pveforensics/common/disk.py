@@ -4,11 +4,12 @@ import errno
 import os
 import shutil
 import sys
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO, Any, BinaryIO
 
+from pveforensics.common.interrupts import cleaning_up
 from pveforensics.errors import UsageError
 
 
@@ -37,14 +38,22 @@ def sync_tree(directory: Path) -> None:
         sync_path(path)
 
 
+@contextmanager
+def writing_atomically(path: Path, publish: Callable[[Path, Path], object] = os.replace) -> Iterator[BinaryIO]:
+    """Provide a hidden, private file. If the block succeeds, it is synced, and `publish` gives it the name `path`."""
+    temporary = hidden_name(path)
+    with cleaning_up(lambda: temporary.unlink(missing_ok=True)):
+        with create_private(temporary) as file:
+            yield file
+            file.flush()
+            os.fsync(file.fileno())  # After a power loss, a later run would trust an empty file.
+        publish(temporary, path)
+
+
 def replace_file(path: Path, data: bytes) -> None:
-    """Write a small file that only its owner can read, either completely or not at all."""
-    temporary = path.with_name(f".{path.name}.new")
-    temporary.unlink(missing_ok=True)
-    with create_private(temporary) as file:
+    """Write a small file that only its owner can read, and wait until its name is on the disk too."""
+    with writing_atomically(path) as file:
         file.write(data)
-    sync_path(temporary)
-    temporary.replace(path)
     sync_path(path.parent)
 
 

@@ -13,8 +13,7 @@ from typing import Protocol
 
 from msgspec import Struct
 
-from pveforensics.common.disk import create_private, hidden_name
-from pveforensics.common.interrupts import cleaning_up
+from pveforensics.common.disk import writing_atomically
 
 
 class StoredFile(Struct, frozen=True):
@@ -94,13 +93,8 @@ class LocalStorage:
         """Write the file under a hidden name, and then rename it."""
         target = Path(location)
         make_private_directory(target.parent)
-        temporary = hidden_name(target)
-        with cleaning_up(lambda: temporary.unlink(missing_ok=True)):
-            with create_private(temporary) as file:
-                file.write(data)
-                file.flush()
-                os.fsync(file.fileno())  # After a power loss, a later run would trust an empty file.
-            temporary.replace(target)
+        with writing_atomically(target) as file:
+            file.write(data)
 
     def delete(self, location: str) -> None:
         """Remove a file, or a directory with its content."""

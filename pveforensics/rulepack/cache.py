@@ -12,7 +12,7 @@ import os
 import stat
 from pathlib import Path
 
-from pveforensics.common.interrupts import cleaning_up
+from pveforensics.common.disk import writing_atomically
 
 _DIGEST = hashlib.sha256().digest_size
 
@@ -44,10 +44,8 @@ def save_cached(name: str, key: str, data: bytes) -> None:
         path.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         if not _is_private(path.parent.lstat()):
             return
-        temporary = path.with_name(f".new-{os.getpid()}")
-        with cleaning_up(lambda: temporary.unlink(missing_ok=True)):
-            temporary.write_bytes(hashlib.sha256(key.encode() + data).digest() + data)
-            temporary.replace(path)
+        with writing_atomically(path) as file:
+            file.write(hashlib.sha256(key.encode() + data).digest() + data)
         # Only the eight newest entries of each kind are kept.
         for old in sorted(folder().glob(f"{name}-*"), key=lambda entry: entry.stat().st_mtime, reverse=True)[8:]:
             old.unlink(missing_ok=True)
