@@ -2,10 +2,10 @@
 
 from collections.abc import Sequence
 from itertools import combinations, pairwise
+from statistics import median
 from typing import NamedTuple
 
 from pveforensics.clocks.anchors import AGREE_S
-from pveforensics.common.medians import median
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _FASTEST = 0.001

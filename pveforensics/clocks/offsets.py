@@ -8,13 +8,13 @@ from bisect import bisect_left, bisect_right, insort
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import accumulate, combinations, groupby, pairwise
+from statistics import median
 from typing import NamedTuple
 
 from pveforensics.clocks.anchors import AGREE_S, SharedLine, find_shared_lines
 from pveforensics.clocks.drift import PIECE_S, find_drift
 from pveforensics.clocks.eras import ClockEra, ClockStep
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.medians import median, median_of_sorted
 from pveforensics.model import AnchorPair, Event, Evidence
 from pveforensics.timebase import HOUR, SECOND, Instant
 
@@ -356,7 +356,7 @@ def _join_near(runs: Iterable[list[ClockDifference]], apart: float) -> list[list
     last_values: list[float] = []  # The differences of the last run stay sorted, because it can grow very long.
     for run in runs:
         values = sorted(median(measurement.seconds) for measurement in run)
-        if joined and abs(median_of_sorted(values) - median_of_sorted(last_values)) <= apart:
+        if joined and abs(_median_of_sorted(values) - _median_of_sorted(last_values)) <= apart:
             joined[-1] += run
             for value in values:
                 insort(last_values, value)
@@ -364,6 +364,11 @@ def _join_near(runs: Iterable[list[ClockDifference]], apart: float) -> list[list
             joined.append(run)
             last_values = values
     return joined
+
+
+def _median_of_sorted(ordered: Sequence[float]) -> float:
+    """Return the median of the one or two values in the middle, so that a long list is not sorted again each time."""
+    return median(ordered[(len(ordered) - 1) // 2 : len(ordered) // 2 + 1])
 
 
 def _middle_value(measured: Sequence[ClockDifference]) -> float:

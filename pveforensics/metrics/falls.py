@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby
+from statistics import fmean
 from typing import NamedTuple
 
-from pveforensics.common.medians import average
 from pveforensics.metrics.rates import Rate, RateSeries
 from pveforensics.metrics.samples import Quantity
 from pveforensics.timebase import MINUTE, Instant, Meaning
@@ -70,7 +70,7 @@ def _part_of(low: Rate) -> int:
 
 def steady_mean(minutes: Sequence[float]) -> float:
     """Return the mean of steady traffic. Bursts end all the time, so they have no level."""
-    mean = average(minutes)
+    mean = fmean(minutes)
     return mean if min(minutes) >= _STEADY_SHARE * mean else 0.0
 
 
@@ -89,7 +89,7 @@ def find_falls(series: RateSeries, level_of: Level = steady_mean) -> Iterator[Fa
 def make_fall(series: RateSeries, first: int, stop: int) -> Fall:
     """Return the rates from position `first` up to position `stop` as a fall. Five minutes must precede them."""
     rates = series.rates
-    usual = average(series.minutes_before(first - 1, MINUTES_BEFORE))
+    usual = fmean(series.minutes_before(first - 1, MINUTES_BEFORE))
     returned = rates[stop] if stop < len(rates) else None
     remaining = series.mean_between(first, stop)
     return Fall(series.quantity, usual, remaining, rates[first - 1], rates[first], rates[stop - 1], returned)
@@ -113,7 +113,7 @@ def _limit_of_fall(series: RateSeries, position: int, level_of: Level) -> float:
     if level < _LOWEST_LEVEL or rate.value >= limit:
         return 0.0
     during = series.minutes_from(position, SHORTEST_MINUTES)
-    is_fall = len(during) == SHORTEST_MINUTES and during[0] < limit and average(during) < limit
+    is_fall = len(during) == SHORTEST_MINUTES and during[0] < limit and fmean(during) < limit
     return limit if is_fall else 0.0
 
 

@@ -1,6 +1,7 @@
 """Finds the planned downtimes of guests that turned into outages, although no task failed."""
 
-from pveforensics.common.medians import median
+from statistics import median
+
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.restores import (
     find_backup_for_restore,

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby, pairwise
+from statistics import fmean
 from typing import NamedTuple
 
-from pveforensics.common.medians import average
 from pveforensics.metrics.samples import MetricSample, Quantity
 
 _BLOCK = 4096
@@ -31,7 +31,7 @@ class Plateau(NamedTuple):
         # The rate of the first sample still belongs to the growth.
         before = _write_rates((*self.before[-_FEWEST_SAMPLES:], self.samples[0]))
         during = _write_rates(self.samples[1:])
-        return not before or not during or average(during) <= _REMAINING_WRITES * average(before)
+        return not before or not during or fmean(during) <= _REMAINING_WRITES * fmean(before)
 
 
 def usage_of(sample: MetricSample) -> float:

@@ -1,10 +1,10 @@
 """Finds the VMs that stopped writing: those that spun until a reset, and those that a backup did not thaw."""
 
 from collections.abc import Iterator, Sequence
+from statistics import fmean
 
 from msgspec.structs import replace
 
-from pveforensics.common.medians import average
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.timeline_index import TimelineIndex
@@ -87,10 +87,10 @@ def _has_spun(writes: RateSeries, first: int, stop: int, *, is_automatic: bool) 
     during = writes.rates[first:stop]
     if not during:
         return False
-    busy = average(_busy_cpus(rate.sample) for rate in during)
-    may_be_idle = is_automatic or average(rate.sample.values[Quantity.CPU] for rate in during) <= _IDLE_PERCENT
+    busy = fmean(_busy_cpus(rate.sample) for rate in during)
+    may_be_idle = is_automatic or fmean(rate.sample.values[Quantity.CPU] for rate in during) <= _IDLE_PERCENT
     before = writes.rates[writes.position_at(during[0].start.plus(-60 * MINUTES_BEFORE)) : first]
-    usual = average(_busy_cpus(rate.sample) for rate in before) if may_be_idle and before else 0
+    usual = fmean(_busy_cpus(rate.sample) for rate in before) if may_be_idle and before else 0
     return busy - usual >= _BUSY_CPUS
 
 
@@ -99,7 +99,7 @@ def _busy_cpus(sample: MetricSample) -> float:
 
 
 def _cpu_words(rates: Sequence[Rate]) -> str:
-    return f"{average(rate.sample.values[Quantity.CPU] for rate in rates):.0f} %"
+    return f"{fmean(rate.sample.values[Quantity.CPU] for rate in rates):.0f} %"
 
 
 def _has_traffic_ended(samples: Sequence[MetricSample], first: Rate, end: Instant) -> bool:
@@ -107,7 +107,7 @@ def _has_traffic_ended(samples: Sequence[MetricSample], first: Rate, end: Instan
     sent = RateSeries(samples, Quantity.NET_OUT)
     position = sent.position_at(first.start)
     before = sent.minutes_before(position, MINUTES_BEFORE)
-    return bool(before) and sent.mean_between(position, sent.position_at(end)) <= _REMAINING_TRAFFIC * average(before)
+    return bool(before) and sent.mean_between(position, sent.position_at(end)) <= _REMAINING_TRAFFIC * fmean(before)
 
 
 def find_failed_thaws(view: TimelineIndex) -> Iterator[Interval]:

@@ -2,9 +2,9 @@
 
 import enum
 from collections.abc import Sequence
+from statistics import median
 from typing import NamedTuple
 
-from pveforensics.common.medians import median
 from pveforensics.metrics.node_load import memory_usage
 from pveforensics.metrics.samples import RATES, MetricSample, Quantity
 
