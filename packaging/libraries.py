@@ -40,7 +40,9 @@ _COMMON_LICENSES = {
 }
 """The texts that every Debian system has, and that a copyright file must refer to instead (Debian Policy 12.5)."""
 
-_REVIEWED_BINARIES = frozenset({"backports", "hyperscan", "isal", "lz4", "markupsafe", "msgspec", "numpy", "yaml"})
+_REVIEWED_BINARIES = frozenset(
+    {"backports", "chardet", "hyperscan", "isal", "lz4", "markupsafe", "msgspec", "numpy", "yaml"}
+)
 """The directories whose compiled modules were searched for embedded code, which copyright.txt lists."""
 
 
@@ -118,7 +120,9 @@ def copyright_text(folder: Path) -> str:
 def _require_reviewed_binaries(folder: Path) -> None:
     for file in folder.rglob("*.so"):
         name = file.relative_to(folder).parts[0]
-        if name not in _REVIEWED_BINARIES and not name.endswith(".libs"):
+        # Such a module has a hash for a name. The library that it belongs to has further ones in its own directory.
+        is_part_of_library = name.endswith(".libs") or "__mypyc." in name
+        if name not in _REVIEWED_BINARIES and not is_part_of_library:
             raise ValueError(f"{name} has compiled modules. List the code that they embed in packaging/copyright.txt.")
 
 

@@ -7,7 +7,7 @@ import pytest
 
 from pveforensics.case.recognize import is_json_report
 from pveforensics.common.user_text import decode_text, parse_json
-from pveforensics.errors import RulePackError, UsageError
+from pveforensics.errors import UsageError
 from pveforensics.migration.loading import load_document
 from pveforensics.redaction.name_map import read_map
 from pveforensics.rulepack.yamlfile import load_yaml
@@ -38,26 +38,25 @@ def test_utf16_that_powershell_appended_to_a_file_is_read():
         ("Société Générale", "cp1252"),
         ("Łukasz Żak", "cp1250"),
         ("Связь Телеком", "cp1251"),
+        ("Kovač", "cp1250"),
+        ("Peña lo sabe, se cambiará mañana", "cp1252"),
+        ("Bilinen sorun, değiştirilecek", "cp1254"),
+        ("株式会社のサーバーです", "cp932"),
     ],
 )
-def test_a_code_page_is_read_if_only_one_reading_forms_words(customer, page):
+def test_a_code_page_is_read_as_its_words_suggest(customer, page):
     assert decode_text(row(customer).encode(page), "list") == row(customer)
 
 
 @pytest.mark.parametrize(
     ("data", "problem"),
     [
-        (row("Peña").encode("cp1252"), "line 2, and its encoding cannot be determined"),
-        (row("Kovač").encode("cp1250"), "encoding cannot be determined"),
-        (row("Jürgen").encode("cp850"), "encoding cannot be determined"),
-        (row("Café Noir").encode("cp850"), "encoding cannot be determined"),
-        (row("株式会社").encode("cp932"), "encoding"),
         (row("Jörg").encode() + row("Jörg").encode("cp1252"), "line 4 is not valid UTF-8"),
         (row("Birch").encode("utf-16")[:-1], "not valid UTF-16"),
         (bytes(range(32)) * 4, "not a text file"),
     ],
 )
-def test_an_ambiguous_or_damaged_file_is_refused(data, problem):
+def test_a_damaged_file_is_refused(data, problem):
     with pytest.raises(UsageError, match=f"^list .*{problem}"):
         decode_text(data, "list")
 
@@ -70,9 +69,8 @@ def test_no_break_spaces_are_replaced_only_if_they_break_the_syntax(tmp_path):
     assert load_yaml(path) == {"a": "9\u00a0GB"}
     path.write_text("a:\n\u00a0\u00a0b:\u00a0c\n", "utf-16-be")
     assert load_yaml(path) == {"a": {"b": "c"}}
-    path.write_text("a: Peña\n", "cp1252")
-    with pytest.raises(RulePackError, match=r"rule\.yaml:1: the file is not UTF-8"):
-        load_yaml(path)
+    path.write_text("reason: Peña lo sabe, se cambiará mañana\n", "cp1252")
+    assert load_yaml(path) == {"reason": "Peña lo sabe, se cambiará mañana"}
 
 
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16", "utf-16-be", "utf-32"])

@@ -31,7 +31,6 @@ def test_the_header_is_found_below_a_title(text, encoding):
         (b"# Tickets 5/2026\nmay.tgz,Birch\n", "first row"),
         (b"Tickets 5/2026\nfile,customer\nmay.tgz,Birch\n", "no column named path"),
         (f"{__file__},Birch\npath,customer\n".encode(), "above the header"),
-        ("may.tgz,Peña\n".encode("cp1252"), "encoding cannot be determined"),
     ],
 )
 def test_a_list_that_could_be_misread_is_refused(data, problem):
