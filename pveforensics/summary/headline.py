@@ -1,6 +1,7 @@
 """The headline, in one grammar: subject, effect, time, duration and cause, and then a sentence on the guests.
 
-Each part is selected together with the facts that it states. The fullest combination of at most 30 words is used.
+Each part is selected together with the facts that it states. The fullest combination of at most 30 words is the draft.
+The finished headline adds the names and the downtime of the guests, whatever their length.
 """
 
 import math
@@ -43,7 +44,7 @@ from pveforensics.summary.headline_parts import (
     remark,
 )
 from pveforensics.summary.impact import is_grave
-from pveforensics.summary.recent_changes import headline_sentences
+from pveforensics.summary.recent_changes import has_one_causing_change
 from pveforensics.summary.remarks import (
     describe_downtime,
     downtime_in_brief,
@@ -84,11 +85,13 @@ def write_headline(
     full = first_that_fits(forms, most_words)
     without_duration = first_that_fits([*shorter, shortest], most_words)
     before_guests = [without_duration] if _do_guests_give_duration(incident) else [full, without_duration]
+    # The story continues with the change that caused the failure, which leaves no room for a lesser remark.
+    is_followed_by_change = has_one_causing_change(incident) and bool(name_change(logs, incident))
     choices: list[Pairing] = [
         _with_graver_effect(logs, incident, forms),
         ([*explained, *shorter] or forms, [_UNKNOWN_AGE] if _lacks_beginning(incident) else []),
         (forms, urgent_remarks(logs, incident)),
-        ([full], list(_remarks_on_change(logs, incident, times))),
+        ([full], [HeadlinePart()] if is_followed_by_change else []),
         (before_guests, remarks_on_guests(logs, incident)),
         ([full], remarks_on_present(logs, incident)),
     ]
@@ -98,13 +101,6 @@ def write_headline(
     choices.insert(0 if incident.view.head.headline.known else len(choices), further)
     choices.append(([without_duration], list(downtime_in_brief(incident))))
     return fit_headline(forms, choices, most_words)
-
-
-def _remarks_on_change(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Iterator[HeadlinePart]:
-    """Yield the short forms of the sentence on the change that caused the failure."""
-    for sentence in headline_sentences(incident, times):
-        part = HeadlinePart(sentence)
-        yield part.as_abridgment() if name_change(logs, incident) else part
 
 
 def _lacks_beginning(incident: AssessedIncident) -> bool:
@@ -227,10 +223,8 @@ def finish_headline(
     abridged = 0 if is_only_word_on_guests else draft.abridged
     if HeadlineFact.CONSEQUENCE in draft.facts and any(sentence.kind == CONSEQUENCE for sentence in story):
         abridged = 1
-    if not (has_downtime or downtimes or abridged):
-        return add_names(logs, incident, draft.sentence)
     own = draft.sentence[: len(draft.sentence) - abridged]
-    return _insert_names(logs, incident, (*own, *downtimes))
+    return add_names(logs, incident, (*own, *downtimes))
 
 
 def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart, clock: WallClock) -> Iterator[Phrase]:
@@ -307,13 +301,7 @@ def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal], c
 
 
 def add_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
-    """Return the headline with `VM 105 (web)` for the first mention of each guest, if that displaces nothing."""
-    named = _insert_names(logs, incident, headline)
-    options = (named, _with_local_zone(logs, incident, named))
-    return next((option for option in options if count_headline_words(option) <= MOST_WORDS), headline)
-
-
-def _insert_names(logs: LogContext, incident: AssessedIncident, headline: Sentence) -> Sentence:
+    """Return the headline with `VM 105 (web)` for the first mention of each guest."""
     # A stored report has names only in its impact rows.
     names = {row.guest: row.name for row in incident.impact}
     mentioned: set[str] = set()

@@ -160,7 +160,6 @@ def further_remarks(logs: LogContext, incident: AssessedIncident, spare: int) ->
         is_hint_too = view.head.rule == "guest-deleted-and-restored"
         yield part.as_abridgment() if is_hint_too else part
     yield from _failed_operation(logs, incident)
-    yield from _guests_on_storage(incident)
 
 
 def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -185,15 +184,6 @@ def _others_without_quorum(incident: AssessedIncident) -> Iterator[HeadlinePart]
     together = (loss for loss in losses if abs(loss.start_us - incident.main.first.start_us) <= SAME_SPAN_US)
     if others := {loss.subject.removeprefix("quorum:") for loss in together}.difference(nodes_of(incident.view.group)):
         yield remark(f"{list_nodes(others)} also lost quorum.")
-
-
-def _guests_on_storage(incident: AssessedIncident) -> Iterator[HeadlinePart]:
-    """Yield the guests with disks on the failed storage, where the logs show no effect on them."""
-    head = incident.view.head
-    guests = {row.guest for row in incident.impact if row.observed == "on_storage"}.intersection(head.guests)
-    if guests and head.class_ == "storage_failure":
-        use = "uses" if len(guests) == 1 else "use"
-        yield remark(f"{list_guests(guests, 3)} {use} this storage.", strong=False).as_abridgment()
 
 
 def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:

@@ -15,7 +15,6 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SHOW_LOSS_OF_PEERS = ("network_failure", "quorum_loss")
 _SHOW_OUTAGES = NODE_ENDING_CLASSES.union(_SHOW_LOSS_OF_PEERS)
-_CONFINED_TO_NODES = _SHOW_OUTAGES.union(("resource_exhaustion", "service_failure"))
 _RULES_WITH_STORAGE_IDS = ("iscsi-lost", "nas-not-responding", "storage-offline")
 _SAME_FAILURE_US = 3 * MINUTE
 """The loss of a node, its reset and its fence all follow each other within this time."""
