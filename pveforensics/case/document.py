@@ -2,11 +2,11 @@
 
 import json
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 
 import msgspec
-from msgspec.structs import asdict, replace
+from msgspec.structs import replace
 
 from pveforensics import model
 from pveforensics.case import schema
@@ -24,7 +24,6 @@ from pveforensics.model.known_secrets import secrets_near
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
 EVENTS_KEPT = 2_000
 INTERVALS_KEPT = 20_000
-_ITEMS_PER_CHUNK = 50  # This many items of a list or mapping are encoded at a time.
 
 
 def case_document(case: model.Case) -> dict[str, Any]:
@@ -131,52 +130,10 @@ def document_json(document: Mapping[str, Any] | msgspec.Struct) -> bytes:
 
     Lone surrogates, which stand for undecodable bytes, become JSON escapes.
     """
-    return b"".join(document_pieces(document))
-
-
-def document_pieces(document: Mapping[str, Any] | msgspec.Struct) -> Iterator[bytes]:
-    """Yield the JSON of a report in pieces, because encoding it at once would keep three copies in memory."""
-    yield from _object_pieces(asdict(document) if isinstance(document, msgspec.Struct) else document, b"\n")
-    yield b"\n"
-
-
-def _object_pieces(members: Mapping[str, Any], newline: bytes) -> Iterator[bytes]:
-    """Yield the JSON of an object, one member at a time. `newline` includes the indentation of the object."""
-    inner_newline = newline + b" "
-    for number, (key, value) in enumerate(members.items()):
-        yield (b"," if number else b"{") + inner_newline + _indented(key) + b": "
-        if isinstance(value, schema.Summary):  # It contains the list of all incidents.
-            yield from _object_pieces(asdict(value), inner_newline)
-        else:
-            yield from (piece.replace(b"\n", inner_newline) for piece in _value_pieces(value))
-    yield newline + b"}"
-
-
-def _value_pieces(value: Any) -> Iterator[bytes]:
-    """Yield the JSON of a value. A long list or mapping is encoded a few items at a time."""
-    chunks = _split_into_chunks(value)
-    for number, chunk in enumerate(chunks, 1):
-        # Only the first chunk keeps its opening bracket, and only the last one keeps its closing bracket.
-        text = _indented(chunk)
-        if number > 1:
-            text = b"," + text[len(b"[") :]
-        yield text if number == len(chunks) else text[: -len(b"\n]")]
-
-
-def _split_into_chunks(value: Any) -> list[Any]:
-    """Return the parts of a long list or mapping, or any other value as its only part."""
-    if not isinstance(value, list | dict) or len(value) <= _ITEMS_PER_CHUNK:
-        return [value]
-    items = list(value.items()) if isinstance(value, dict) else value
-    return [type(value)(items[at : at + _ITEMS_PER_CHUNK]) for at in range(0, len(items), _ITEMS_PER_CHUNK)]
-
-
-def _indented(value: Any) -> bytes:
-    """Return a value as indented JSON. The slower `json` module handles lone surrogates, which msgspec rejects."""
     try:
-        return msgspec.json.format(msgspec.json.encode(value), indent=1)
-    except UnicodeEncodeError:
-        text = json.dumps(msgspec.to_builtins(value), ensure_ascii=False, indent=1)
+        return msgspec.json.format(msgspec.json.encode(document), indent=1) + b"\n"
+    except UnicodeEncodeError:  # Only the slower `json` module accepts lone surrogates.
+        text = json.dumps(msgspec.to_builtins(document), ensure_ascii=False, indent=1) + "\n"
     # A damaged line may hold both halves of a surrogate pair. JSON readers join them, so they are joined here too.
     joined = text.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
     return joined.encode("utf-8", "backslashreplace")

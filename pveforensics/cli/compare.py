@@ -142,9 +142,9 @@ def _write_files(
 ) -> None:
     """Write the outputs that were asked for. Each renderer is imported only if it is needed."""
     if json:
-        from pveforensics.case.document import document_pieces
+        from pveforensics.case.document import document_json
 
-        files.write(json, document_pieces(comparison))
+        files.write(json, document_json(comparison))
     if page.path:
         from pveforensics.report.compare.html import compare_html
 

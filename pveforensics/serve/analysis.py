@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 import msgspec
 
-from pveforensics.case.document import document_pieces, make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.case.schema import Document
 from pveforensics.common.disk import sync_path
 from pveforensics.common.masking import mask_secrets
@@ -84,7 +84,7 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     document = make_document(case)
     content = ToldReport(document)
     document = content.with_stories(document)
-    _store(order, DOCUMENT, document_pieces(document))
+    _store(order, DOCUMENT, [document_json(document)])
     _store(order, REPORT, report_html(content))
     _store(order, TICKET, markdown_summary(content, footer=_footer(order)))
     _write_texts(content, order)
@@ -118,7 +118,7 @@ def write_prediction(order: ChildOrder) -> AnalysisResult:
         document = predict_failures(_split_uploads(order)[0], pack, options=options)
     except PveForensicsError as error:
         return _describe_error(error, order)
-    _store(order, PREDICTION_DOCUMENT, document_pieces(document))
+    _store(order, PREDICTION_DOCUMENT, [document_json(document)])
     _store(order, PREDICTION, whatif_html(document))
     _store(order, PREDICTION_TEXT, whatif_markdown(document))
     return AnalysisResult(exit=0)

@@ -2,7 +2,7 @@
 
 from pathlib import Path
 
-from pveforensics.case.document import document_pieces
+from pveforensics.case.document import document_json
 from pveforensics.case.incident_lookup import incidents_by_finding
 from pveforensics.collector.received_archive import collected_archives
 from pveforensics.incidents.selection import find_node_ends
@@ -36,7 +36,7 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
     content = ToldReport(document)
     with write_outputs() as outputs:
         outputs.write(str(result / HTML_REPORT), report_html(content))
-        outputs.write(str(result / JSON_REPORT), document_pieces(content.with_stories(document)))
+        outputs.write(str(result / JSON_REPORT), document_json(content.with_stories(document)))
     ends = [finding.id for finding in find_node_ends(case.findings, reboots)]
     if not ends:
         # The summary would describe an older incident, or state that nothing failed.

@@ -302,17 +302,6 @@ def test_a_document_with_one_damaged_value_draws_or_is_refused(part, place, valu
     terminal_summary(report)
 
 
-def test_a_summary_with_a_long_list_is_written_in_small_pieces_that_form_the_same_json():
-    report = load_document(GOLDEN.read_bytes())
-    summary = msgspec.structs.replace(report.summary, findings=[f"f-{number:012x}" for number in range(10_000)])
-    report = msgspec.structs.replace(report, summary=summary)
-
-    pieces = list(document.document_pieces(report))
-
-    assert b"".join(pieces).decode() == json.dumps(msgspec.to_builtins(report), ensure_ascii=False, indent=1) + "\n"
-    assert max(map(len, pieces)) < len(msgspec.json.encode(summary)) / 5
-
-
 def test_the_sample_of_events_has_the_rare_kinds():
     events = [Event("session.opened", "alpha", cases.t(second)) for second in range(2 * document.EVENTS_KEPT)]
     events.insert(1, Event("backup.guest_failed", "alpha", cases.t(0)))
