@@ -204,7 +204,7 @@ def _list_checks(checks: Sequence[schema.Check]) -> str:
     The nodes are left out if the reason of every check already names its node, or if a node is unknown.
     """
     should_name_nodes = not all(check.node in check.reason.split() for check in checks)
-    # A report of an earlier release has no names for checks, so the rule id is shown as code.
+    # A check without a name is shown by the ID of its rule, as code.
     nodes_by_name = group_by_key((check.name or f"`{check.rule}`", check.node) for check in checks)
     names = []
     for name, nodes in sorted(nodes_by_name.items()):

@@ -35,8 +35,7 @@ def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
     if fact.topic == "nearest_outages" and view.incident.cause.brief:
         return False  # A ticket that has a cause needs no other outage that could be meant.
     if view.is_failure:
-        # The report of an early release has no narrative, and its key facts take that place.
-        return fact.topic in _ALWAYS or not view.incident.narrative
+        return fact.topic in _ALWAYS
     if view.is_requested_stop and fact.topic in ("not_checked", "working"):
         return False
     if fact.topic == "missing_evidence":
