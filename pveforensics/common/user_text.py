@@ -58,7 +58,7 @@ def _decode_code_page(error: UnicodeDecodeError, name: str) -> str:
     """Return the text of a file that is not Unicode, in the code page that its words suggest."""
     data = bytes(error.object)
     line = data[: error.start].decode(error.encoding, "replace").count("\n") + 1
-    is_unicode = error.encoding != "utf-8" or not data.decode("utf-8", "ignore").isascii()
+    is_unicode = error.encoding != "utf-8" or any(map(_has_utf8_letters, data.splitlines()))
     if is_unicode:
         raise UsageError(
             f"{name} is damaged or mixes encodings, because line {line} is not valid {error.encoding.upper()}. "
@@ -74,3 +74,8 @@ def _decode_code_page(error: UnicodeDecodeError, name: str) -> str:
             f"{name} is not UTF-8 in line {line}, and its encoding cannot be determined. Save the file as UTF-8."
         )
     return data.decode(code_page)
+
+
+def _has_utf8_letters(line: bytes) -> bool:
+    """Return whether a whole line is UTF-8 beyond ASCII. Two letters of a code page can be that by chance."""
+    return not line.isascii() and "\ufffd" not in line.decode("utf-8", "replace")

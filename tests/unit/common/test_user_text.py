@@ -39,6 +39,7 @@ def test_utf16_that_powershell_appended_to_a_file_is_read():
         ("Łukasz Żak", "cp1250"),
         ("Связь Телеком", "cp1251"),
         ("Kovač", "cp1250"),
+        ("Der Speicher ist \u201ezu groß\u201c", "cp1252"),
         ("Peña lo sabe, se cambiará mañana", "cp1252"),
         ("Bilinen sorun, değiştirilecek", "cp1254"),
         ("株式会社のサーバーです", "cp932"),
