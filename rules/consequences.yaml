@@ -423,6 +423,15 @@
   only_related: true
   because: the node has to rejoin the cluster after a restart
 
+- causes: [fencing, node_lost]
+  effects: quorum_loss
+  cause_rules: [fenced-by-peers, restarted-unlogged]
+  effect_rules: start-without
+  shared: same
+  within: 1m
+  only_related: true
+  because: the node has to rejoin the cluster after a restart
+
 - causes: [planned_shutdown, unclean_boot, kernel_crash]
   effects: network_failure
   effect_rules:

@@ -105,6 +105,7 @@ states:
     running: {fields: boot_id kernel kernel_package}
     ended: {fields: manner by outcome carried_out completed who trigger silent_ups cut why boot_id kernel armed expired followed gap_s markers unclean_markers restarted_by booted_with boot_to_select collected, start_is_bound: true}
     emergency: {fields: closed_by}
+    first_boot: {fields: manner signs saved}
     failed_part: {fields: device part part2 severity}
     split_volumes: {fields: disk others closed_by}
     ended_unarmed: {}

@@ -13,10 +13,11 @@ _WITH_PROGRAM = Remedy(
 )
 _PRINT_JOURNAL = "journalctl --since=-14d -o short-iso-precise --no-pager"
 """This is the period that `collect` takes. Unlike the default format, this one has the year and the time zone."""
+SAVE_JOURNAL = f'(umask 077; set -C; {_PRINT_JOURNAL} > "journal-$(hostname).log")'
 _WITHOUT_PROGRAM = Remedy(
     "Alternatively, save the journal of each node, and analyze those files together with this bundle",
     "look",
-    command=f'(umask 077; set -C; {_PRINT_JOURNAL} > "journal-$(hostname).log")',
+    command=SAVE_JOURNAL,
     node="each node",
 )
 _REMEDIES = (_WITH_PROGRAM, _WITHOUT_PROGRAM)

@@ -59,6 +59,7 @@ from pveforensics.history.nodes import (
     emergency_mode,
     end_records,
     failed_parts,
+    first_boots,
     hangs,
     inactive_daemons,
     last_metrics,
@@ -93,6 +94,7 @@ from pveforensics.model import Interval
 
 TRACKERS = (
     node_life.track,
+    first_boots.track,
     quorum.track,
     membership.track,
     links.track,

@@ -7,7 +7,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import CauseBasis, NotRead, Status
 from pveforensics.model.evidence import LIMIT, is_unfinished_query
 from pveforensics.summary.gaps import can_show_failure
-from pveforensics.summary.missing_logs import LOGS_TO_COLLECT
+from pveforensics.summary.missing_logs import LOGS_TO_COLLECT, MISSING_LOGS
 
 _DUPLICATED_OUTPUT = "/unit-properties.txt"
 """Two other commands also show which services have failed."""
@@ -55,8 +55,9 @@ def has_no_system_logs(doc: schema.Document) -> bool:
 
 
 def is_unjudged(doc: schema.Document) -> bool:
-    """Return whether the status would read as an all-clear, although no log could have shown an outage."""
-    return has_no_system_logs(doc) and (doc.summary.news_status or doc.summary.status) == Status.NO_FAILURE
+    """Return whether the status would read as an all-clear, although logs that could show an outage are missing."""
+    lacks_logs = any(fact.topic in (LOGS_TO_COLLECT.topic, MISSING_LOGS) for fact in doc.summary.facts)
+    return lacks_logs and (doc.summary.news_status or doc.summary.status) == Status.NO_FAILURE
 
 
 def may_lack_logs(doc: schema.Document) -> bool:

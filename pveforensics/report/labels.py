@@ -30,6 +30,8 @@ TOPICS = {
     "working": "Found working",
     "not_checked": "Not checked",
     "collect": "What to collect",
+    "missing_logs": "Missing logs",
+    "unexplained_boot": "Unexplained boot",
     "requested_time": "Around the requested time",
     "nearest_outages": "Nearest outages",
     "ticket": "Next step",

@@ -77,7 +77,8 @@ class MarkupWriter:
         return self.markup.prose(text.replace("`", ""), clock or self.clock, near)
 
     def _passage(self, passage: StoryPassage) -> str:
-        text = " ".join(self.markup.prose(sentence, passage.clock, passage.near) for sentence in passage.sentences)
+        sentences = (*passage.sentences, f"Run `{passage.command}`.") if passage.command else passage.sentences
+        text = " ".join(self.markup.prose(sentence, passage.clock, passage.near) for sentence in sentences)
         return self._labeled(passage.label, text)
 
     def _labeled(self, label: str, text: str) -> str:

@@ -16,7 +16,7 @@ from pveforensics.report.page.background import describe_background
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection
-from pveforensics.report.safe_text import VERBATIM, as_one_line, wrap_behind, wrap_lines
+from pveforensics.report.safe_text import VERBATIM, as_one_line, show_command, wrap_behind, wrap_lines
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading, describe_rows
 from pveforensics.report.text_screen import BOLD, BULLET, RED, WIDTH, TextScreen, join_blocks, verbatim_line
@@ -114,7 +114,11 @@ class _Screen(TextScreen):
         yield self._wrap(f"{self.reading.name_omissions(most)} Add -v for more details.")
 
     def _write(self, passages: Iterable[StoryPassage]) -> list[str]:
-        return [line for passage in passages for line in wrap_lines(passage.plain, self.prose_width)]
+        lines = []
+        for passage in passages:
+            lines += wrap_lines(passage.plain, self.prose_width)
+            lines += [f"     {show_command(passage.command)}"] if passage.command else []
+        return lines
 
     def _painted(self, text: str, style: str) -> list[str]:
         return [self._paint(line, style) for line in wrap_lines(text, self.prose_width)]

@@ -31,6 +31,8 @@ class StoryPassage(NamedTuple):
     clock: ReportClock
     near: int | None
     label: str = ""
+    command: str = ""
+    """What to type, which follows the sentences and is never wrapped."""
 
     @property
     def plain(self) -> str:
@@ -54,7 +56,10 @@ class TextReading(TeamReading):
         return [self._passage((each.text for each in statements), label)] if statements else []
 
     def _separate(self, statements: Iterable[schema.StoryStatement]) -> list[StoryPassage]:
-        return [self._passage([each.text], each.label) for each in statements]
+        return [
+            self._passage([each.text], each.label)._replace(command=each.command.line if each.command else "")
+            for each in statements
+        ]
 
     @property
     def introduction(self) -> list[StoryPassage]:

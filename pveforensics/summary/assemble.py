@@ -24,6 +24,7 @@ from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.circumstances.extent import find_time_of_collection
 from pveforensics.incidents.circumstances.listed_changes import mark_relevant_changes
+from pveforensics.incidents.circumstances.missing_logs import find_missing_logs
 from pveforensics.incidents.endings.left_data import find_left_data
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
@@ -38,6 +39,7 @@ from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import (
     AdvisedStep,
     Case,
+    CauseBasis,
     Criticality,
     Finding,
     ImpactRow,
@@ -65,7 +67,12 @@ from pveforensics.summary.impact import describe_impact, describe_planned_downti
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.key_facts import describe_scope
 from pveforensics.summary.known_problems import defer_steps, write_own_headline
-from pveforensics.summary.missing_logs import ask_for_logs
+from pveforensics.summary.missing_logs import (
+    ask_for_logs,
+    describe_missing_logs,
+    describe_unexplained_boot,
+    state_doubt,
+)
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.other_problems import (
     describe_selection,
@@ -92,6 +99,7 @@ from pveforensics.summary.without_failure import (
     open_with_known_problem,
     open_with_undone_stop,
     open_without_failure,
+    qualify_all_clear,
     withhold_all_clear,
 )
 from pveforensics.timebase import DAY, Instant
@@ -157,10 +165,35 @@ def describe_incidents(
 def write_first_screen(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:
     """Return a case whose incidents are described with all that depends on the opening: summary, status and steps."""
     if not lacks_system_logs(case):
-        return _fill_first_screen(case, index, incidents, opening)
+        return _fill_with_missing_logs(case, index, incidents, opening)
     cautious = withhold_all_clear(opening)
     case = _fill_first_screen(case, index, incidents, cautious)
     return ask_for_logs(case, opening.incident, was_all_clear_withheld=cautious.headline != opening.headline)
+
+
+def _fill_with_missing_logs(
+    case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening
+) -> Case:
+    """Return the case with a first screen that asks for the earlier boots and the members that it would need."""
+    lead = opening.incident
+    failure = lead if lead and lead.has_failed and not (lead.long_standing or lead.is_only_reported) else None
+    missing = find_missing_logs(index, failure)
+    doubt = state_doubt(index, TimePhrases(index.clock, index.start, index.end), missing)
+    opening = qualify_all_clear(opening, doubt)
+    unexplained = describe_unexplained_boot(index, missing, failure)
+    if (
+        failure
+        and unexplained
+        and opening.is_draft
+        and not failure.ongoing
+        and failure.cause.basis is CauseBasis.UNKNOWN
+    ):
+        # What came up late after a boot, such as quorum or a share, is not why the node had been down.
+        own = next(each.headline for each in case.summary.incidents if each.incident == failure.id)
+        opening, unexplained = replace(opening, headline=(*doubt, Phrase(own)), is_draft=False), ()
+    case = _fill_first_screen(case, index, incidents, opening)
+    facts = (*unexplained, *describe_missing_logs(index, missing), *case.summary.facts)
+    return replace(case, summary=replace(case.summary, facts=facts))
 
 
 def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening) -> Case:

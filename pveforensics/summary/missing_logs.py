@@ -1,13 +1,25 @@
-"""What a report says and advises if its bundle has no system log, such as /etc/pve with `pvecm status`."""
+"""What a report says and advises if its bundle lacks system logs: all of them, earlier boots, or those of members."""
+
+from collections.abc import Iterator
 
 from msgspec.structs import replace
 
 from pveforensics.advice.log_collection import add_log_collection
+from pveforensics.incidents.circumstances.missing_logs import MissingLogs
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, KeyFact, Phrase, Status
+from pveforensics.model import Case, Evidence, KeyFact, Phrase, Status
+from pveforensics.model.wording import count_words, list_nodes, start_with_nodes
+from pveforensics.summary.times import Sentence, TimePhrases, sentence_time
+from pveforensics.timebase import MINUTE
 
 LOGS_TO_COLLECT = KeyFact("collect", "The system journal of each node.")
 """A report has this key fact if, and only if, its bundle has no system log."""
+
+MISSING_LOGS = "missing_logs"
+"""The topic of the key fact that names the earlier boots or the members without a log."""
+UNEXPLAINED_BOOT = "unexplained_boot"
+"""The topic of the key fact that the leading failure began with a boot, if its headline does not say so."""
 
 CANNOT_JUDGE = Phrase("Without system logs, an outage cannot be judged", strong=True)
 DOUBTS = (CANNOT_JUDGE, Phrase("System logs are missing", strong=True))
@@ -28,3 +40,58 @@ def ask_for_logs(case: Case, lead: AssessedIncident | None, *, was_all_clear_wit
     has_new_failure = is_led_by_failure and not is_all_clear and not was_all_clear_withheld
     steps = add_log_collection(case.steps, has_failure=has_new_failure)
     return replace(case, summary=summary, at_end=at_end, steps=steps)
+
+
+def state_doubt(logs: LogContext, times: TimePhrases, missing: MissingLogs) -> Sentence:
+    """Return the sentence that precedes an all-clear, or none if no log is missing."""
+    if missing.boots:
+        nodes = start_with_nodes(_name_booted(logs, missing))
+        when = times.between(missing.boots[0].at, missing.boots[-1].at)
+        return (Phrase(f"{nodes} booted", strong=True), *when, Phrase(" for an unknown reason. "))
+    if missing.members:
+        doubt = f"Without logs from {_name_members(missing)}, an outage cannot be ruled out"
+        return (Phrase(doubt, strong=True), Phrase(". "))
+    return ()
+
+
+def describe_unexplained_boot(
+    logs: LogContext, missing: MissingLogs, failure: AssessedIncident | None
+) -> tuple[KeyFact, ...]:
+    """Return the fact that the leading failure began with a boot, unless that failure is the end of a node."""
+    if not missing.boots or failure is None or failure.view.head.is_node_end:
+        return ()
+    sentence = f"{start_with_nodes(_name_booted(logs, missing))} booted {_date_boots(missing)} for an unknown reason."
+    return (KeyFact(UNEXPLAINED_BOOT, sentence, evidence=_lines_of_boots(missing)),)
+
+
+def describe_missing_logs(logs: LogContext, missing: MissingLogs) -> Iterator[KeyFact]:
+    """Yield the key fact on the missing logs, if there are any."""
+    gaps = []
+    if missing.boots:
+        begins = "log of {} begins with its boot" if len(missing.boots) == 1 else "logs of {} begin with their boots"
+        gaps.append(f"The {begins.format(_name_booted(logs, missing))} {_date_boots(missing)}.")
+    if missing.members:
+        gaps.append(f"The bundle has no system log from {_name_members(missing)}.")
+    if gaps:
+        where = "that node" if len(missing.boots) + missing.members == 1 else "each of these nodes"
+        step = f"Save the full journal on {where}, and analyze it together with this bundle."
+        yield KeyFact(MISSING_LOGS, " ".join(gaps), step, evidence=_lines_of_boots(missing))
+
+
+def _name_booted(logs: LogContext, missing: MissingLogs) -> str:
+    return list_nodes((boot.node for boot in missing.boots), logs.count_nodes())
+
+
+def _lines_of_boots(missing: MissingLogs) -> tuple[Evidence, ...]:
+    return tuple(line for boot in missing.boots for line in boot.evidence)
+
+
+def _date_boots(missing: MissingLogs) -> str:
+    first, last = missing.boots[0].at, missing.boots[-1].at
+    if last.us - first.us < MINUTE:
+        return sentence_time(first)
+    return f"between {first.utc_words()} and {last.utc_words()}"
+
+
+def _name_members(missing: MissingLogs) -> str:
+    return list_nodes(missing.names) if missing.names else count_words(missing.members, "other node")

@@ -243,6 +243,28 @@ def withhold_all_clear(opening: Opening) -> Opening:
     return replace(opening, headline=first_that_fits(options, MOST_WORDS).sentence)
 
 
+def qualify_all_clear(opening: Opening, doubt: Sentence) -> Opening:
+    """Return the opening with a doubt about the logs in front of its denial of an outage, if it begins with one."""
+    if not doubt or _replace_denial(opening.headline[:1], CANNOT_JUDGE) == opening.headline[:1]:
+        return opening
+    denial, remarks = _split_first_sentence(tuple(replace(part, strong=False) for part in opening.headline))
+    # What follows the denial, such as a known problem or a requested stop, takes its place.
+    endings = (remarks, _split_first_sentence(remarks)[0]) if remarks else (denial,)
+    options = [HeadlinePart((*doubt, *ending)) for ending in endings]
+    return replace(opening, headline=first_that_fits(options, MOST_WORDS).sentence)
+
+
+def _split_first_sentence(headline: Sentence) -> tuple[Sentence, Sentence]:
+    """Return the first sentence of a headline, and the others."""
+    for position, part in enumerate(headline):
+        last_words, period, following = f"{part.text} ".partition(". ")
+        if period:
+            rest = [each for each in (Phrase(following[:-1]), *headline[position + 1 :]) if each.text.strip()]
+            rest[:1] = (replace(first, text=first.text.lstrip()) for first in rest[:1])
+            return (*headline[:position], Phrase(f"{last_words}.")), tuple(rest)
+    return headline, ()
+
+
 def _replace_denial(headline: Sentence, doubt: Phrase) -> Sentence:
     with_period = replace(doubt, text=f"{doubt.text}.")
     replacements = {

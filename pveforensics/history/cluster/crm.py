@@ -8,7 +8,8 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.cluster.ha_daemons import DaemonStates, events_and_boot_ends, times_disarmed
 from pveforensics.history.cluster.last_contact import has_left_cleanly
-from pveforensics.history.nodes.states import NodeCondition, state_at, unproven_fence
+from pveforensics.history.cluster.membership import losses_by_span
+from pveforensics.history.nodes.states import NodeCondition, has_kept_its_lock, state_at, unproven_fence
 from pveforensics.index.by_node import first_lines, for_every_node
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
@@ -229,6 +230,9 @@ def _has_log_until_loss(view: TimelineIndex, claim: _LostNode) -> bool:
     # If only the acknowledgment is logged, contact was lost at least 60 s earlier, when the wait for the fence began.
     if lost is None:
         lost = claim.acknowledged.plus(-60) if claim.acknowledged is not None else Instant(0)
+    # A new master can miss a node minutes late, when a log that begins with the next boot is already running.
+    if any(loss.fields["meanwhile"] == "restarted" for loss in losses_by_span(view, claim.node).around(lost)):
+        return False
     first_us = lost.us - _OWN_LOG_US
     is_covered = bool(view.coverage_between(claim.node, first_us, lost.us))
     return is_covered or view.times_of(claim.node).any_between(first_us, lost.us)
@@ -238,7 +242,8 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
     """Return whether a node that the HA master declared lost (`claim`) had in fact been shut down cleanly.
 
     Three sources are tried in order. The first is the end of a boot in the node's own log around the time of the loss.
-    The second is a clean corosync leave that its peers logged.
+    The second is a clean corosync leave that its peers logged, unless the master had to wait for the node's lock. Then
+    only corosync was stopped, and the LRM still held that lock.
 
     The third is the timing of the fence. A clean shutdown releases the node's HA lock, which otherwise expires only
     after 120 s (pve-cluster:src/pmxcfs/memdb.c). Fencing begins after 60 s, so a fence that succeeds at once shows a
@@ -253,7 +258,7 @@ def _was_shut_down_cleanly(view: TimelineIndex, claim: _LostNode, master: str) -
         if boot.manner in (BootManner.CLEAN, BootManner.UNCLEAN):
             return boot.manner == BootManner.CLEAN
     if has_left_cleanly(view, claim.node, since.us - _LEAVE_US, since.us + 10 * SECOND):
-        return True
+        return not has_kept_its_lock(view, claim.node, since)
     return _was_lock_released(view, claim, master)
 
 

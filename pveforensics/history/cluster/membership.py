@@ -17,7 +17,7 @@ from pveforensics.history.cluster.quorum import (
     logs_quorum,
     windows_without_quorum,
 )
-from pveforensics.history.nodes.boot_records import runs_by_uptime
+from pveforensics.history.nodes.boot_records import runs_by_uptime, start_of_first_boot
 from pveforensics.index.by_node import last_end, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import ANNOUNCED, corosync_runs
 from pveforensics.index.evidence import distinct_lines, line_of_field, lines_of_rows, whole_number
@@ -380,23 +380,35 @@ def _times_in_rings(view: TimelineIndex) -> Mapping[str, SortedTimes]:
 def _activity_during_loss(view: TimelineIndex, loss: Interval) -> tuple[str, Instant | None]:
     """Return whether a node kept running or rebooted while its peers could not reach it, and when that period ended.
 
-    The answer comes from uptimes in command output. Each uptime gives a `run` from the boot to the time of the command.
-    The answer is `ran_on` if one run began at least a minute before the loss and lasted through it. It is `restarted`
-    if a run shows a boot during the loss that the node's own log lacks, and the end is then the time at which the node
-    rejoined. Otherwise it is empty. Except for `restarted`, the end is that of `loss`.
+    Each uptime in command output gives a `run` from the boot to the time of the command. The answer is `ran_on` if one
+    run began at least a minute before the loss and lasted through it. It is `restarted` if a run or the beginning of
+    the node's log shows a boot during the loss, and the end is then the time at which the node rejoined. Otherwise it
+    is empty. Except for `restarted`, the end is that of `loss`.
     """
-    runs = [run for run in runs_by_uptime(view) if run.subject == loss.subject]
-    if not runs or loss.start is None:
+    if loss.start is None:
         return "", loss.end
+    runs = [run for run in runs_by_uptime(view) if run.subject == loss.subject]
     before_loss_us = loss.start.us - MINUTE
     for run in runs:
         if run.start and run.end and run.start.us < before_loss_us < run.end.us:
             covers_loss = loss.end is None or loss.end.us <= run.end.us
             return "ran_on" if covers_loss else "", loss.end
+    return _reboot_during_loss(view, loss, loss.start, runs)
+
+
+def _reboot_during_loss(
+    view: TimelineIndex, loss: Interval, lost: Instant, runs: Sequence[Interval]
+) -> tuple[str, Instant | None]:
+    """Return `restarted` with the return of the node if its log or an uptime shows a boot, or else the loss's end."""
     # The observer may have gone down before the node returned, so the end of the loss is not the time of its return.
     joins = _times_in_rings(view).get(loss.node)
-    back = joins.after(loss.start.us) if joins else None
-    if any(_is_unlogged_boot_between(run, before_loss_us, back) for run in runs):
+    back = joins.after(lost.us) if joins else None
+    booted = start_of_first_boot(view, loss.node)
+    if booted and lost.us < booted.us and (back is None or booted.us < back.us):
+        # Its own log lists it as a member as soon as its corosync starts, even while it is alone.
+        is_still_missed = loss.end is None or booted.us < loss.end.us
+        return "restarted", loss.end if is_still_missed else back
+    if any(_is_unlogged_boot_between(run, lost.us - MINUTE, back) for run in runs):
         return "restarted", back
     return "", loss.end
 

@@ -14,6 +14,7 @@ from pveforensics.history.network.bonds import is_fault_of_bond
 from pveforensics.history.network.carriers import interface_of, is_return
 from pveforensics.history.network.final_isolation import final_isolation
 from pveforensics.history.network.network_cards import HANGS, UNBOUND, explain_lost_link
+from pveforensics.history.nodes.boot_records import start_of_first_boot
 from pveforensics.index import links
 from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
 from pveforensics.index.corosync_runs import corosync_runs
@@ -102,6 +103,15 @@ class HarmlessCauses(Struct, frozen=True):
         if self._has_corosync_crashed(node, at):
             return "daemon_crash"
         return "never_back" if node in self.never_back and at.us >= self.never_back[node] - _LEAVE_US else ""
+
+    def why_lost(self, observer: str, node: str, at: Instant, back: Instant | None) -> str:
+        """Return `why_gone`, or `boot_end` if a node stayed lost until the boot with which its log begins."""
+        if reason := self.why_gone(node, at):
+            return reason
+        booted = start_of_first_boot(self.view, node)
+        # Without a return, the observer missed the node for as long as it logged.
+        until = back or self.view.last_sign(observer)
+        return "boot_end" if booted and until and at.us < booted.us < until.us else ""
 
     def _is_known_only_by_id(self, node: str) -> bool:
         """Return whether the name is a placeholder, such as `node3`, for a corosync ID without a known host name."""
@@ -243,7 +253,7 @@ def _signs_of_links(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
         if outage.start is None or _was_absent_before(causes.view, node, other, outage):
             continue
         pair = node_pair(node, other)
-        why_gone, gone_node = _first_gone(causes, (other, node), outage.start)
+        why_gone, gone_node = _first_gone(causes, node, other, outage.start, outage.end)
         sign = NetworkSign(
             at=outage.start,
             until=outage.end,
@@ -271,12 +281,12 @@ def _split_at_isolation(sign: NetworkSign, outage: Interval) -> Iterator[Network
         yield replace(sign, is_apart=links.WAS_MISSED in outage.fields)
 
 
-def _first_gone(causes: HarmlessCauses, nodes: tuple[str, str], at: Instant) -> tuple[str, str]:
-    """Return the reason and the name of the first node whose absence is explained, or two empty strings."""
-    for node in nodes:
-        if why := causes.why_gone(node, at):
-            return why, node
-    return "", ""
+def _first_gone(causes: HarmlessCauses, node: str, peer: str, at: Instant, back: Instant | None) -> tuple[str, str]:
+    """Return why one end of a lost link was absent, and its name, or two empty strings. The peer comes first."""
+    if why := causes.why_lost(node, peer, at, back):
+        return why, peer
+    why = causes.why_gone(node, at)
+    return why, node if why else ""
 
 
 def _was_absent_before(view: TimelineIndex, node: str, peer: str, outage: Interval) -> bool:
@@ -303,7 +313,7 @@ def _signs_of_rings(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             # The remaining members lost that node too, unless it left and rejoined within this one change.
             others = set() if lost in ring.members else set(ring.members) - set(ring.departed)
             pairs = frozenset(node_pair(name, lost) for name in {node, *others})
-            why = causes.why_gone(lost, ring.at)
+            why = causes.why_lost(node, lost, ring.at, back)
             yield NetworkSign(
                 at=ring.at,
                 until=back or return_after_log_end(causes.view, node, lost),

@@ -356,7 +356,7 @@ def _has_short_power_press(marks: ShutdownMarks) -> bool:
 
 def _cut_with_open_files(life: NodeLife, marks: ShutdownMarks, unclean: _Traces) -> BootEnd:
     """Return the end of a shutdown that did not finish, because the next boot found files that were left open."""
-    ended_by = f"there are signs that it did not finish ({_describe_signs(unclean)})"
+    ended_by = f"there are signs that it did not finish ({describe_signs(unclean)})"
     evidence = (line for lines in unclean.values() for line in lines)
     ending = _interrupted_shutdown(life, marks, ended_by, unclean, evidence)
     return replace(ending, asked=_time_of_request(marks))
@@ -485,7 +485,7 @@ def _find_unclean_traces(view: TimelineIndex, life: NodeLife, end: Instant, star
     """Return the first line of each kind that shows an unclean end. `start` is that of the next boot."""
     events: list[Event] = []
     if start.at is not None and start.last is not None:
-        events += _traces_in_next_boot(view, life.node, start.at, start.last)
+        events += traces_in_boot(view, life.node, start.at, start.last)
         events += _nul_bytes_between_boots(view, life.node, end, start.at, start.last)
     events += _fatal_events(view, life.node, end, start.at or end)
     found: _Traces = {}
@@ -499,7 +499,7 @@ def _traces_by_time(view: TimelineIndex, node: str) -> SpanIndex[Event]:
     return SpanIndex(view.events_of(node, *_NEXT_BOOT_TRACES_S), lambda event: span_of_times(*line_times_of(event)))
 
 
-def _traces_in_next_boot(view: TimelineIndex, node: str, boot_start: Instant, last_marker: Instant) -> Iterator[Event]:
+def traces_in_boot(view: TimelineIndex, node: str, boot_start: Instant, last_marker: Instant) -> Iterator[Event]:
     """Yield the messages early in a boot that show that the previous one ended uncleanly, such as a journal replay."""
     first_us = boot_start.us - 2 * SECOND
     latest_us = last_marker.us + max(_NEXT_BOOT_TRACES_S.values()) * SECOND
@@ -553,7 +553,7 @@ def _end_without_shutdown(
     kinds = sorted(unclean, key=lambda kind: kind in _TRACES_OF_OPEN_FILES)
     evidence = (*tuple(dict.fromkeys(line for kind in kinds for line in unclean[kind]))[:5], *following)
     if unclean:
-        why = f"there are signs of an unclean shutdown ({_describe_signs(unclean)})"
+        why = f"there are signs of an unclean shutdown ({describe_signs(unclean)})"
         return BootEnd(
             BootManner.UNCLEAN, why, markers=markers, unclean=tuple(unclean), expired=expired, evidence=evidence
         )
@@ -690,7 +690,7 @@ _DESCRIPTIONS_OF_TRACES = {
 }
 
 
-def _describe_signs(kinds: Iterable[str]) -> str:
+def describe_signs(kinds: Iterable[str]) -> str:
     """Return the signs of an unclean shutdown in words. Kinds without an entry come from the login records."""
     return ", ".join(
         dict.fromkeys(_DESCRIPTIONS_OF_TRACES.get(kind, "no shutdown in the login records") for kind in kinds)

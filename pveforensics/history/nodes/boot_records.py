@@ -106,6 +106,12 @@ def find_journal_starts(view: TimelineIndex) -> dict[str, Instant]:
     return {node: rows[0].at for node in collected if (rows := listed_boots(view, node))}
 
 
+def start_of_first_boot(view: TimelineIndex, node: str) -> Instant | None:
+    """Return when a node booted, if nothing is known of it before that boot, as in the output of `journalctl -b`."""
+    boots = view.boots_of(node)
+    return boots[0].start if boots else None
+
+
 def _has_lost_first_entries(row: BootRecord, previous: BootRecord | None, logins: list[BootRecord]) -> bool:
     """Return whether the login records date the boot of a row long before its first entry.
 

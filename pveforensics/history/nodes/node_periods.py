@@ -140,17 +140,7 @@ class _Recorder:
         # After a boot with an unclear end, the node may have kept running for most of the gap.
         if boot is not None and status.condition is NodeCondition.DOWN and boot.manner != BootManner.UNKNOWN:
             return _down(status, boot, is_absent=is_absent)
-        if for_peers.condition is NodeCondition.UNKNOWN:
-            return None
-        return NodePeriod(
-            NodeState.UNKNOWN if is_absent else NodeState.ONLINE,
-            since=for_peers.since,
-            basis=PeriodBasis.PEERS,
-            absent=is_absent,
-            planned=for_peers.is_planned,
-            # A member is confirmed by every new membership, and one line for each would split the period.
-            evidence=for_peers.evidence if is_absent else (),
-        )
+        return None if for_peers.condition is NodeCondition.UNKNOWN else _as_peers_saw(for_peers)
 
     def _running(self, boot: Boot, at: Instant) -> NodePeriod:
         """Return whether a running node had quorum, lacked it, or had no corosync."""
@@ -220,4 +210,19 @@ def _down(status: NodeStatus, boot: Boot, *, is_absent: bool) -> NodePeriod:
         absent=is_absent,
         planned=status.is_planned,
         evidence=status.evidence[:3],
+    )
+
+
+def _as_peers_saw(status: NodeStatus) -> NodePeriod:
+    """Return the state of a node without a log of that time. One that vanished and then booted went down."""
+    if status.condition is not NodeCondition.ABSENT:
+        # A member is confirmed by every new membership, and one line for each would split the period.
+        return NodePeriod(NodeState.ONLINE, since=status.since, basis=PeriodBasis.PEERS)
+    return NodePeriod(
+        NodeState.DOWN if status.has_rebooted and not status.is_planned else NodeState.UNKNOWN,
+        since=status.since,
+        basis=PeriodBasis.PEERS,
+        absent=True,
+        planned=status.is_planned,
+        evidence=status.evidence,
     )

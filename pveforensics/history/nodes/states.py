@@ -80,7 +80,8 @@ class NodeStatus(Struct, frozen=True):
     """The condition of a node at one time. `since` is None if the logs do not show when that condition began.
 
     `is_planned` means that the node was shut down, or left the cluster, in an orderly way. `boot` is the boot
-    that was running or had ended. It is None if only the peers show the condition.
+    that was running or had ended. It is None if only the peers show the condition. `has_rebooted` means that an absent
+    node booted before it returned.
     """
 
     condition: NodeCondition = NodeCondition.UNKNOWN
@@ -88,6 +89,7 @@ class NodeStatus(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
     is_planned: bool = False
     boot: Boot | None = None
+    has_rebooted: bool = False
 
     @property
     def is_alive(self) -> bool:
@@ -321,15 +323,16 @@ def _lost_by_peers(view: TimelineIndex, node: str, at: Instant) -> NodeStatus | 
     """Return the node as absent if its peers had lost it.
 
     A fence shows that the node went down, but it may have booted again and still be cut off. An isolated node sees all
-    others vanish, which says nothing about them.
+    others vanish, which says nothing about them, unless they then booted.
     """
     for loss in losses_by_span(view, node).around(at):
-        if loss.start is None or loss.fields["side"] == "inquorate":
+        has_rebooted = loss.fields["meanwhile"] == "restarted"
+        if loss.start is None or (loss.fields["side"] == "inquorate" and not has_rebooted):
             continue
         if at.us < loss.start.us or (loss.end is not None and loss.end.us <= at.us):
             continue
-        is_planned = loss.fields["manner"] == "clean"
-        return NodeStatus(NodeCondition.ABSENT, loss.start, loss.evidence[:1], is_planned)
+        is_planned = _is_planned_leave(view, loss)
+        return NodeStatus(NodeCondition.ABSENT, loss.start, loss.evidence[:1], is_planned, has_rebooted=has_rebooted)
     return None
 
 
@@ -455,7 +458,7 @@ def is_off_on_purpose(view: TimelineIndex, node: str, at: Instant | None, least_
 def _planned_downtimes(view: TimelineIndex, node: str, least_us: int) -> SpanIndex[Span]:
     """Return the periods of `is_off_on_purpose` that follow the end of a boot or a clean leave."""
     downtimes = [(boot.end, boot.next_start) for boot in view.boots_of(node) if boot.manner == BootManner.CLEAN]
-    downtimes += [(loss.start, loss.end) for loss in losses_of_node(view, node) if loss.fields["manner"] == "clean"]
+    downtimes += [(loss.start, loss.end) for loss in losses_of_node(view, node) if _is_planned_leave(view, loss)]
     # `find_node_deaths` depends on these periods, so its result cannot be used here.
     vanished = (loss for loss in losses_of_node(view, node) if loss.fields["manner"] == "vanished")
     last_contacts = (_last_contact(view, loss, loss.start)[0] for loss in vanished if loss.start)
@@ -470,6 +473,30 @@ def _planned_downtimes(view: TimelineIndex, node: str, least_us: int) -> SpanInd
         later = filter(None, (resets.after(end.us), failures.after(back.us) if back else None))
         spans.append((end.us, min([last_us, *(failure.us - 1 for failure in later)])))
     return SpanIndex(spans, lambda span: span)
+
+
+def _is_planned_leave(view: TimelineIndex, loss: Interval) -> bool:
+    return loss.fields["manner"] == "clean" and not (loss.start and has_kept_its_lock(view, loss.node, loss.start))
+
+
+def has_kept_its_lock(view: TimelineIndex, node: str, departed: Instant) -> bool:
+    """Return whether the HA manager had to wait for the lock of a node that had left the cluster at that time.
+
+    A shutdown releases that lock, or leaves no guest to recover. So only corosync was stopped, under an active LRM.
+    """
+    ordered = _fence_steps(view, node, "crm_node_state_changed").after(departed.us)
+    if ordered is None or ordered.us > departed.us + LOCK_HOLDS_US:
+        return False
+    taken = _fence_steps(view, node, "node_fence_acknowledged").after(ordered.us - 1)
+    # The manager gets a released lock at once, and one that has to expire after about a minute.
+    return taken is not None and WATCHDOG_S / 2 < taken.seconds_since(ordered) < _TREATED_AS_DOWN_US / SECOND
+
+
+@remembered
+def _fence_steps(view: TimelineIndex, node: str, kind: str) -> SortedTimes:
+    """Return when the HA manager began to fence a node, or when it succeeded."""
+    lines = view.events_of_all_with("node", node, kind)
+    return SortedTimes.build(at for at, event in lines if event.fields.get("to", "fence") == "fence")
 
 
 def was_up_when_lost(view: TimelineIndex, boot: Boot, fenced: Instant) -> bool:

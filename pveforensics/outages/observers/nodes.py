@@ -8,10 +8,10 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals, span_of_times
 from pveforensics.index.sorted_times import SortedTimes
-from pveforensics.model import ClosedBy, History, Interval, NodePeriod, NodeState
+from pveforensics.model import BootManner, ClosedBy, History, Interval, NodePeriod, NodeState
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation
 from pveforensics.outages.observers.states import failed, of_lost_contact, of_state, worked
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import MINUTE, Instant, Meaning
 
 _STARTUP_US = MINUTE
 """A node that has just started corosync may wait this long for quorum."""
@@ -29,11 +29,21 @@ def observe_nodes(history: History) -> Iterator[Observation]:
             yield from _of_absence(state)
         elif state.qualified_state == "node.removed":
             removals[state.node] = state.start
+        elif state.qualified_state == "node.first_boot" and state.fields["manner"] == BootManner.UNCLEAN:
+            yield from _of_unlogged_crash(state)
     yield from _of_boots(history)
     yield from _of_quorum_windows(history)
     for node, periods in history.node_periods.items():
         yield from _of_periods(Capability(Aspect.ONLINE, node=node), periods, removals.get(node))
         yield from _of_unplanned_periods(node, periods)
+
+
+def _of_unlogged_crash(boot: Interval) -> Iterator[Observation]:
+    """Yield that a node was down before the boot with which its log begins. Nothing shows since when."""
+    if boot.start is not None:
+        noticed = Instant(boot.start.us - 1, meaning=Meaning.LOG_START)
+        loss = failed(Capability(Aspect.PRESENT, node=boot.node), Effect.DOWN, noticed, boot.start)
+        yield replace(loss, evidence=boot.evidence[:1])
 
 
 def _of_boots(history: History) -> Iterator[Observation]:

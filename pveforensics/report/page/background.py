@@ -10,7 +10,7 @@ from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.scope import select_facts
 from pveforensics.report.story.viewpoint import Viewpoint
 
-_TOLD_BY_STORY = ("confidence", "missing_evidence", "root_cause")
+_TOLD_BY_STORY = ("confidence", "missing_evidence", "missing_logs", "root_cause", "unexplained_boot")
 
 
 def describe_background(report: ToldReport, incident: str) -> Iterator[Row]:

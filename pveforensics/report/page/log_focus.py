@@ -54,7 +54,10 @@ def _find_crash(report: ReportContent, story: schema.Story) -> schema.Finding | 
     """Return the unclean boot with which an incident began."""
     incident = report.summaries.get(story.incident)
     origin = report.findings.get(incident.cause.finding or incident.head) if incident else None
-    return origin if origin and origin.class_ == "unclean_boot" else None
+    if origin is None or origin.class_ != "unclean_boot":
+        return None
+    # Where only the next boot shows a crash, the finding begins with that boot, and no line precedes it.
+    return origin if origin.start != origin.end else None
 
 
 def _cited_lines(

@@ -20,7 +20,7 @@ from pveforensics.report.story.other_matters import tell_other_matters
 from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
 from pveforensics.report.story.repair import choose_repair, tell_repair
-from pveforensics.report.story.scope import tell_scope
+from pveforensics.report.story.scope import tell_missing_logs, tell_scope
 from pveforensics.report.story.statements import StoryPart
 from pveforensics.report.story.steps import name_steps, tell_annotations, tell_steps
 from pveforensics.report.story.viewpoint import GuestFocus, Viewpoint
@@ -97,6 +97,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
         *narration,
         *tell_state(view, has_rows=bool(table.rows)),
         *alerts,
+        *tell_missing_logs(view),
         *tell_other_matters(view, clock, repair.ids),
         *tell_effects(view, table, has_alert=bool(alerts)),
         *tell_other_downtimes(view),

@@ -4,12 +4,14 @@ from collections.abc import Iterator
 
 from msgspec.structs import replace
 
+from pveforensics.advice.log_collection import SAVE_JOURNAL
 from pveforensics.case import schema
 from pveforensics.model import NarrativeRole
 from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
+from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
 
 _ALWAYS = frozenset(
     {"findings", "internal_error", "latest_evidence", "later_shutdown"}
@@ -24,6 +26,16 @@ def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     if view.is_lead:
         statements = (*_tell_selection(view), *_tell_gaps(view), *map(_state_fact, select_facts(view)))
         yield from (replace(statement, is_internal=True) for statement in statements)
+
+
+def tell_missing_logs(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield for the leading story the boot that its failure began with, and the alert that asks for further logs."""
+    for fact in view.report.summary.facts if view.is_lead else ():
+        if fact.topic == UNEXPLAINED_BOOT:
+            yield state(StoryPart.LEAD, StatementKind.GAP, StoryBasis.DERIVED, fact.answer, fact.evidence)
+        elif fact.topic == MISSING_LOGS:
+            alert = replace(_state_fact(fact), part=StoryPart.ALERT.value, kind=StatementKind.GAP.value)
+            yield replace(alert, command=schema.StoryCommand(line=SAVE_JOURNAL), is_internal=True)
 
 
 def select_facts(view: Viewpoint) -> list[schema.KeyFact]:

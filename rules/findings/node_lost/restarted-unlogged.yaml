@@ -3,16 +3,16 @@ class: node_lost
 check: "Reboots of nodes without a log"
 component: cluster
 title: "{node} dropped out of the cluster and rebooted"
-summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message.[[ Its uptime shows that it booted at {run.start}.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] No system log of {node} was found for that time."
+summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message.[[ Its uptime shows that it booted at {run.start}.]][[ Its log begins with its boot at {boot.start}.]][[ That boot found {boot.fields.signs}.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] No system log of {node} was found for that time."
 headline:
-  says: "dropped out of the cluster"
+  says: "went down unexpectedly"
   since: "has been out of the cluster"
   since_many: "have been out of the cluster"
   now: "is out of the cluster"
   now_many: "are out of the cluster"
   recovered: "rejoined the cluster"
-  consequence: "The node's uptime shows that it rebooted.[[ Its BMC recorded {bmc.fields.what}.]]"
-  reason: "the node[[ {elsewhere}]] dropped out of the cluster[[ ({bmc.fields.what})]]"
+  consequence: "[[The uptime of {run.node} shows that it rebooted.]][[ Its BMC recorded {bmc.fields.what}.]]"
+  reason: "the node[[ {elsewhere}]] went down unexpectedly[[ ({bmc.fields.what})]]"
 phrases:
   bmc.fields.what:
     power_lost: "a power loss"
@@ -32,12 +32,15 @@ confidence_when:
 per: node
 find:
   - {as: gone, state: node.unreachable, where: {manner: [vanished], meanwhile: restarted}, on: same}
-  - {as: blind, absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start + 2m]}, coverage: best_effort}
+  - {as: blind, absence: {state: node.running, on: same, between: [gone.start - 2m, gone.start]}, coverage: best_effort}
+  # A node that is cut off itself also misses the leave message of a planned reboot.
+  - {as: unheard, absence: {state: node.unreachable, where: {manner: clean}, on: same, between: [gone.start + 1s, gone.end - 1s]}, coverage: best_effort}
   - {as: unexplained, absence: {state: node.ended, where: {manner: [unclean, clean]}, on: same, between: [gone.start - 2m, gone.start + 30s]}, coverage: best_effort}
   - {as: unclaimed, absence: {state: node.fence_claimed, where: {acknowledged: "yes"}, on: same, between: [gone.start - 2m, gone.start + 10m]}, coverage: best_effort}
-  - {as: run, state: node.up_since, on: same, between: [gone.start, gone.end + 10m], optional: true}
+  - {as: boot, state: node.first_boot, on: same, between: [gone.start, gone.end], optional: true}
+  - {as: run, state: node.up_since, where: {logged: "no"}, on: same, between: [gone.start, gone.end + 10m], optional: true}
   - {as: bmc, state: node.bmc_record, on: same, between: [gone.start - 2m, gone.start + 2m], optional: true}
-proof: [gone, bmc, run]
+proof: [gone, bmc, run, boot]
 start: gone.start
 end: gone.end
 causes:
@@ -74,7 +77,7 @@ causes:
 diagnose:
   - text: "Review the journal of {node} just before its reboot"
     on: "{node}"
-    command: "journalctl --until {run.start} -n 300 --no-pager; journalctl --list-boots"
+    command: "journalctl --until {gone.end} -n 300 --no-pager; journalctl --list-boots"
   - text: "Check the BMC event log of {node} for power, temperature and reset events"
 avoid: []
 fix:

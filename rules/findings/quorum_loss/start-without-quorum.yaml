@@ -46,7 +46,7 @@ causes:
     cause: network
     prior: -0.5
     for:
-      - {weight: 3.0, because: "the node had corosync or NIC errors at that time", state: node.network_trouble, where: {explained_by: ""}, on: same, between: [loss.start, loss.end]}
+      - {weight: 3.0, because: "the node had corosync or NIC errors at that time", state: node.network_trouble, where: {explained_by: "", shape: {not: qdevice}}, on: same, between: [loss.start, loss.end]}
       - {weight: 7.0, because: "a NIC of the node hung or detached at about the time corosync started", state: card.hung, on: same, between: [loss.start - 5m, loss.start + 1m]}
       - {weight: 5.0, because: "the node's network configuration could not be fully applied", any: [{event: net.ifreload_error, where: {level: error}, on: same, between: [loss.start - 2m, loss.start + 1m]}, {event: net.ifreload_error, where: {detail: {contains: not recognized}}, on: same, between: [loss.start - 2m, loss.start + 1m]}]}
       - {weight: 7.0, because: "another device used the node's IP address", state: node.address_shared, on: same, between: [loss.start - 2m, loss.start + 1m]}

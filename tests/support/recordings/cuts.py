@@ -7,7 +7,8 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
-from support.checks.case_facts import leading_incident, leading_rows
+from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
+from support.checks.case_facts import leading_incident, leading_rows, main_failure, topics
 from support.checks.less_evidence import is_in_plain_bundle, write_reduced
 from support.recordings.text_episodes import TextEpisode
 
@@ -32,7 +33,11 @@ class RecordingToCut(NamedTuple):
 
     def analyze_logs_until(self, end):
         """Return the case of the syslogs alone, as somebody would have saved them at a time."""
-        logs = self.episode.with_lines([line for line in self.episode.lines if line.at <= end], files={})
+        return self.analyze_lines(line for line in self.episode.lines if line.at <= end)
+
+    def analyze_lines(self, lines):
+        """Return the case of the syslogs that have only these lines."""
+        logs = self.episode.with_lines(lines, files={})
         with tempfile.TemporaryDirectory() as folder:
             return self.analyze(logs.write(Path(folder)))
 
@@ -92,6 +97,39 @@ def gather_plain_bundle(recording):
         return _find_early_recovery(recording, recording.analyze(bundle))
 
 
+def keep_last_boots(recording):
+    """After a crash, the output of `journalctl -b` shows that the node went down or booted, and the page asks for more."""
+    last_boots = {boot[0].node: boot for boot in recording.episode.boots()}
+    down = (each for each in recording.outages if each.subject.startswith("node:"))
+    rebooted = {
+        node
+        for outage in down
+        if (node := outage.subject.partition(":")[2]) in last_boots
+        if outage.start < last_boots[node][0].at <= outage.end
+    }
+    if not rebooted:
+        return None
+    case = recording.analyze_lines(line for boot in last_boots.values() for line in boot)
+    asked = {line.node for fact in case.summary.facts if fact.topic == MISSING_LOGS for line in fact.evidence}
+    changes = {} if rebooted & asked else {"missing logs": case.summary.headline}
+    has_failed = case.summary.status != "no_failure"
+    names_boot = UNEXPLAINED_BOOT in topics(case) or " booted " in case.summary.headline
+    if has_failed and not main_failure(case).is_node_end and not names_boot:
+        changes["lead"] = case.summary.headline
+    return changes
+
+
+def keep_one_node(recording):
+    """The log of a node that the outage spared gives no all-clear for its cluster."""
+    episode = recording.episode
+    spared = [node for node in episode.nodes if not any(f":{node}" in subject for subject in episode.subjects)]
+    if len(episode.nodes) == 1 or not spared:
+        return None
+    case = recording.analyze_lines(line for line in episode.lines if line.node == spared[-1])
+    is_all_clear = case.summary.status == "no_failure" and MISSING_LOGS not in topics(case)
+    return {"all-clear": case.summary.headline} if is_all_clear else {}
+
+
 def _as_option(moment):
     return moment.isoformat(timespec="seconds")
 
@@ -134,5 +172,7 @@ CUTS = {
     "during": save_logs_during_outage,
     "soon": save_logs_after_recovery,
     "plain": gather_plain_bundle,
+    "this_boot": keep_last_boots,
+    "one_node": keep_one_node,
 }
 """Each returns the facts that are wrong, or None if it does not apply."""
