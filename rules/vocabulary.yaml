@@ -178,7 +178,7 @@ states:
     watchdog_expiring: {fields: outcome client why}
 
   link:
-    down: {fields: from_id to_id ended last_link was_missed reconnected to link}
+    down: {fields: from_id to_id ended last_link was_missed reconnected times last_drop to link}
 
   qdevice:
     lost: {fields: lines closed_by repeated at_start}

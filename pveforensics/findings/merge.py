@@ -26,6 +26,7 @@ from pveforensics.model import Course, Criticality, Ending, Finding, join_names
 from pveforensics.model.basics import content_id
 from pveforensics.model.outages import RELAPSE_US, Outages
 from pveforensics.model.wording import list_guests, sort_names
+from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.rulepack.clauses import AnyClause, MergeRule, Rule, StateClause
 from pveforensics.timebase import FOREVER_US, LONGEST_DAILY_PAUSE, SECOND, Instant, Meaning
 
@@ -57,10 +58,34 @@ def write_findings(
         distinct = _with_own_id(draft, by_id.get(draft.finding.id))
         by_id.setdefault(distinct.finding.id, _led_by_worst(rule, distinct))
     chosen = _newest_and_worst(list(by_id.values()), most)
-    findings = (_write_finding(rule, draft, index) for draft in chosen)
-    if omitted := len(by_id) - len(chosen):
-        findings = (replace(finding, omitted_repeats=omitted) for finding in findings)
+    findings = [_write_finding(rule, draft, index) for draft in chosen]
+    if len(chosen) < len(by_id):
+        findings = _with_omitted(findings, chosen, list(by_id.values()))
     return list(_share_equal_parts(findings)), len(by_id)
+
+
+def _with_omitted(findings: list[Finding], chosen: list[FindingDraft], drafts: list[FindingDraft]) -> list[Finding]:
+    """Return the findings of the `chosen` drafts with the times of the others, so that a series keeps its count."""
+    chosen_ids = {draft.finding.id for draft in chosen}
+    series: dict[tuple[object, ...], list[tuple[Instant, Instant | None]]] = {}
+    periods = {}
+    for finding in (draft.finding for draft in drafts):
+        if finding.start is None:
+            continue
+        key = finding.nodes, finding.subject, finding.guests
+        earlier = series.pop(key, [])
+        if earlier and finding.start.us - earlier[-1][0].us > RELAPSE_WINDOW_US:
+            earlier = []
+        if finding.id in chosen_ids:
+            periods[finding.id] = tuple(earlier)
+        else:
+            earlier.append((finding.start, finding.end))
+            series[key] = earlier
+    uncounted = len(drafts) - len(chosen) - sum(map(len, periods.values()))
+    return [
+        replace(finding, omitted_repeats=uncounted, omitted_periods=periods.get(draft.finding.id, ()))
+        for finding, draft in zip(findings, chosen, strict=True)
+    ]
 
 
 def _join_runs(runs: list[FindingDraft], first_step: str) -> FindingDraft:

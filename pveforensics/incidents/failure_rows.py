@@ -31,7 +31,7 @@ def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageR
     """Return the rows of the main failure of an incident in order of time. `table` has all rows of that incident."""
     periods = _list_periods(index, view, table) if is_failure(view.head) else _rows_of_reboots(index, view.group)
     if len(periods) > 1:
-        return periods
+        return sorted((*periods, *_rows_of_omitted(view)), key=lambda row: row.start_us)
     if view.first_report and view.first_report.start and view.head.headline.since:
         return [replace(_unpublished(view.head, view.first_report.start, None), ongoing=True)]
     row = _row_from_table(index, view, table) or row_of_failures(index, view.group)
@@ -40,6 +40,18 @@ def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageR
     if is_failed_start(view.head) and _has_one_finished_downtime(view):
         return [_unpublished(view.head, row.start, row.start)]  # The span of the attempts would read as the downtime.
     return [replace(row, condition=ONLY_EDGES) if _differs_from_table(row, table) else row]
+
+
+def _rows_of_omitted(view: IncidentView) -> Iterator[OutageRow]:
+    """Yield a row for each period of the main failure that has no finding, because its rule found too many."""
+    head = view.head
+    for failure in view.own_problems:
+        is_main = (failure.rule, failure.subject) == (head.rule, head.subject)
+        for start, end in failure.omitted_periods if is_main else ():
+            is_moment = end is None or failure.course is Course.EVENT
+            yield (
+                _unpublished(failure, start, start) if is_moment else _with_duration(_unpublished(failure, start, end))
+            )
 
 
 def list_restored_rows(view: IncidentView, outages: Sequence[Outage], main: SubjectTotal) -> list[OutageRow]:

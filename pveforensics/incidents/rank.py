@@ -57,7 +57,9 @@ def _position_of(own: IncidentStanding, rivals: "_Rivals") -> _Position:
     # 2. Other outages of the last day, and long ones of the last three days.
     if own.is_recent_outage:
         is_outlasted = rivals.has_outage_of_an_hour and not own.is_long
-        return _Position(Tier.RECENT_OUTAGE, gives_way=(lacks_date, rivals.has_wider_outage_near(own), is_outlasted))
+        is_noise = own.is_storm_inside_guests and rivals.has_crash
+        gives_way = (lacks_date, is_noise, rivals.has_wider_outage_near(own), is_outlasted)
+        return _Position(Tier.RECENT_OUTAGE, gives_way=gives_way)
 
     # 3. Other failures of the last day. A mere message follows an outage of the last week.
     if own.is_recent_failure:
@@ -150,6 +152,7 @@ class _Rivals:
     def __init__(self, standings: Sequence[IncidentStanding]) -> None:
         dated = [each for each in standings if each.is_dated_outage]
         self.has_dated_outage = bool(dated)
+        self.has_crash = any(outage.incident.view.head.is_node_end for outage in dated)
         self.has_outage_of_an_hour = any(outage.length_us >= HOUR for outage in dated)
         losses = [each.incident for each in standings if each.is_loss_of_last_week]
         self.has_loss_of_last_week = bool(losses)

@@ -153,6 +153,12 @@ class IncidentStanding(Struct, frozen=True, eq=False):
         return is_harmless and all(map(is_of_background_service, self.incident.view.problems))
 
     @property
+    def is_storm_inside_guests(self) -> bool:
+        """Whether errors continued inside of guests, such as OOM kills in a container, and none is known to be out."""
+        has_known_effect = any(row.has_known_effect for row in self.incident.impact)
+        return self.is_long and _kinds_of(_rows_of_losses(self.incident)) == {"guest"} and not has_known_effect
+
+    @property
     def has_lost_something_vital(self) -> bool:
         """Whether a guest, a node or quorum was out."""
         return not _kinds_of(_rows_of_losses(self.incident)).isdisjoint(_VITAL)

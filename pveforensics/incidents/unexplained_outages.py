@@ -5,6 +5,7 @@ The rules that read the `outage` states know no fault. They only supply the word
 
 from collections.abc import Iterator
 
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.findings.detect import add_later_findings
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import ClosedBy, Facts, History, Interval, Verdicts
@@ -27,7 +28,15 @@ def reads_outages(rule: Rule) -> bool:
 def report_unexplained_outages(verdicts: Verdicts, history: History, facts: Facts, pack: RulePack) -> Verdicts:
     """Return the verdicts with a finding for each main outage that none of them states."""
     reported = ReportedOutages(outages_of(history), history, verdicts.findings)
-    states = [state for outage in reported.find_unexplained() for state in _describe(outage)]
+    # A limit on the findings of a rule makes no outage unexplained.
+    periods = ((finding, period) for finding in verdicts.findings for period in finding.omitted_periods)
+    omitted = SpanIndex(periods, lambda each: span_of_times(*each[1]))
+    states = [
+        state
+        for outage in reported.find_unexplained()
+        if all(outage.node not in each.nodes for each, _ in omitted.touching(outage.start_us, outage.last_sign_us))
+        for state in _describe(outage)
+    ]
     if not states:
         return verdicts
     return add_later_findings(list(filter(reads_outages, pack.rules)), states, verdicts, facts, pack)

@@ -32,6 +32,9 @@ WAS_MISSED = "was_missed"
 RECONNECTED = "reconnected"
 """The field of a last link that stayed down. It holds the time at which another link to its peer came up."""
 
+TIMES, LAST_DROP = "times", "last_drop"
+"""The fields of an outage that stands for several equal flaps: their number, and when the last one began."""
+
 ALL = "*"
 """The link number of an outage that only the message `has no active links` shows."""
 
@@ -147,6 +150,8 @@ class _LinkReader(Struct):
         """Begin an outage of a link, unless it is already down."""
         own = next((str(key) for key, name in self.view.naming.ids.items() if name == self.node), "")
         fields = {"from_id": own, "to_id": number, "ended": "", "last_link": "yes" if link == ALL else ""}
+        if event.kind == "knet_link_down" and event.last is not None:
+            fields |= {TIMES: str(event.count), LAST_DROP: str(event.last.us)}
         subject = f"link:{self.node}/{self.view.resolve(number)}/{link}"
         self.down.setdefault((number, link), Interval(subject, "down", at, None, fields, event.evidence[:1]))
 

@@ -1,6 +1,7 @@
 """Finds the failures that recur at the same hours on consecutive days, like a backup server that sleeps."""
 
 from collections.abc import Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.common.span_index import SpanIndex
@@ -34,6 +35,9 @@ class SeenPeriod(NamedTuple):
 
 def find_habitual(periods: Sequence[SeenPeriod]) -> list[Finding]:
     """Return the failures of one subject that lie within its usual hours."""
+    starts_us = sorted(period.start_us for period in periods)
+    if all(later - earlier < _LONG_US for earlier, later in pairwise(starts_us)):
+        return []  # What fails around the clock has no usual hours.
     by_time = SpanIndex(periods, lambda period: (period.start_us, period.end_us))
     daily = []
     for period in periods:

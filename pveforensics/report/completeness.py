@@ -70,3 +70,9 @@ def may_lack_logs(doc: schema.Document) -> bool:
         for entry in damaged
     )
     return not doc.complete and not (damaged and all(harmless))
+
+
+def has_only_reached_limits(doc: schema.Document) -> bool:
+    """Return whether the bundle is intact, and the report is incomplete only because of its own limits."""
+    damaged = [entry for entry in doc.not_read if entry.damage]
+    return bool(damaged) and all(entry.reason.startswith(LIMIT) for entry in damaged)

@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.fence_timing import is_on_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.root_cause import cause_name
-from pveforensics.model import REMARK, Acceptance, NotRead, join_names
+from pveforensics.model import LIMIT, REMARK, Acceptance, NotRead, join_names
 from pveforensics.model.backups import BackupState
 from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
 from pveforensics.report.clock import timestamp
@@ -342,7 +342,7 @@ def sources(report: ReportContent) -> Fold:
 
 
 def _count_reading_problems(damaged: Sequence[NotRead]) -> str:
-    paths = {entry.path for entry in damaged if not entry.is_internal_error}
+    paths = {entry.path for entry in damaged if not (entry.is_internal_error or entry.reason.startswith(LIMIT))}
     return f"; {count_words(len(paths), 'file')} with a reading problem" if paths else ""
 
 
@@ -352,6 +352,8 @@ def _not_read_row(entry: NotRead, used: Container[str]) -> Row:
         return Row(name="Incomplete analysis:", text=f"({entry.reason})", quoted=entry.path)
     if entry.reason.startswith(REMARK) or (entry.path in used and not entry.damage):
         return Row(name="Note:", text=f"({entry.reason.removeprefix(REMARK)})", quoted=entry.path)
+    if entry.damage and entry.reason.startswith(LIMIT):
+        return Row(name="Limit reached:", text=f"({entry.reason.removeprefix(LIMIT)})", quoted=entry.path)
     return Row(name="Reading problem:" if entry.damage else "Not read:", text=f"({entry.reason})", quoted=entry.path)
 
 

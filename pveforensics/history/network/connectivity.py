@@ -138,7 +138,8 @@ def _periods(signs: Sequence[NetworkSign]) -> Iterator[list[NetworkSign]]:
         # A redundant link may be down for weeks, and so may a node. Neither merges all later errors into one period.
         is_loss_with_known_end = sign.last_link and end_us != math.inf
         # A retransmit storm also keeps the period open until it ends. Any other sign counts only at its start.
-        over_us = max(over_us, end_us if is_loss_with_known_end or sign.kind == "storm" else sign.at.us)
+        own_end_us = end_us if is_loss_with_known_end or sign.kind == "storm" else sign.at.us
+        over_us = max(over_us, own_end_us + sign.repeated_us)
     if period:
         yield period
 

@@ -39,6 +39,7 @@ from pveforensics.setup.quorum_votes import logged_membership_us
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant
 
 _TOO_SHORT_FOR_A_REBOOT_US = 30 * SECOND
+_FLAP_PAUSE_US = 10 * MINUTE  # The rule on flapping links joins its findings within the same time.
 _STALL_US = 15 * SECOND  # A node that is silent for longer drops out of the membership.
 _NEAR_A_PAUSE_US = 5 * MINUTE  # Whatever starves one node of CPU time tends to recur within minutes.
 _NOTICED_S = 10  # By then a running corosync has logged that it lost its links or the token.
@@ -63,7 +64,8 @@ class _NetworkEpisode(Struct):
         self.culprits.append(culprit)
         self.signs += signs
         self.latest_us = max(self.latest_us, *(sign.at.us for sign in signs))
-        self.over_us = max(self.over_us, *(math.inf if sign.until is None else sign.until.us for sign in signs))
+        ends_us = (math.inf if sign.until is None else sign.until.us + sign.repeated_us for sign in signs)
+        self.over_us = max(self.over_us, *ends_us)
 
     @property
     def has_lost_all_peers(self) -> bool:
@@ -242,7 +244,25 @@ def _episodes(view: TimelineIndex, known_losses: KnownLosses, signs: tuple[Netwo
                     episode = newest[node, why] = _NetworkEpisode(node, why)
                     episodes.append(episode)
                 episode.add(culprit, own_signs)
-    return episodes
+    return _join_slow_flaps(episodes)
+
+
+def _join_slow_flaps(episodes: list[_NetworkEpisode]) -> list[_NetworkEpisode]:
+    """Return the episodes with one for each series in which only the links of a node dropped, minutes apart."""
+
+    def continues(series: list[_NetworkEpisode], episode: _NetworkEpisode) -> bool:
+        signs = (*series[-1].signs, *episode.signs)
+        are_drops = all(sign.kind == "link" and sign.until and not sign.explained for sign in signs)
+        return are_drops and episode.signs[0].at.us - series[-1].over_us <= _FLAP_PAUSE_US
+
+    absorbed = set()
+    for own in group_by_key((episode.node, episode) for episode in episodes).values():
+        for first, *later in group_neighbours(own, continues):
+            if later and _count_flaps([sign for each in (first, *later) for sign in each.signs]) >= LEAST_FLAPS:
+                for episode in later:
+                    first.add(episode.culprits[0], episode.signs)
+                    absorbed.add(id(episode))
+    return [episode for episode in episodes if id(episode) not in absorbed]
 
 
 def _prefer_failing_node(culprit: Culprit, at: Instant, newest: Mapping[tuple[str, str], _NetworkEpisode]) -> Culprit:
@@ -355,7 +375,7 @@ def _trouble_interval(
     end, closed_by = find_end(view, node, signs, is_explained=bool(episode.explained))
     last_us = FOREVER_US if end is None else end.us + 2 * SECOND
     is_quorum_lost = any(times.any_between(start.us - SECOND, last_us) for times in known_losses.lost_quorum.values())
-    flaps = max(Counter(sign.mark for sign in signs if sign.kind == "link").values(), default=0)
+    flaps = _count_flaps(signs)
     is_stall = _is_stall(episode, start, end, pauses)
     nic_fields = _describe_nic(view, episode)
     fields = {
@@ -518,7 +538,8 @@ def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:
     lines = Counter[str]()
     for sign in signs:
         lines[sign.kind] += sign.count
-    outages = len(starts_of_outages(signs))
+    is_folded = any(sign.repeated_us for sign in signs)
+    outages = max(len(starts_of_outages(signs)), _count_flaps(signs) if is_folded else 0)
     return {
         "token_losses": str(lines["token_lost"]),
         "token_warnings": str(lines["token_warning"]),
@@ -526,6 +547,14 @@ def _count_signs(signs: list[NetworkSign]) -> dict[str, str]:
         "retransmits": str(lines["storm"]),
         "repeated": str(outages) if outages > 1 else "",
     }
+
+
+def _count_flaps(signs: list[NetworkSign]) -> int:
+    """Return how often one link went down at most, as one of its ends logged it."""
+    drops = Counter[str]()
+    for sign in signs:
+        drops[sign.mark] += sign.count if sign.kind == "link" else 0
+    return max(drops.values(), default=0)
 
 
 def _sorted_names(names: Iterable[str]) -> str:

@@ -65,6 +65,8 @@ class NetworkSign(Struct, frozen=True):
     """`until` is when the reporter's corosync stopped, and not a recovery."""
     is_apart: bool = False
     """The link was down during an isolation, but also while another link carried the traffic."""
+    repeated_us: int = 0
+    """For how long equal flaps of its link followed, which `count` includes."""
 
     @property
     def is_cut(self) -> bool:
@@ -262,6 +264,8 @@ def _signs_of_links(causes: HarmlessCauses, node: str) -> Iterator[NetworkSign]:
             pairs=frozenset({pair}),
             link=f"{pair[0]}-{pair[1]}/{link}",
             mark=f"{node}>{other}/{link}",
+            count=int(outage.fields.get(links.TIMES, 1)),
+            repeated_us=int(outage.fields.get(links.LAST_DROP, outage.start.us)) - outage.start.us,
             explained=why_gone,
             about=gone_node,
             last_link=outage.fields.get("last_link") == "yes",

@@ -9,7 +9,12 @@ from pveforensics.model import Status
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.report.clock import ReportClock, date_recovery
-from pveforensics.report.completeness import describe_broken_archives, is_unjudged, may_lack_logs
+from pveforensics.report.completeness import (
+    describe_broken_archives,
+    has_only_reached_limits,
+    is_unjudged,
+    may_lack_logs,
+)
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
@@ -17,6 +22,7 @@ from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.timebase import Instant, Meaning
 
 _NOT_CHECKED = "Applications inside the guests and the external network were not checked."
+_UNREADABLE = "Part of the bundle is missing or unreadable."
 _NAMES: Mapping[str, str] = {
     OutcomeStatus.ONGOING: "Ongoing",
     OutcomeStatus.POSSIBLY_ONGOING: hedge(StoryBasis.POSSIBLE, "{Adverb} ongoing"),
@@ -118,12 +124,15 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
 
 def _tell_unread(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     report = view.report
+    is_intact = has_only_reached_limits(report.doc)
     if may_lack_logs(report.doc):
-        yield _unread("Part of the logs could not be read, so events may be missing.")
+        reason = "The logs exceed a size limit" if is_intact else "Part of the logs could not be read"
+        yield _unread(f"{reason}, so events may be missing.")
     elif report.has_internal_error:
         yield _unread("Part of the analysis failed, so events may be missing.")
     elif report.is_incomplete and view.is_lead:
-        yield replace(_unread("Part of the bundle is missing or unreadable."), is_internal=True)
+        text = "Not all results are listed, because there are too many." if is_intact else _UNREADABLE
+        yield replace(_unread(text), is_internal=True)
     if view.is_lead and (archives := describe_broken_archives(report.doc.not_read)):
         yield replace(_unread(archives), is_internal=True)
 

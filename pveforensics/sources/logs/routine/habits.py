@@ -14,6 +14,7 @@ from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Mask, Numbers, counted_signatures
 from pveforensics.sources.logs.routine.near_events import DENSE, HEAVY, NETWORK, STACK
+from pveforensics.sources.logs.scan.state_lines import STATE_KINDS
 from pveforensics.sources.readings import MatchedLine
 from pveforensics.timebase import HOUR, SECOND
 
@@ -44,10 +45,7 @@ _OCCURRENCES = (
     "service.oom_",
     "watchdog_",
     "totem_process_pause",
-    "totem_membership_",
     "corosync_",
-    "pmxcfs_quorum_",
-    "ha_lock_",
     "recorder.",
 )
 """Prefixes of the event kinds for which trackers treat every line as a separate event, however many there are."""
@@ -64,10 +62,10 @@ def drop_varying(lines: bytes) -> bytes:
 def habit_from(signature: Signature) -> float:
     """Return how often a message must repeat to be treated as background noise (a habit) instead of as events.
 
-    The result is infinite for messages of which every line matters, such as a boot or a quorum loss. It is five times
-    higher for the cluster stack and NICs, because the order of their lines shows how a link flapped.
+    The result is infinite for messages of which every line matters, such as a boot or a change of a state. It is five
+    times higher for the other messages of the cluster stack and of NICs.
     """
-    if signature.kind in HEAVY or signature.kind.startswith(_OCCURRENCES):
+    if signature.kind in HEAVY or signature.kind in STATE_KINDS or signature.kind.startswith(_OCCURRENCES):
         return np.inf
     return 5 * HABIT if _is_of_stack(signature) else HABIT
 

@@ -6,9 +6,10 @@ The incidents are known only after reading, so the blocks around rare messages a
 own, so the result does not depend on the number of workers.
 """
 
-from bisect import bisect_right
+from bisect import bisect_left, bisect_right
 from collections import Counter, defaultdict, deque
 from collections.abc import Sequence
+from operator import attrgetter
 
 from isal import isal_zlib
 from msgspec import Struct, msgpack
@@ -96,7 +97,6 @@ class LineKeeper:
         self._rest = b""
         self._next_line = 1
         self._size = 0
-        self._next_record = 0
         self._last_lines: dict[str, int] = {}
         self._signatures_above = frozenset({"start of the log"})
         self._joined = 0
@@ -147,7 +147,7 @@ class LineKeeper:
         first = self._next_line
         self._next_line += lines
         self._size += len(data)
-        self._waiting.append(_RawBlock(first, lines, data, self._significant_signatures()))
+        self._waiting.append(_RawBlock(first, lines, data, self._significant_signatures(first)))
         while self._size > WHOLE and len(self._waiting) > 2:
             block = self._waiting.popleft()
             reasons = self._signatures_above | block.signatures | self._waiting[0].signatures
@@ -157,13 +157,15 @@ class LineKeeper:
             else:
                 self._drop(block)
 
-    def _significant_signatures(self) -> frozenset[str]:
+    def _significant_signatures(self, first_line: int) -> frozenset[str]:
         """Return the signatures that are new or have returned in the latest block. A constant message is neither."""
         drafts = self._records.drafts
         found = set()
-        while self._next_record < len(drafts) and drafts[self._next_record].record.line < self._next_line:
-            record = drafts[self._next_record].record
-            self._next_record += 1
+        # Folding removes records, so their positions change.
+        first, end = (
+            bisect_left(drafts, line, key=attrgetter("record.line")) for line in (first_line, self._next_line)
+        )
+        for record in (draft.record for draft in drafts[first:end]):
             is_new = self._texts.counts[record.signature] < _FIRST_RECORDS
             if is_new or record.line - self._last_lines[record.signature] > _QUIET_LINES:
                 self._texts.count(record.signature)

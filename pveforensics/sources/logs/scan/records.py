@@ -5,8 +5,9 @@ from __future__ import annotations
 import functools
 import re
 import sys
-from collections import Counter, deque
-from collections.abc import Mapping
+from bisect import bisect_left
+from collections import Counter, defaultdict, deque
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 
 from msgspec import Struct
@@ -18,6 +19,7 @@ from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.line import ParsedLine
 from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
+from pveforensics.sources.logs.scan.state_lines import STATE_KINDS, StateLine, StateLines
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -137,6 +139,7 @@ class LogRecords:
         self._recent: deque[tuple[int, str]] = deque(maxlen=8)
         self._waiting: list[tuple[RecordDraft, int]] = []
         self._storms: dict[tuple[object, ...], RecordDraft] = {}
+        self._state_lines: dict[str, StateLines] = defaultdict(StateLines)
         self._records_of: Counter[str] = Counter()
         self._twins: dict[tuple[str, str, bool], tuple[int, int]] = {}
         """The last second and the number of unpaired lines for each corosync message, with or without its level."""
@@ -176,11 +179,17 @@ class LogRecords:
 
         To bound the number of records, frequent lines only raise the count of an earlier record of the same minute.
         This applies to messages known to come in floods (storms), to all lines once the file has very many records, and
-        to identical messages of a frequent signature, which are eventually grouped by ten minutes.
+        to identical messages of a frequent signature, which are eventually grouped by ten minutes. Lines that set a
+        state are folded only by `StateLines`.
 
         The result is None for a line that corosync logged twice, or at the record limit. `offset` is the position of
         the searched message in `text`, and `count` is its number of occurrences.
         """
+        if signature.kind in STATE_KINDS and line.stamp is not None:
+            record = record_of_match(
+                signature, match, line, number, text, offset, boot=boot, boot_id=self._boot_id(line.host)
+            )
+            return self._add_state_line(record, line, comparable_time(line.stamp)[1], count)
         is_storm = signature.storm or len(self.drafts) >= FOLD_ALL_FROM
         earlier_records = self._records_of[signature.id]
         leveled = False
@@ -211,6 +220,29 @@ class LogRecords:
             if keys:
                 self._storms[keys[-1]] = draft
         return draft
+
+    def _add_state_line(self, record: MatchedLine, line: ParsedLine, at_us: int, count: int) -> RecordDraft | None:
+        if self._is_second_copy(line):
+            return None
+        states = self._state_lines[record.host]
+        message = record.signature, record.boot, line.message
+        is_frequent = self._records_of[record.signature] >= HABIT
+        if is_frequent and (repeated := states.record_to_repeat(message, at_us)):
+            repeated.repeat(count, record.line, record.stamp)
+            return repeated
+        draft = self._keep(record)
+        if draft is not None:
+            self._records_of[record.signature] += 1
+            draft.repeat(count, record.line, None)
+            self._discard(states.add(StateLine(message, at_us, draft)))
+        return draft
+
+    def _discard(self, folded: Sequence[RecordDraft]) -> None:
+        """Remove records that others now count. They are among the latest ones."""
+        if folded:
+            first = bisect_left(self.drafts, folded[0].record.line, key=lambda draft: draft.record.line)
+            unwanted = set(map(id, folded))
+            self.drafts[first:] = [draft for draft in self.drafts[first:] if id(draft) not in unwanted]
 
     def _boot_id(self, host: str) -> str:
         return self.boot_ids.get(host) or self.boot_ids.get("", "")
