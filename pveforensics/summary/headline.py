@@ -44,7 +44,7 @@ from pveforensics.summary.headline_parts import (
     remark,
 )
 from pveforensics.summary.impact import is_grave
-from pveforensics.summary.recent_changes import has_one_causing_change
+from pveforensics.summary.recent_changes import headline_sentences
 from pveforensics.summary.remarks import (
     describe_downtime,
     downtime_in_brief,
@@ -85,13 +85,11 @@ def write_headline(
     full = first_that_fits(forms, most_words)
     without_duration = first_that_fits([*shorter, shortest], most_words)
     before_guests = [without_duration] if _do_guests_give_duration(incident) else [full, without_duration]
-    # The story continues with the change that caused the failure, which leaves no room for a lesser remark.
-    is_followed_by_change = has_one_causing_change(incident) and bool(name_change(logs, incident))
     choices: list[Pairing] = [
         _with_graver_effect(logs, incident, forms),
         ([*explained, *shorter] or forms, [_UNKNOWN_AGE] if _lacks_beginning(incident) else []),
         (forms, urgent_remarks(logs, incident)),
-        ([full], [HeadlinePart()] if is_followed_by_change else []),
+        ([full], list(_remarks_on_change(logs, incident, times))),
         (before_guests, remarks_on_guests(logs, incident)),
         ([full], remarks_on_present(logs, incident)),
     ]
@@ -101,6 +99,13 @@ def write_headline(
     choices.insert(0 if incident.view.head.headline.known else len(choices), further)
     choices.append(([without_duration], list(downtime_in_brief(incident))))
     return fit_headline(forms, choices, most_words)
+
+
+def _remarks_on_change(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Iterator[HeadlinePart]:
+    """Yield the short forms of the sentence on the change behind an incident. Only a failure's story has the full one."""
+    for sentence in headline_sentences(incident, times):
+        part = HeadlinePart(sentence)
+        yield part.as_abridgment() if name_change(logs, incident) else part
 
 
 def _lacks_beginning(incident: AssessedIncident) -> bool:
@@ -247,10 +252,11 @@ def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart, clo
 
 
 def _lasting_guests(guests: Sequence[SubjectTotal], headline: HeadlinePart) -> list[SubjectTotal]:
-    """Return the guests that are still out, unless the status names them and there is no duration to add."""
+    """Return the guests that are still out, unless their sentence would only repeat the status that they are down."""
     lasting = [guest for guest in guests if guest.last.ongoing]
-    is_news = HeadlineFact.GUESTS in headline.facts or (bool(lasting) and bool(describe_length(lasting)))
-    return lasting if is_news else []
+    if HeadlineFact.GUESTS in headline.facts or any(guest.last.effect != "down" for guest in lasting):
+        return lasting
+    return lasting if lasting and describe_length(lasting) else []
 
 
 def _repeats_failure(incident: AssessedIncident, guests: Sequence[SubjectTotal], headline: HeadlinePart) -> bool:

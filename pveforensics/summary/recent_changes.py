@@ -5,24 +5,29 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.marks import WITHHELD
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.causes.prerequisites import terms_in
 from pveforensics.incidents.circumstances.listed_changes import find_untried_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Change, KeyFact, join_names
+from pveforensics.model import Change, KeyFact, Phrase, join_names
 from pveforensics.model.action_wording import describe_setting
-from pveforensics.model.changes import HOST_KEYS, ChangeRole, ValueSource
+from pveforensics.model.change_wording import name_subject, word_edit
+from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole, ValueSource
 from pveforensics.model.edit_phrases import phrase_of
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import guest_label, list_nodes
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
-from pveforensics.summary.triggers import describe_trigger, told_trigger
+from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.triggers import describe_trigger, told_trigger, trigger_clause
 from pveforensics.timebase import MINUTE, Instant
 
 _PENDING = "It is not in effect yet."
 _MOST_SHOWN = 3
+_LONGEST_HEADLINE_VALUES = 70
 _SOURCES = {
     ValueSource.BASELINE: "the baseline",
     ValueSource.RECORDER: "the recorder",
@@ -167,10 +172,10 @@ def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
     return f"The failure was {likely}triggered{_name_time(equal)}, when {deed}{where}."
 
 
-def _describe_edit(cause: Change) -> str:
+def _describe_edit(cause: Change, *, names_owner: bool = True) -> str:
     """Return the clause in which an administrator would put the edit behind a failure, or an empty string."""
     phrase = phrase_of(cause)
-    return describe_setting(cause, phrase) if phrase else ""
+    return describe_setting(cause, phrase, names_owner=names_owner) if phrase else ""
 
 
 def name_cause_briefly(incident: AssessedIncident) -> str:
@@ -183,13 +188,39 @@ def name_cause_briefly(incident: AssessedIncident) -> str:
     return ""
 
 
-def has_one_causing_change(incident: AssessedIncident) -> bool:
-    """Return whether one certain action of a person, or one edit of a file, caused the incident."""
-    action = told_trigger(incident)
-    if action and action.author and incident.trigger and incident.trigger.is_certain:
-        return True
+def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:
+    """Yield a second sentence for the headline, with and without its time, if one edit caused the incident."""
+    if clause := trigger_clause(incident):
+        yield (Phrase(f" {clause}."),)
+        return
     causes = [candidate for candidate in incident.changes if _is_main_cause(incident, candidate)]
-    return len(causes) == 1 and bool(causes[0].change.file)
+    if len(causes) != 1 or not causes[0].change.file:
+        return
+    at, change = causes[0].at, causes[0].change
+    is_owner_named = incident.view.head.guests == (change.guest,)
+    clause = _describe_edit(change, names_owner=not is_owner_named) or _describe_option(causes[0])
+    clause = clause if change.actor else as_sentence(clause).removesuffix(".")
+    if change.is_time_exact:
+        yield Phrase(f" {clause}"), *(part for part in times.at("at", at) if not part.quiet), Phrase(".")
+    yield (Phrase(f" {clause}."),)
+
+
+def _describe_option(cause: CandidateChange) -> str:
+    """Return a short clause with the key and the value, for an edit that has no phrase."""
+    change = cause.change
+    if change.key == SECTION_KEY:
+        return as_sentence(change.what).removesuffix(".")
+    verb, values = word_edit(change.old, change.new if change.old else _deciding_part(cause))
+    if len(values) > _LONGEST_HEADLINE_VALUES or WITHHELD in values:
+        verb, values = "changed", ""
+    option = change.key if change.guest else f"{change.key} of {name_subject(change.subject)}"
+    return f"{change.actor} {verb} {option}{values}" if change.actor else f"Option {option} was {verb}{values}"
+
+
+def _deciding_part(cause: CandidateChange) -> str:
+    """Return the property of a new value that names the broken resource, or else the whole value."""
+    name = cause.need.needs.partition("@")[0].partition(":")[2] if cause.need else ""
+    return next((part for part in cause.change.new.split(",") if name in terms_in(part)), cause.change.new)
 
 
 def _group_equal(changes: Sequence[_Dated]) -> list[list[_Dated]]:
