@@ -1131,6 +1131,17 @@
       on: "{node}"
       command: "pvesh get /nodes/{node}/hardware/pci --pci-class-blacklist ''"
 
+- id: pci-unusable
+  means: unavailable
+  match: 'vfio (?P<device>[0-9a-f]{4,5}:[0-9a-f]{2}:[0-9a-f]{2}\.[0-7]): (?P<detail>(?:error|failed|Failed|Could not|no iommu_group)[^\n]*)'
+  general: true
+  because: "PCI device {error.fields.device} could not be passed through ({error.fields.detail})"
+  sample: "vfio 0000:01:00.0: failed to open /dev/vfio/14: Device or resource busy"
+  fix:
+    - text: "Check that PCI device {error.fields.device} exists, that its driver is vfio-pci, and that neither the node nor another VM uses a device of its IOMMU group. Correct that, or remove the device from the VM"
+      on: "{node}"
+      command: "lspci -nnk -s {error.fields.device}; ls /sys/bus/pci/devices/{error.fields.device}/iommu_group/devices"
+
 - id: iommu-off
   means: disabled
   match: 'IOMMU not present'

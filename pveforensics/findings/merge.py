@@ -18,7 +18,7 @@ from pveforensics.findings.known_faults import tell_known_fault
 from pveforensics.findings.losses import end_of_losses_us, is_series_of_outages, losses_around
 from pveforensics.findings.manual import manual_section
 from pveforensics.findings.older_rules import derive_missing_keys
-from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords
+from pveforensics.findings.sentences import OPTIONAL, SEVERAL_GUESTS, UNKNOWN_NODE, SentenceWords, call_nodes
 from pveforensics.findings.stated_errors import StatedError, find_stated_error, tell_stated_error, write_steps
 from pveforensics.findings.subjects import exclusive_thing, subject_of_group, subjects_of_members
 from pveforensics.findings.time_order import time_order
@@ -540,7 +540,7 @@ def _placeholder_values(draft: FindingDraft) -> dict[str, str]:
     """
     finding = draft.finding
     # No sentence can name the node of a log that does not identify it.
-    nodes = "" if finding.nodes == (UNKNOWN_NODE,) else join_names(sort_names(finding.nodes), most=None)
+    nodes = "" if finding.nodes == (UNKNOWN_NODE,) else join_names(call_nodes(finding.nodes), most=None)
     guests = join_names(sort_names(finding.guests), GUESTS_TOLD)
     values = {"node": nodes, "nodes": nodes, "times": str(draft.times), "guests": guests}
     if len(finding.guests) > 1:

@@ -2,7 +2,7 @@
 
 import functools
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -11,7 +11,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence
-from pveforensics.model.wording import name_guests
+from pveforensics.model.wording import name_guests, sort_names
 from pveforensics.rulepack.clauses import PLACEHOLDER
 from pveforensics.timebase import Instant, TimeBasis, duration_words
 
@@ -269,3 +269,8 @@ class SentenceWords:
     def _fill_phrase(self, phrase: str) -> str:
         """Fill in a phrase with the raw values of fields, because phrases that refer to each other would never end."""
         return SentenceWords(self._matches, self._values, dated=self._dated).fill(phrase) if "{" in phrase else phrase
+
+
+def call_nodes(nodes: Iterable[str]) -> list[str]:
+    """Return the sorted names with which a text or a step calls these nodes, of which one may have no name."""
+    return [THIS_NODE if node == UNKNOWN_NODE else node for node in sort_names(nodes)]

@@ -155,11 +155,11 @@ def _end_of_observation(view: TimelineIndex, node: str, episode: Episode) -> Ins
     cited = {line.path for line in episode.evidence}
     statuses = view.snapshots_of(node, "unit_status")
     dumps = (dump for dump in statuses if not cited.isdisjoint(line.path for line in dump.evidence))
-    taken = (_time_of_status(view, node, row) for dump in dumps for row in dump.rows)
+    taken = (time_of_unit_status(view, node, row) for dump in dumps for row in dump.rows)
     return max(filter(None, (view.last_sign(node), *taken)), default=None)
 
 
-def _time_of_status(view: TimelineIndex, node: str, row: Mapping[str, str]) -> Instant | None:
+def time_of_unit_status(view: TimelineIndex, node: str, row: Mapping[str, str]) -> Instant | None:
     """Return the earliest time at which systemd can have printed `since <time>; <age> ago`."""
     since = row_time(view, node, row.get("since", ""))
     age = _AGE.match(row.get("age", ""))

@@ -85,6 +85,8 @@ class Signature(Struct, frozen=True, omit_defaults=True):
     """True if its verdict is `harmless`, whatever the fields of the line."""
     rules: tuple[str, ...] = ()
     """For an error or other trouble, the finding rules that its verdict names. Their checks cannot pass next to it."""
+    check: tuple[str, ...] = ()
+    """The text and the command of the first check that its verdict names."""
     extends: bool = False
     """True if a user's signature states that its kind is the built-in kind of that name."""
     shadowed_by: tuple[str, ...] = ()
@@ -206,8 +208,24 @@ class SignatureIndex:
             if signature.may_be_tried(program, pid) and (match := signature.search(message)):
                 is_ambiguous = signature.is_shortened and self._count_short_kinds(numbers, program, pid, message) > 1
                 if not is_ambiguous:
-                    return signature, match
+                    return (signature, match) if program else self._widest(numbers, signature, match)
         return None
+
+    def _widest(
+        self, numbers: Sequence[int], first: Signature, match: re.Match[str]
+    ) -> tuple[Signature, re.Match[str]]:
+        """Return the match of another program that also explains the words before this one, or else this one.
+
+        Without a tag, only the words tell the messages of two programs apart, and one can be the end of the other.
+        """
+        if not (match.start() and first.programs) or first.quoting:
+            return first, match
+        for other in (self.signatures[number] for number in numbers):
+            is_rival = other.programs and set(other.programs).isdisjoint(first.programs) and not other.general
+            wider = other.search(match.string) if is_rival and other.may_be_tried("", "") else None
+            if wider and wider.start() < match.start() and wider.end() >= match.end():
+                return other, wider
+        return first, match
 
     def _count_short_kinds(self, numbers: Sequence[int], program: str, pid: str, message: str) -> int:
         """Return the number of event kinds of which the message could be a short form."""

@@ -144,6 +144,7 @@ def _with_verdict(signature: Signature, entries: Sequence[VerdictEntry], startin
     is_trouble = all(entry.verdict is LineVerdict.TROUBLE for entry in own[: own.index(general) + 1])
     may_be_trouble = any(entry.verdict in (LineVerdict.TROUBLE, LineVerdict.DEPENDS) for entry in own)
     judged = replace(signature, is_trouble=is_trouble, may_be_trouble=may_be_trouble, is_harmless=not may_be_trouble)
+    judged = replace(judged, check=next(((look.text, look.command) for look in general.look), ()))
     if not judged.is_error:
         return replace(judged, rules=general.rules if is_trouble else ())
     return replace(judged, rules=tuple(dict.fromkeys((*general.rules, *starting))))

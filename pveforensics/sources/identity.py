@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Member
 from pveforensics.sources.clusters import find_cluster
+from pveforensics.sources.documents import reference_files
 from pveforensics.sources.host_names import (
     find_former_names,
     find_machines,
@@ -401,6 +402,8 @@ class _FolderEvidence:
     stated: Counter[str] = field(default_factory=Counter)
     logged: Counter[str] = field(default_factory=Counter)
     has_dated_log: bool = False
+    has_evidence: bool = False
+    """Whether it has a log, or a document that the analysis reads. Any machine has a file such as /etc/os-release."""
     is_confirmed: bool = False
 
 
@@ -442,6 +445,7 @@ def _gather_folder_evidence(
     for document in documents:
         if document.node_hint not in folders:
             folders[document.node_hint] = _FolderEvidence(document.node_hint, document.path)
+        folders[document.node_hint].has_evidence |= document.kind != reference_files.KIND
         name = _name_stated_by(document, hints_with_hosts, members)
         if name and not _PLACEHOLDER.fullmatch(name):
             folders[document.node_hint].stated[aliases.get(name.lower(), name)] += 1
@@ -449,6 +453,7 @@ def _gather_folder_evidence(
         folder = folders.setdefault(scan.node_hint, _FolderEvidence(scan.node_hint, scan.path))
         own = _count_lines_by_host(scan.hosts, aliases)
         folder.logged.update(own)
+        folder.has_evidence = True
         if scan.runs:
             folder.has_dated_log = True
         hinted_node = aliases.get(scan.node_hint.lower()) or scan.node_hint
@@ -462,6 +467,8 @@ def _is_incidental_hint(folder: _FolderEvidence, members: Collection[str], confi
     hint = folder.hint.lower()
     *directories, file_name = folder.first_path.lower().replace(" ", "-").split("/")
     is_directory = any(hint in directory for directory in directories)
+    if not folder.has_evidence:
+        return True
     # Without a dated log, a hint counts only if it is a directory and no cluster configuration lists the nodes.
     if not folder.has_dated_log and (members or not is_directory):
         return True

@@ -51,6 +51,7 @@ from pveforensics.model import (
     Phrase,
     Status,
     StoryRow,
+    join_names,
 )
 from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
 from pveforensics.model.evidence import is_unfinished_query
@@ -498,7 +499,15 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[E
         headline = (*begin, Phrase(f": {quote}."))
     lines = index.lines_at(error.at, error.evidence) if error.at else ()
     row = StoryRow(error.at, "", "", f"{clause}.", nodes, evidence=lines[:1])
-    return Opening(headline, Status.UNKNOWN, timeline=(row,) if lines else ())
+    return Opening(headline, Status.UNKNOWN, timeline=(row,) if lines else (), steps=_checks_of_error(error, nodes))
+
+
+def _checks_of_error(error: Event, nodes: Sequence[str]) -> tuple[AdvisedStep, ...]:
+    """Return the check for a known error. No finding covers it, so nothing else would give the reader a step."""
+    if "command" not in error.fields:
+        return ()
+    text = error.fields["check"].removesuffix(".")
+    return (_check_now(Remedy(text, "look", command=error.fields["command"], node=join_names(nodes, None))),)
 
 
 def _with_meaning(begin: Sentence, error: Event) -> Sentence:

@@ -1547,6 +1547,21 @@
         left: '0.9 GiB'
   not:
     - 'Mar  4 02:14:31 alpha ceph-mon[912]: cluster [WRN] Health check failed: mon alpha is low on available space (MON_DISK_LOW)'
+- id: ceph-daemon-key-refused
+  kind: storage.ceph_daemon_refused
+  says: The Ceph monitors refused the key of a Ceph daemon on this node.
+  program: [ceph-osd, ceph-mgr, ceph-mds]
+  tagged: true
+  match: 'monclient\b.*: handle_auth_bad_method (?:failed to auth|server allowed_methods)'
+  storm: true
+  versions: all
+  source: 'ceph/ceph:src/mon/MonClient.cc'
+  severity: err
+  samples:
+    - line: 'Mar  4 02:14:31 alpha ceph-osd[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 -1 monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]'
+      fields: {}
+  not:
+    - 'Mar  4 02:14:31 alpha ceph-osd[912]: 2026-03-04T02:14:31.000+0000 7f1200000700 0 monclient(hunting): authenticate timed out after 300'
 - id: ceph-osd-store-unusable
   kind: storage.ceph_osd_damaged
   says: A Ceph OSD cannot start because it cannot open its object store.

@@ -45,6 +45,16 @@ steps:
     otherwise: Run `ceph-volume lvm activate --all`, which also starts every other OSD of that node. Then continue.
     each: daemons
     when: [has_failed, is_osd]
+  - role: check
+    text: Check that the keyring of the daemon has the key that the monitors know, because they refused a key.
+    on: "{host}"
+    command: "timeout -k 5 20 ceph auth get-key {daemon} | grep -cFf - {directory}/keyring"
+    expect: "1. If so, check that the clocks of the nodes agree."
+    otherwise: >-
+      Keep a copy of that keyring, and replace its key with the one that `ceph auth get-key` prints. If the monitors do not know
+      the daemon, do not destroy it, but add its keyring with `ceph auth add` and the capabilities of the other daemons. Then continue.
+    each: daemons
+    when: [has_failed, may_be_refused]
   - role: change
     text: Reset the start limit of the failed unit.
     on: "{host}"

@@ -24,8 +24,8 @@ steps:
     text: Verify that a master was elected.
     on: "{any_node}"
     command: ha-manager status
-    expect: the master is `active` within three minutes.
-    otherwise: Read the journal of pve-ha-crm, and collect again.
+    expect: the master is `active` within three minutes, and each node has an LRM without an `old timestamp`.
+    otherwise: Read the journals of pve-ha-crm and pve-ha-lrm, and collect again. Without its LRM, a node starts no HA guest.
 examples:
   - name: no node took over
     files:

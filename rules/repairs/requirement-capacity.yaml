@@ -15,7 +15,7 @@ steps:
     on: "{node}"
     command: "qm set {vmid} --{need.fields.option} {need.fields.new_value}[[ --{need.fields.also_lowered} {need.fields.lowered_to}]]"
   - role: change
-    text: Reduce the CPUs or the memory of {guest} to less than {need.fields.actual}, or migrate it to a larger node.
+    text: Lower `{need.fields.option}` of {guest} to less than {need.fields.actual}, or migrate it to a larger node.
     unless: need.fields.new_value
   - include: verify-guest-option
 examples:

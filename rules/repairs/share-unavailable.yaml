@@ -5,7 +5,7 @@ goal: Restore access to the storage[[ {storage}]][[ on {node}]].
 goal_many: Restore access to the {subjects:storage|storages} {subjects}.
 table: {Storage: storage, Node: node, Server: server}
 cautions:
-  - unless: has_no_disks
+  - unless: [has_no_disks, mount]
     text: Do not force an unmount while guests with disks on the storage are running, because their pending writes would be lost.
   - when: hung_backup
     text: Do not unlock {hung_backup} while its backup is running, because the task continues when the storage responds again.

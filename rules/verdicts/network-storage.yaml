@@ -132,6 +132,10 @@
   verdict: trouble
   diagnose: [ceph, osds]
   rules: [ceph-unhealthy]
+- kinds: [storage.ceph_daemon_refused]
+  verdict: trouble
+  diagnose: [ceph]
+  rules: [daemon-start-limit]
 - kinds: [storage.ceph_osd_damaged, storage.ceph_database_corrupt]
   verdict: trouble
   diagnose: [ceph, osds]

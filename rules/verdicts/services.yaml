@@ -12,7 +12,7 @@
   rules: [slow-storage]
 - kinds: [service.status_error]
   verdict: trouble
-  diagnose: [storages, cluster-services]
+  diagnose: [pvestatd-log, storages, cluster-services]
 - kinds: [auth.failure]
   verdict: depends
   when: >-

@@ -53,7 +53,7 @@ def _down_daemons(
     facts: RepairFacts = {
         "node": _working_node(context, findings),
         "names": [f"{daemon} on {hosts[daemon]}" for daemon in startable],
-        "daemons": [_describe_daemon(daemon, hosts[daemon], crashed) for daemon in startable],
+        "daemons": [_describe_daemon(context, daemon, hosts[daemon], crashed) for daemon in startable],
         "full_hosts": sort_names(_hosts_without_space(context) - unavailable),
         "lost_hosts": sort_names(unavailable.intersection(hosts.values())),
         **_describe_health(lacking),
@@ -110,12 +110,15 @@ def _describe_health(problems: Sequence[Interval]) -> dict[str, bool]:
     }
 
 
-def _describe_daemon(daemon: str, host: str, crashed: Mapping[str, str]) -> RepairFacts:
+def _describe_daemon(context: StateContext, daemon: str, host: str, crashed: Mapping[str, str]) -> RepairFacts:
+    refusals = context.view.events_of(host, "storage.ceph_daemon_refused")
     return {
         "daemon": daemon,
         "unit": f"ceph-{daemon.replace('.', '@')}",
         "host": host,
         "has_failed": daemon in crashed,
+        "may_be_refused": any(refusal.program == f"ceph-{daemon.partition('.')[0]}" for refusal in refusals),
+        "directory": f"/var/lib/ceph/{daemon.replace('.', '/ceph-', 1)}",
         "is_osd": daemon.startswith("osd."),
         "number": daemon.partition(".")[2],
     }

@@ -104,6 +104,7 @@ def _unavailable_share(
     storage = context.configuration.storage(storage_id)
     kind = fields.get("layer") or fields["kind"]
     name = storage_id or fields.get("name", "")
+    mount = _own_mount_point(storage) or _logged_mount_point(context, outage.node, storage_id)
     facts: RepairFacts = {
         "node": outage.node,
         "storage": name,
@@ -113,7 +114,7 @@ def _unavailable_share(
         "has_error": bool(fields.get("error")),
         "protocol": _PROTOCOLS.get(kind, ""),
         "server": server_of(context.view, storage.id, outage.node) if storage else _logged_server(outage),
-        "mount": _own_mount_point(storage) if fields["state"] == "offline" else "",
+        "mount": mount if fields["state"] == "offline" else "",
         "users": [guest for guest in fields.get("guests", "").split() if not context.index.record_of(guest).unstarted],
         "hung_backup": _guest_with_hung_backup(outage),
         "has_no_disks": not fields.get("guests") and not _may_hold_disks(storage),
@@ -143,6 +144,12 @@ def _logged_server(outage: StepMatch) -> str:
 def _own_mount_point(storage: Storage | None) -> str:
     """Return the mount point of a directory storage, which Proxmox VE does not mount."""
     return storage.required_mount_point if storage else ""
+
+
+def _logged_mount_point(context: StateContext, node: str, storage_id: str) -> str:
+    """Return the directory that an error names as not mounted. The bundle may lack storage.cfg."""
+    errors = context.view.events_of(node, "storage.not_mounted")
+    return next((error.fields.get("dir", "") for error in errors if error.fields.get("storage") == storage_id), "")
 
 
 def _stale_mount(context: StateContext, outage: StepMatch, findings: tuple[Finding, ...], running: set[str]) -> Need:

@@ -92,7 +92,7 @@ class _Alarm(NamedTuple):
     """One line that looks like an error.
 
     `signature` is empty if no rule pack knows the line. `scanned_text` is the message whose words were weighed, and
-    `says` is the meaning that the signature gives it.
+    `says` is the meaning that the signature gives it, and `check` its first check.
     """
 
     event: Event
@@ -100,6 +100,7 @@ class _Alarm(NamedTuple):
     signature: str
     scanned_text: str = ""
     says: str = ""
+    check: tuple[str, ...] = ()
 
     @property
     def message(self) -> str:
@@ -146,7 +147,7 @@ def account_for_errors(
         signature = by_id.get(event.signature)
         if signature is None or not event.evidence:
             continue
-        ledger.enter(_Alarm(event, _CERTAIN, signature.id, says=signature.says), signature)
+        ledger.enter(_Alarm(event, _CERTAIN, signature.id, says=signature.says, check=signature.check), signature)
         if signature.is_error or not is_excerpt:
             known |= _places(event.evidence)
 
@@ -542,9 +543,9 @@ def _find_alarms(lines: Iterable[Event], pack: RulePack, *, quoted: bool) -> Ite
             if not is_harmless and not _is_resolved_at_once(line, message, vocabulary):
                 yield _Alarm(line, weight, "", message, routine.signature.says if routine else "")
         elif known.timeline and known.is_error:  # Long logs are not searched for this signature.
-            yield _Alarm(line, _CERTAIN, known.id, message, known.says)
+            yield _Alarm(line, _CERTAIN, known.id, message, known.says, known.check)
         elif quoted and known.severity == "warning" and known.kind != _TASK_END:
-            yield _Alarm(line, weight, known.id, message, known.says)
+            yield _Alarm(line, weight, known.id, message, known.says, known.check)
 
 
 def _is_resolved_at_once(line: Event, message: str, vocabulary: AlarmWords) -> bool:
@@ -861,6 +862,7 @@ def _summarize_as_event(group: Sequence[_Alarm], judge: ErrorJudge, background: 
         fields={
             "text": ordered[0].message,
             "says": ordered[0].says,
+            **dict(zip(("check", "command"), ordered[0].check, strict=False)),
             "nodes": " ".join(of_node),
             "relevance": judge.relevance_of(foreground or events).value,
             "no_effect": "" if foreground else "yes",

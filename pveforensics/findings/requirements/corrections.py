@@ -93,7 +93,9 @@ def _fitted_value(guest: Guest, unmet: UnmetRequirement, value: str) -> str:
         sockets = whole_number(guest.options.get("sockets", "1")) if unmet.key == "cores" else 1
         return str(whole_number(unmet.defect.actual) // max(sockets, 1) or "")
     if unmet.resource.kind is ResourceKind.MEMORY:
-        return str(whole_number(unmet.defect.actual.partition(" ")[0]) // 2048 * 1024 or "")
+        half_mib = whole_number(unmet.defect.actual.partition(" ")[0]) // 2
+        step_mib = 1024 if half_mib >= 1024 else 128
+        return str(half_mib // step_mib * step_mib or "")
     if unmet.resource.kind is ResourceKind.VLAN_TAG:
         return ",".join((first, *(part for part in properties if not part.startswith("tag="))))
     # The value 1 makes the device inherit the MTU of its bridge.

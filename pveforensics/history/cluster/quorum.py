@@ -9,9 +9,10 @@ from msgspec.structs import replace
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.history.cluster.added_nodes import with_added_node
 from pveforensics.history.cluster.quorate_work import find_quorate_work
+from pveforensics.history.episodes import time_of_unit_status
 from pveforensics.index.by_node import first_lines, for_every_node, group_neighbours, remembered
 from pveforensics.index.corosync_runs import DISCONNECTED, corosync_of, corosync_runs
-from pveforensics.index.evidence import whole_number
+from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.logged_rings import RingMembership
 from pveforensics.index.rings import ring_memberships
 from pveforensics.index.row_times import newest_time, row_time
@@ -284,8 +285,22 @@ def windows_without_quorum(view: TimelineIndex, node: str) -> tuple[Interval, ..
         names = tuple(window.fields["members"].split())
         votes = str(votes_of(cluster, names)) if names and cluster.expected_votes else ""
         numbers = {"votes": votes, "expected": str(cluster.expected_votes or ""), "needed": str(cluster.quorum or "")}
-        found.append(with_added_node(view, replace(window, fields={**numbers, **window.fields})))
+        lines = window.evidence if window.end else (*window.evidence, *_lines_of_lasting_wait(view, node, window))
+        found.append(with_added_node(view, replace(window, fields={**numbers, **window.fields}, evidence=lines)))
     return tuple(found)
+
+
+def _lines_of_lasting_wait(view: TimelineIndex, node: str, window: Interval) -> Iterator[Evidence]:
+    """Yield the status of pve-guests that shows it still starting, with the time of that output.
+
+    The wait for quorum is logged only once, so the log alone can end long before the wait does.
+    """
+    for dump in view.snapshots_of(node, "unit_status"):
+        for row in dump.rows:
+            is_waiting = (row["unit"], row["active"]) == ("pve-guests.service", "activating")
+            at = time_of_unit_status(view, node, row) if is_waiting else None
+            if at and window.start and at > window.start:
+                yield from (replace(line, at=at) for line in lines_of_rows(dump, row))
 
 
 def _join_across_restarts(windows: Sequence[Interval]) -> list[Interval]:

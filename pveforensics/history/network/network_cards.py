@@ -330,9 +330,9 @@ def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
     lines = view.events_between(node, since_us, loss.at.us, "net.nic_opened", "bridge_port_state", "bridge_port_down")
     if any(line.kind == "net.nic_opened" and interface_of(line) in ("", port) for _, line in lines):
         return True
-    # A port that joins a bridge is blocking, and then disabled. One that regains its link goes on to forwarding.
+    # A port that joins a bridge is blocking, and may then be disabled. One that has its link goes on to forwarding.
     states = [line.fields.get("state", "disabled") for _, line in lines if interface_of(line) == port]
-    return states[-2:] == ["blocking", "disabled"]
+    return states[-1:] == ["blocking"] or states[-2:] == ["blocking", "disabled"]
 
 
 @remembered

@@ -85,7 +85,8 @@ def _is_normal(window: Interval, start: Instant, shutdowns: SpanIndex[Interval],
     """Return whether a node lacked quorum only while it was starting or stopping."""
     if window.fields.get("opened_by") in ("start", "join"):
         last_period = history.node_periods.get(window.node, ())[-1:]
-        end = window.end or next((period.start for period in last_period), None)
+        signs = (*(period.start for period in last_period), *(line.at for line in window.evidence))
+        end = window.end or max(filter(None, signs), default=None)
         return end is None or end.us - start.us <= _STARTUP_US
     if window.end is None or window.end.us - start.us > _SHUTDOWN_US:
         return False

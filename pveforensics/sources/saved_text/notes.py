@@ -17,6 +17,7 @@ _ITEM_MARK = LazyPattern(r"^ {0,8}(?:[-*+•>]|\d{1,3}[.)]) +")
 _CODE = LazyPattern(r"`([^`]+)`")
 _QUOTED_LINE = LazyPattern(r"(?:[\w *().-]{1,30}:\** +)?`(?P<code>[^`]+)`(?:[.,;]| +[(–—-][^`]*)?$")
 """Code with at most a label before it and a remark after it."""
+_ERROR_WITH_REASON = LazyPattern(r"[\w -]+ (?:error|failed): \S")
 _SENTENCE = LazyPattern(r"[*_]{0,2}(?:[A-Z][a-z']*|VM|CT|HA|`[^`]+`),?(?:(?: \S+)*[.:!?][*_]{0,2}|(?: \S+){5,})$")
 _HEADING = LazyPattern(r"#{1,6} +[A-Z]\S* \S")
 _NODE_HEADING = LazyPattern(r"[#* ]*(?:On |Node |Host )+\S+$")
@@ -80,7 +81,7 @@ def _reduce_sentence(sentence: str, *, has_blocks: bool) -> str:
     """Return the evidence in a sentence. Code keeps its backticks unless it is certainly a line of a log."""
     codes = _CODE.findall(sentence)
     messages = [code for code in codes if not _is_mere_name(code) and not prompt_command(f"$ {code}")]
-    if len(messages) == 1 and (LOG_LINE.match(messages[0]) or _PROGRAM_TAG.match(messages[0])):
+    if len(messages) == 1 and any(form.match(messages[0]) for form in (LOG_LINE, _PROGRAM_TAG, _ERROR_WITH_REASON)):
         return str(messages[0])
     if not has_blocks:
         return sentence

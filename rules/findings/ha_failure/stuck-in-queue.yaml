@@ -31,11 +31,11 @@ diagnose:
     where: {watchdog: ""}
 avoid: []
 fix:
-  - text: "Fix the error in the journal of pve-ha-crm, then start the service on every node, so that a master is elected within about two minutes"
+  - text: "Fix any error in the journal of pve-ha-crm, then enable and start both HA services on every node. A master is elected within about two minutes, and pve-ha-lrm then starts the guests"
     caution: "Wait until the cluster network is stable, because active HA resets a node that loses quorum."
     aim: restore
     on: "every node"
-    command: "systemctl reset-failed pve-ha-crm && systemctl start pve-ha-crm"
+    command: "systemctl reset-failed pve-ha-lrm pve-ha-crm; systemctl enable --now pve-ha-lrm pve-ha-crm"
     where: {watchdog: ""}
     while: lasting
 why: |

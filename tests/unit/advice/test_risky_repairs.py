@@ -262,6 +262,14 @@ def test_no_step_is_typed_on_the_former_name_of_a_standalone_node():
     assert [finding.rule for finding in case.findings] == ["guests-under-former-name"]
 
 
+def test_a_small_node_also_gets_a_size_that_fits():
+    files = {
+        VM: "memory: 9000000\nonboot: 1\n",
+        "alpha/proc/meminfo": "MemTotal: 1536000 kB\nMemFree: 900000 kB\nMemAvailable: 900000 kB\nSwapTotal: 0 kB\n",
+    }
+    assert "--memory 640" in repair_text("requirement-capacity", "too many cores", files)
+
+
 def test_the_balloon_is_lowered_with_the_memory():
     files = {
         VM: "memory: 9000000\nballoon: 8000000\nonboot: 1\n",
