@@ -114,7 +114,9 @@ class Replacer:
         is_distinctive = kind != "ip" and not name.isdecimal() and words.is_distinctive(name)
         # Several spellings can be equal. Reversing the list lets the first of them decide the pseudonym's form.
         for spelling, written in dict(reversed(list(_spellings(kind, name, pseudonym)))).items():
-            self._originals[spelling].append(Original(kind, written, is_ordinary, is_distinctive))
+            # A name that is cut short can be the beginning of a word, as `automati` is.
+            is_in_word = name[:-1].startswith(spelling) and not words.is_distinctive(spelling)
+            self._originals[spelling].append(Original(kind, written, is_ordinary, is_distinctive and not is_in_word))
 
     def ordinary_spellings(self) -> list[str]:
         """Return the spellings of the originals that are also ordinary words."""

@@ -187,6 +187,15 @@ def test_a_node_named_like_a_word_is_replaced_in_an_explanation():
     assert fields == {"why": "the `df` output of node1 is missing", "error": "mail queued"}
 
 
+def test_a_user_whose_cut_name_begins_a_word_is_not_found_in_that_word():
+    redactor = Redactor(read_map(None))
+    redactor.collector.add("user", "automation@pve")
+    assert redactor.rewriter.quote("automati pts/0 automatically") == "user1 pts/0 automatically"
+    redactor.check("report", '"automatic": true')
+    with pytest.raises(LeakError):
+        redactor.check("report", "automati pts/0")
+
+
 def test_a_share_with_blanks_in_its_name_is_replaced_whole():
     redactor = Redactor(read_map(None))
     redactor.collector.read_field("share", "Clés Zwygart")
