@@ -5,6 +5,7 @@ from __future__ import annotations
 import importlib.util
 import os
 
+import cases
 import pytest
 from chromium import CHROMIUM
 
@@ -63,14 +64,14 @@ def open_report(contexts, tmp_path):
 
     Afterward, check that nothing was fetched, logged to the console or run.
     """
-    from pveforensics.case import document, schema
+    from pveforensics.case import schema
     from pveforensics.report.html import report_html
 
     opened = []
 
     def opener(case, *, script=True, width=1280, scheme="light", fragment="", appendix=False):
         file = tmp_path / f"report-{len(opened)}.html"
-        report = case if isinstance(case, schema.Document) else document.case_document(case)
+        report = case if isinstance(case, schema.Document) else cases.document(case)
         file.write_text(report_html(report), encoding="utf-8")
         page = contexts(java_script_enabled=script, color_scheme=scheme).new_page()
         page.set_viewport_size({"width": width, "height": 900})

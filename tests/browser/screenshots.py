@@ -14,11 +14,11 @@ from chromium import CHROMIUM
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "unit" / "report"))
 
+import cases
 import golden_cases
 from playwright.sync_api import Browser, sync_playwright
 
 import pveforensics
-from pveforensics.case import document
 from pveforensics.report.html import report_html
 
 DEMO_BUNDLE = Path(__file__).parents[2] / "demo" / "demo-cluster.tgz"
@@ -41,7 +41,7 @@ def capture_golden_reports(browser: Browser, directory: Path, names: Sequence[st
     directory.mkdir(parents=True, exist_ok=True)
     for name in names or golden_cases.GOLDEN:
         file = directory / f"{name}.html"
-        file.write_text(report_html(document.case_document(golden_cases.GOLDEN[name]())), encoding="utf-8")
+        file.write_text(report_html(cases.document(golden_cases.GOLDEN[name]())), encoding="utf-8")
         for scheme in ("light", "dark"):
             for width in (DESKTOP_WIDTH, PHONE_WIDTH):
                 page = browser.new_page(viewport={"width": width, "height": HEIGHT}, color_scheme=scheme)

@@ -14,7 +14,6 @@ from axe_core import AXE, COLOR_RULES, LAYOUT_RULES, VALIDATE, needed, violation
 from small_cases import several_outages
 from support.shared_cases import recording_case, shared_case
 
-from pveforensics.case import document
 from pveforensics.report.html import report_html
 from pveforensics.resources import demo_bundle
 
@@ -65,7 +64,7 @@ def test_axe_finds_nothing_without_script(browser, tmp_path, name):
     """Script is taken out of the file, since axe itself needs one."""
     needed(AXE)
     file = tmp_path / "report.html"
-    html = report_html(document.case_document(golden_cases.GOLDEN[name]()))
+    html = report_html(cases.document(golden_cases.GOLDEN[name]()))
     file.write_text(re.sub(r"<script>.*?</script>", "", html, flags=re.DOTALL), encoding="utf-8")
     page = browser.new_page()
     page.goto(file.as_uri())
@@ -78,7 +77,7 @@ def test_html_validate_finds_nothing(tmp_path):
     names = {**cases.ALL, **golden_cases.GOLDEN, "several": several_outages, "ongoing": ongoing_outage}
     names["demo"] = lambda: shared_case(demo_bundle())
     for name, case in names.items():
-        (tmp_path / f"{name}.html").write_text(report_html(document.case_document(case())), encoding="utf-8")
+        (tmp_path / f"{name}.html").write_text(report_html(cases.document(case())), encoding="utf-8")
     config = {
         "extends": ["html-validate:standard"],
         "rules": {
