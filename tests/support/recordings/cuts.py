@@ -105,7 +105,7 @@ def keep_last_boots(recording):
         node
         for outage in down
         if (node := outage.subject.partition(":")[2]) in last_boots
-        if outage.start < last_boots[node][0].at <= outage.end
+        if outage.start < last_boots[node][0].at <= outage.end + _TOLERANCE
     }
     if not rebooted:
         return None
