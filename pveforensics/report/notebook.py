@@ -57,7 +57,8 @@ def _tell_story(reading: TextReading) -> Iterator[str]:
     """Yield the paragraphs after the headline. The repair needs the report, which shows it whole."""
     yield from (passage.plain for passage in reading.introduction)
     yield f"{reading.status()} {reading.present_state.plain}"
-    yield from (passage.plain for passage in (*reading.warnings, *reading.other_effects, *reading.explanation))
+    yield from (f"{passage.plain} {passage.command}".rstrip() for passage in reading.warnings)
+    yield from (passage.plain for passage in (*reading.other_effects, *reading.explanation))
     if steps := " ".join(f"{time} {step.plain}" for time, step in reading.dated_steps(LIST_LENGTHS[0])):
         yield f"{reading.story.steps_title}: {steps}"
     yield from (passage.plain for passage in reading.quoted_fix)
