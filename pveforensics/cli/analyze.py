@@ -159,7 +159,9 @@ def analyze(
         notices.announce_moved_files(files)
         collecting.announce_archive(collection, is_stdout_taken=is_stdout_taken)
         accepting.print_wrapped(accept_notice)
+        notices.announce_window(options, case)
         notices.warn_about_missing_year(case.nodes)
+        notices.warn_about_guessed_dates(case.not_read)
         notices.warn_about_pdf_name(report)
     if show:
         reports.open_in_browser(report)

@@ -2,13 +2,14 @@
 
 import warnings
 from collections.abc import Iterable
+from datetime import UTC
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from pveforensics.cli import outputs
 
 if TYPE_CHECKING:
-    from pveforensics.model import NodeClock, NodeInfo
+    from pveforensics.model import Case, NodeClock, NodeInfo, NotRead, Options
     from pveforensics.report.output_files import OutputSet
     from pveforensics.rulepack import RulePack
 
@@ -51,6 +52,27 @@ def warn_about_pdf_name(report: str) -> None:
             f"{report} is an HTML file, not a PDF. To create a PDF, change the extension to .html, "
             "open the file in a web browser and print it to PDF."
         )
+
+
+def warn_about_guessed_dates(not_read: Iterable["NotRead"]) -> None:
+    """Warn if nothing in the bundle showed whether a date such as 03/12/2026 begins with the day."""
+    from pveforensics.model import REMARK
+    from pveforensics.model.evidence import GUESSED_DATES
+
+    if reason := next((each.reason for each in not_read if each.reason.startswith(GUESSED_DATES)), None):
+        warn(f"In a file, {reason.removeprefix(REMARK)}.")
+
+
+def announce_window(typed: "Options", case: "Case") -> None:
+    """State the period of `--since` and `--until` if one of them had a day such as `yesterday`."""
+    if not (typed.since or typed.until):
+        return
+    from pveforensics.clocks.dating.window import has_relative_day, window_note
+    from pveforensics.timebase import load_zone, parse_moment
+
+    if any(map(has_relative_day, filter(None, (typed.since, typed.until)))):
+        since, until = (parse_moment(edge) if edge else None for edge in (case.options.since, case.options.until))
+        outputs.print_notices([f"{window_note(since, until, load_zone(case.summary.clock.zone) or UTC)}."])
 
 
 def warn_about_missing_year(clocks: Iterable["NodeClock | NodeInfo"]) -> None:

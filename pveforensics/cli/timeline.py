@@ -127,6 +127,7 @@ def timeline(
     if not quiet:
         redaction.announce_map()
         notices.warn_about_missing_year(stream.clocks)
+        notices.warn_about_guessed_dates(stream.intake.not_read)
         outputs.warn_about_archives(stream.intake.not_read)
     if verbose:
         outputs.print_skipped(stream.intake.not_read, stream.sources)

@@ -52,6 +52,9 @@ INTERNAL_ERROR = "internal error: "
 REMARK = "note: "
 """Begins the reason of a `NotRead` entry that is only a remark on a file."""
 
+GUESSED_DATES = f"{REMARK}the order of day and month is unknown"
+"""Begins the remark on a file with dates such as 03/12/2026, if nothing in the bundle settles their order."""
+
 EMPTY_ARCHIVE, TRUNCATED_ARCHIVE = "the archive is empty", "the archive is truncated"
 """These begin the reason of a `NotRead` entry for an archive that has to be copied again."""
 

@@ -2,7 +2,7 @@
 
 import hashlib
 from collections.abc import Iterator
-from typing import Protocol, TypeAlias
+from typing import NamedTuple, Protocol, TypeAlias
 
 from pveforensics.bundle.member import HEAD, BundleMember
 from pveforensics.model import BundleInfo, NotRead
@@ -70,6 +70,17 @@ class DecodedMember(TextInPieces):
     def sha256(self) -> str:
         """The SHA-256 of the file as stored."""
         return self._stored.sha256
+
+
+class WaitingText(NamedTuple):
+    """The decoded content of a file that is read last, with what is known about the file as stored."""
+
+    path: str
+    data: bytes
+    mtime: float | None
+    node_hint: str
+    size: int
+    sha256: str
 
 
 TextMember: TypeAlias = BundleMember | MadeMember | DecodedMember

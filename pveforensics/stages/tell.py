@@ -18,7 +18,7 @@ from pveforensics.sources.readings import NodeNames
 from pveforensics.stages.decide import Decided
 from pveforensics.stages.observe import Observed
 from pveforensics.stages.read import DatedInput
-from pveforensics.summary.ambiguous_hours import warn_about_hours
+from pveforensics.summary.ambiguous_hours import warn_about_times
 from pveforensics.summary.assemble import choose_opening, write_summary
 from pveforensics.summary.leads import add_leads
 from pveforensics.summary.stories.teller import Storyteller
@@ -37,7 +37,7 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     else:
         case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
-    case = warn_about_hours(case, given.timeline.ambiguous_hours)
+    case = warn_about_times(case, given.timeline.ambiguous_hours)
     return _add_leads(case, assessment, ErrorMessages(given.alarms, case, pack), observed.view)
 
 

@@ -1,30 +1,43 @@
-"""Warns in each incident whose times may be wrong, because daylight saving time may have begun or ended during it."""
+"""Warns in each incident whose times may be wrong, because of daylight saving time or a guessed order of day and month."""
 
 from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import Case, IncidentSummary, Status
+from pveforensics.model import Case, IncidentSummary, NarrativeSentence, Status
+from pveforensics.model.evidence import GUESSED_DATES
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.timebase import FOREVER_US
 
-_DOUBT = Statement(
+_DOUBT_OF_HOUR = Statement(
     kinds.QUESTION,
     "The clocks may have changed for daylight saving time, so the order and the durations are ambiguous by one hour "
     "unless `--timezone` is set.",
 ).finish()
+_DOUBT_OF_DATE = Statement(
+    kinds.QUESTION,
+    "The day and the month may be swapped, because nothing in the bundle shows in which order a file writes them.",
+).finish()
 
 
-def warn_about_hours(case: Case, hours: Sequence[tuple[int, int]]) -> Case:
-    """Return the case with the warning in the narratives of the incidents that touch one of these hours."""
+def warn_about_times(case: Case, hours: Sequence[tuple[int, int]]) -> Case:
+    """Return the case with a warning in each incident that touches one of these hours, or a log with guessed dates."""
+    paths = {entry.path for entry in case.not_read if entry.reason.startswith(GUESSED_DATES)}
+    guessed = [(log.first.us, log.last.us + 1) for log in case.sources if log.path in paths and log.first and log.last]
+    return _add_doubt(_add_doubt(case, hours, _DOUBT_OF_HOUR), guessed, _DOUBT_OF_DATE)
+
+
+def _add_doubt(case: Case, periods: Sequence[tuple[int, int]], doubt: NarrativeSentence) -> Case:
     summary = case.summary
-    doubted = {incident.incident for incident in summary.incidents if any(_touches(incident, *hour) for hour in hours)}
+    doubted = {
+        incident.incident for incident in summary.incidents if any(_touches(incident, *each) for each in periods)
+    }
     incidents = tuple(
-        replace(incident, narrative=(*incident.narrative, _DOUBT)) if incident.incident in doubted else incident
+        replace(incident, narrative=(*incident.narrative, doubt)) if incident.incident in doubted else incident
         for incident in summary.incidents
     )
-    narrative = (*summary.narrative, _DOUBT) if summary.incident in doubted else summary.narrative
+    narrative = (*summary.narrative, doubt) if summary.incident in doubted else summary.narrative
     return replace(case, summary=replace(summary, incidents=incidents, narrative=narrative))
 
 

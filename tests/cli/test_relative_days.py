@@ -59,3 +59,9 @@ def test_a_range_can_end_after_short_logs(tmp_path):
     log = write_log(tmp_path, first_day=12)
     options = pveforensics.analyze(log, until="yesterday 23:00", now=NEXT_MORNING).document.generator.options
     assert options["until"].startswith("2026-03-12T22:00")
+
+
+def test_the_terminal_states_the_date_of_a_range(tmp_path):
+    write_log(tmp_path)
+    done = run("analyze", "syslog", "--since", "yesterday 19:50", "--now", NEXT_MORNING, cwd=tmp_path)
+    assert "from 12 Mar 2026 19:50:00" in done.stderr

@@ -25,7 +25,7 @@ _CELL = LazyPattern(r'^"((?:[^"]|"")*)"\s*$')
 _TABBED = LazyPattern(r"^([^\t]{0,48}\d\d:\d\d:\d\d[^\t ]{0,24}) *\t+ *([^\s]{1,80})(?:\t+| +)(?=\S)")
 _TABBED_DATE = LazyPattern(r"^(?=[^:]{0,12}\t)[^\s\d]{3,4}\.?[\t ]+\d{1,2}[\t ]+\d\d:\d\d:\d\d")
 _TABBED_TAG = LazyPattern(r"\[[A-Z]{2,6} *\t\s*\]|:\t+ *\[[A-Z]{2,6} *\]")
-_BMC_ROW = LazyPattern(r"\s*\d{1,6} *\| *(?:\d\d/\d\d/\d{2,4}|[A-Z][a-z]{2}-\d\d-\d{4}|Pre-Init\b)")
+_BMC_ROW = LazyPattern(r"\s*\d{1,6} *\| *(?:\d\d[/.]\d\d[/.]\d{2,4}|[A-Z][a-z]{2}-\d\d-\d{4}|Pre-Init\b)")
 """This matches a row of a BMC event log, whose number is part of the record."""
 _LINE_PREFIXES = (
     LazyPattern(r"([-*+•·])(?: |$)"),

@@ -2,12 +2,13 @@
 
 import datetime
 import itertools
+import math
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Self
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import REMARK
+from pveforensics.model.evidence import GUESSED_DATES
 from pveforensics.sources.saved_text.line_changes import LARGEST_DOCUMENT, RecordChange, share_of_lines
 from pveforensics.timebase import DAY, SECOND
 
@@ -35,7 +36,7 @@ class NumericDates(RecordChange):
 
     def find_change(self, lines: list[str]) -> Self | None:
         """Return this change if the lines have numeric dates and no other timestamps."""
-        if share_of_lines(lines, _STAMP) >= 0.5:
+        if is_stamped(lines):
             return None
         sample = lines[:200]
         dated = sum(_DATE.search(line) is not None for line in sample)
@@ -58,24 +59,35 @@ class NumericDates(RecordChange):
         day_first = _is_day_first(dates, self._mtime)
         self.problems = ()
         if day_first is None:
-            problem = f"{REMARK}dates such as {dates[0][0]} were read as month, day, year, but the day may come first"
-            self.problems = (f"{problem}; if it does, provide the log with dates such as 2026-12-31",)
+            day_first = _is_day_first_far_newer(dates, self._mtime)
+            self.problems = (describe_guess(dates[0][0], day_first=day_first),)
         for line in itertools.chain(start, source):
             yield _DATE.sub(lambda found: _write_date(found, day_first=bool(day_first)), line)
 
 
-def _is_day_first(dates: Sequence[re.Match[str]], mtime: float | None) -> bool | None:
-    """Return whether the day comes before the month, or None if that cannot be determined.
+def is_stamped(lines: list[str]) -> bool:
+    """Return whether most lines begin with a timestamp whose month is clear."""
+    return share_of_lines(lines, _STAMP) >= 0.5
 
-    A number above 12 must be the day, and dates with periods have the day first. Failing that, the clues are the
-    distance between consecutive dates, AM and PM, and finally the modification time of the file.
+
+def describe_guess(example: str, *, day_first: bool) -> str:
+    """Return the remark on a file whose order of day and month was guessed."""
+    order = "day, month, year" if day_first else "month, day, year"
+    return f"{GUESSED_DATES}, so {example} was read as {order}; if that is wrong, use dates such as 2026-12-31"
+
+
+def order_of_dates(dates: Sequence[re.Match[str]]) -> bool | None:
+    """Return whether the dates themselves show that the day comes before the month, or None if they do not.
+
+    A number above 12 must be the day, and dates with periods have the day first. Failing that, the clue is the
+    distance between consecutive dates.
     """
     if any(int(found["first"]) > 12 or found["by"] == "." for found in dates):
         return True
     if any(int(found["second"]) > 12 for found in dates):
         return False
-    month_first = _day_numbers(dates, month="first", day="second")
-    day_first = _day_numbers(dates, month="second", day="first")
+    month_first = day_numbers(dates, month="first", day="second")
+    day_first = day_numbers(dates, month="second", day="first")
     # Both orders give the same dates, as for 03/03/2026, so the choice does not matter.
     if month_first == day_first:
         return True
@@ -83,12 +95,35 @@ def _is_day_first(dates: Sequence[re.Match[str]], mtime: float | None) -> bool |
     month_first_distance, day_first_distance = _total_distance(month_first), _total_distance(day_first)
     if max(month_first_distance, day_first_distance) > 3 * min(month_first_distance, day_first_distance):
         return day_first_distance < month_first_distance
+    return None
+
+
+def _is_day_first(dates: Sequence[re.Match[str]], mtime: float | None) -> bool | None:
+    """Return whether the day comes first, by the dates, by AM and PM or by the file's time. None means unknown."""
+    if (day_first := order_of_dates(dates)) is not None:
+        return day_first
     if any((found["half"] or "").isupper() for found in dates):
         return False  # AM and PM in capitals suggest a US locale.
-    return _is_day_first_by_age(max(month_first), max(day_first), mtime)
+    return _is_day_first_by_age(*_ages_in_days(dates, mtime)) if mtime else None
 
 
-def _day_numbers(dates: Sequence[re.Match[str]], *, month: str, day: str) -> list[int]:
+def _is_day_first_far_newer(dates: Sequence[re.Match[str]], mtime: float | None) -> bool:
+    """Return whether the log is far more recent with the day first. That is only a guess, as a copy gets a new time."""
+    if not mtime:
+        return False
+    if_month_first, if_day_first = _ages_in_days(dates, mtime)
+    return 0 <= 3 * if_day_first < if_month_first
+
+
+def _ages_in_days(dates: Sequence[re.Match[str]], mtime: float) -> tuple[int, int]:
+    """Return how old the last date was when the file was saved, with the month first and with the day first."""
+    saved = datetime.date(1970, 1, 1).toordinal() + int(mtime // (DAY // SECOND))
+    month_first = day_numbers(dates, month="first", day="second")
+    day_first = day_numbers(dates, month="second", day="first")
+    return saved - max(month_first), saved - max(day_first)
+
+
+def day_numbers(dates: Sequence[re.Match[str]], *, month: str, day: str) -> list[int]:
     """Return the ordinal of each date, taking its month and day from the groups with these names."""
     return [
         datetime.date(int(found["year"][-2:]) + 2000, int(found[month]), int(found[day])).toordinal() for found in dates
@@ -99,19 +134,16 @@ def _total_distance(days: list[int]) -> int:
     return sum(abs(after - before) for before, after in itertools.pairwise(days))
 
 
-def _is_day_first_by_age(last_if_month_first: int, last_if_day_first: int, mtime: float | None) -> bool | None:
-    """Use the file's modification time to decide whether its dates have the day first, or return None.
+def _is_day_first_by_age(if_month_first: int, if_day_first: int) -> bool | None:
+    """Use the age of the last date under each reading to decide whether the day comes first, or return None.
 
-    The first two arguments are the last date of the log as a day number, under each reading. A reading wins if it is
-    the only one that does not end after the file was saved or, failing that, the only one that ends within a few days
-    before it.
+    A reading wins if it is the only one that does not end after the file was saved or, failing that, the only one that
+    ends within a few days before it.
     """
-    saved = datetime.date(1970, 1, 1).toordinal() + int(mtime // (DAY // SECOND)) if mtime else 0
-    # `saved` as the maximum age allows any age. An age of -1 day allows for a difference in time zone.
-    for max_age in (saved, _USUAL_AGE_DAYS):
-        fits_month_first = -1 <= saved - last_if_month_first <= max_age
-        fits_day_first = -1 <= saved - last_if_day_first <= max_age
-        if fits_month_first != fits_day_first:
+    # An age of -1 day allows for a difference in time zone.
+    for max_age in (math.inf, _USUAL_AGE_DAYS):
+        fits_day_first = -1 <= if_day_first <= max_age
+        if fits_day_first != (-1 <= if_month_first <= max_age):
             return fits_day_first
     return None
 
