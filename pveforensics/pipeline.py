@@ -98,8 +98,13 @@ def make_case(
     options: Options = Options(),
     entries: Sequence[AcceptEntry] = (),
     redactor: Redactor | None = None,
+    *,
+    is_one_cluster: bool = False,
 ) -> Case:
-    """Name the nodes and date the lines that were read, and return the finished case."""
+    """Name the nodes and date the lines that were read, and return the finished case.
+
+    Raises UsageError for unrelated hosts, unless the caller knows that it has one cluster.
+    """
     ids = SharedIds(pack)
     with using_errors(pack.added_errors):
         pack, entries = ids.prepare_pack(pack), ids.prepare_entries(entries)
@@ -107,7 +112,8 @@ def make_case(
         names = name_nodes(sources.logs, sources.documents)
         options = resolve_clock_options(options, names)
         dated = date_events(sources, names, options, keeps_earlier=True)
-        GivenHosts(sources, names, dated.common.coverage).require_one_case()
+        if not is_one_cluster:
+            GivenHosts(sources, names, dated.common.coverage).require_one_case()
         if any(log.routine for log in sources.logs):
             # The routine lines that matter are now events, and the others take more memory than the rest of the logs.
             sources = sources._replace(logs=tuple(replace(log, routine=None) for log in sources.logs))

@@ -184,7 +184,8 @@ def case_of_example(example: Example, pack: RulePack) -> Case:
         pack = pack._replace(rules=general)  # They report only what no other rule does.
     with using_errors(pack.added_errors):
         sources = read_sources(MemoryBundle(example_files(example, pack)), pack.signatures, alarm_words=keywords)
-    return make_case(sources, pack, replace(EXAMPLE_OPTIONS, outages=(example.outage,) if example.outage else ()))
+    options = replace(EXAMPLE_OPTIONS, outages=(example.outage,) if example.outage else ())
+    return make_case(sources, pack, options, is_one_cluster=True)  # An example has only the lines that it is about.
 
 
 def _run_example(rule: Rule | BenignRule, example: Example, pack: RulePack) -> ExampleResult:
