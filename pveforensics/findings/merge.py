@@ -81,9 +81,9 @@ def _with_omitted(findings: list[Finding], chosen: list[FindingDraft], drafts: l
         else:
             earlier.append((finding.start, finding.end))
             series[key] = earlier
-    uncounted = len(drafts) - len(chosen) - sum(map(len, periods.values()))
+    omitted = len(drafts) - len(chosen)
     return [
-        replace(finding, omitted_repeats=uncounted, omitted_periods=periods.get(draft.finding.id, ()))
+        replace(finding, omitted_repeats=omitted, omitted_periods=periods.get(draft.finding.id, ()))
         for finding, draft in zip(findings, chosen, strict=True)
     ]
 

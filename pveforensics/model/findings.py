@@ -253,7 +253,7 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
     published_rule: str = ""
     """The id of the rule in the finished case, if a user's rule and a built-in one share an id."""
     omitted_repeats: int = 0
-    """How many findings of its rule a limit left out uncounted. All findings of the rule have the same number."""
+    """How many findings of its rule a limit left out. All findings of the rule have the same number."""
     omitted_periods: tuple[tuple[Instant, Instant | None], ...] = ()
     """When the same failure occurred in a series before this one, without a finding because of that limit."""
     reading: bool = False
