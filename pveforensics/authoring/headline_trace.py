@@ -157,8 +157,8 @@ def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Itera
 
 
 def _describe_parts(index: CaseIndex, opening: Opening, authors: _Authors) -> Iterator[str]:
-    """Yield each part of the headline with its function, and with the texts of rules that it contains."""
-    yield "  Parts, before the names and the downtime of the guests are added"
+    """Yield each part of the headline's draft with its function, and with the texts of rules that it contains."""
+    yield "  Parts"
     for part in opening.headline:
         yield f"    '{part.text}'"
         yield f"      written by {authors.function_for(part)}"
