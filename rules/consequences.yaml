@@ -1513,6 +1513,15 @@
   within: 1m
   because: replication fails while the node at the other end is down or unreachable
 
+# The finding of a fence that only the peers report ends with its acknowledgment, while the node is still down.
+- causes: fencing
+  effects: replication_failure
+  cause_rules: fenced-by-peers
+  effect_rules: [job-fail, transfer-broke, zsync]
+  shared: other
+  within: 5m
+  because: replication fails while the node at the other end is down or unreachable
+
 # An SSH connection to a node that has just gone down can fail before corosync misses that node.
 - causes: network_failure
   effects: replication_failure

@@ -180,3 +180,20 @@ def test_the_logs_of_all_members_keep_their_all_clear(analyze):
     case = analyze(is_cluster=True, alpha=night, beta=night, gamma=night)
     assert displayed_status(case) == "no_failure"
     assert "missing_logs" not in topics(case)
+
+
+def test_a_job_that_fails_while_a_fenced_node_is_still_down_belongs_to_its_outage(analyze):
+    fence = [
+        "02:13:21 pve-ha-crm[1950]: node 'gamma': state changed from 'online' => 'unknown'",
+        "02:14:21 pve-ha-crm[1950]: node 'gamma': state changed from 'unknown' => 'fence'",
+        "02:14:31 pve-ha-crm[1950]: fencing: acknowledged - got agent lock for node 'gamma'",
+        (
+            "02:15:50 pvescheduler[77]: 100-0: got unexpected replication job error - command '/usr/bin/ssh -e none "
+            "-o 'HostKeyAlias=gamma' root@192.0.2.13 -- pvesr prepare-local-job 100-0' failed: exit code 255"
+        ),
+    ]
+    case = analyze(is_cluster=True, alpha=peer(has_failed=True, more=fence), beta=peer(has_failed=True), gamma=GAMMA)
+    (incident,) = (each for each in case.incidents if each.id == case.summary.incident)
+    assert {"fenced-by-peers-word", "job-failed"} <= {
+        each.rule for each in case.findings if each.id in incident.findings
+    }
