@@ -131,9 +131,11 @@ def _end_by_force(episodes: NodeEpisodes, commands: Sequence[_Timeout], next_tim
         task = _find_forced_end(episodes.view, episode, next_timeout_us)
         if task is None or task.end is None:
             continue
+        is_reset = task.type == "qmreset"
+        if is_reset and episode.quiet_us == CONTINUATION_US:
+            continue  # Frequent timeouts date the end themselves. A reset works only once QEMU responds again.
         unexplained = _outside_power_changes(episodes.view, task, _commands_of(episode, commands))
         if sum(event.count for _, event in unexplained) > 1 and unexplained[0][0] < task.at:
-            is_reset = task.type == "qmreset"
             episode.fields["ended_by"] = "reset" if is_reset else "stop"
             episode.start = episode.start and episode.start.meant_as(Meaning.DETECTED)
             episode.evidence[4:] = task.evidence[:1]

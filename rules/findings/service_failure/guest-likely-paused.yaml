@@ -11,6 +11,10 @@ headline:
   subject: "{guests}"
   says: "was likely paused"
   many: "were likely paused"
+  since: "has likely been paused"
+  since_many: "have likely been paused"
+  now: "is likely paused"
+  now_many: "are likely paused"
   recovered: "resumed"
   nodes_after: on
 check: {name: "Pauses that only a resume shows", fallback: true}
