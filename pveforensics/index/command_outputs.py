@@ -2,10 +2,8 @@
 
 from collections.abc import Iterator, Mapping
 
-from msgspec.structs import replace
-
 from pveforensics.index.by_node import remembered
-from pveforensics.index.row_times import row_time
+from pveforensics.index.reported_guests import reported_guests
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
 
@@ -26,15 +24,10 @@ def listed_guests(
 
 @remembered
 def _reported_by_pvestatd(view: TimelineIndex) -> list[tuple[str, Snapshot, Mapping[str, str]]]:
-    """Return the last status of the guests that no list has, as when `qm list` timed out. Each has its own time."""
+    """Return the last status of the guests that no list has, as in a plain bundle or when `qm list` timed out."""
     listed = {row.get("vmid") for dump in view.dumps(*GUEST_TYPES) for row in dump.rows}
-    reports: list[tuple[str, Snapshot, Mapping[str, str]]] = []
-    for dump in view.dumps("guest_states"):
-        for row in dump.rows:
-            sent = row_time(view, dump.node, row["time"])
-            if sent and row["node"] == dump.node and row["vmid"] not in listed:
-                reports.append((f"{row['type']}:{row['vmid']}", replace(dump, at=sent), row))
-    return reports
+    reports = reported_guests(view).items()
+    return [(guest, dump, row) for (guest, _), (dump, row, _) in reports if row["vmid"] not in listed]
 
 
 @remembered

@@ -196,12 +196,15 @@ def _why_cleared(
     guest = configuration.guests.get(symptom.guest)
     if guest is None or not symptom.failed_starts or symptom.still_down is not StillDown.SHOWN:
         return ""
+    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
+    is_shown_by_output = bool(symptom.evidence) and any(statuses)
+    if not is_shown_by_output and _has_storage_returned(guest, symptom, last_errors_us):
+        return "storage_returned"
     if not symptom.evidence:
-        return "storage_returned" if _has_storage_returned(guest, symptom, last_errors_us) else ""
+        return ""
     error = TaskError.of_task(symptom.failed_starts[-1])
     if error.is_one_of("errors_about_locks"):
         return "" if guest.lock else "corrected"
-    statuses = {configuration.status_of(symptom.node, disk.storage)[0] for disk in guest.disks if disk.storage}
     if error.is_one_of("errors_about_late_storage") and statuses == {"active"}:
         return "storage_returned"
     return "corrected" if is_error_outdated(dependencies_of_view(view), guest.sid, error) else ""

@@ -64,7 +64,7 @@ def listed_at_end(
 
 
 def _sampled_guests(view: TimelineIndex, changes: Mapping[str, Sequence[GuestChange]]) -> Iterator[Interval]:
-    """Yield the guests that the last sample in /etc/pve shows running. A plain bundle has no list of guests."""
+    """Yield the guests that the last sample shows running on a node that is not in the bundle."""
     listed = {guest for guest, _, _ in listed_guests(view)}
     for guest, node in setup_of(view).last_nodes.items():
         report = None if guest in listed else last_report(view, guest)

@@ -6,6 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, whole_number
+from pveforensics.index.reported_guests import reported_guests
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import NO_FIELDS, Evidence
 from pveforensics.model.dependencies import Defect, Requirement, RequirementPurpose, Resource, ResourceKind
@@ -103,12 +104,9 @@ def listed_status(view: TimelineIndex, guest: Guest) -> str:
     row = listing_of(view, guest.node, kind, "vmid").rows.get(guest.vmid)
     if row is not None:
         return row["status"]
-    # On a busy node, the list can time out while pvestatd still reports.
-    row = listing_of(view, guest.node, "guest_states", "vmid").rows.get(guest.vmid)
-    reported = epoch_time(row["time"]) if row else None
-    if row is None or reported is None or row.source.at is None:
-        return ""
-    return row["status"] if row.source.at.seconds_since(reported) <= _CURRENT_S else ""
+    # A plain bundle has no list, and on a busy node it can time out while pvestatd still reports.
+    report = reported_guests(view).get((guest.sid, guest.node))
+    return report.row["status"] if report and report.age_s <= _CURRENT_S else ""
 
 
 def locate_option(stanza: Stanza, key: str) -> dict[str, str]:
