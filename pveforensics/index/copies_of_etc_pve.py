@@ -5,10 +5,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _ROOT = LazyPattern(r"^(?P<root>(?:.*/)?(?:etc/pve|config\.db))/")
 _INNER = LazyPattern(
@@ -22,6 +23,9 @@ _KINDS_OF_FULL_COPY = frozenset({"storage_cfg", "ha_resources", "guest_config"})
 
 _KINDS_OF_RECURSIVE_COPY = frozenset({"lrm_status", "vmlist"})
 """The daemons keep these files for themselves. Nobody selects them by hand, so they come with the whole directory."""
+
+
+_KINDS_OF_VIRTUAL_FILES = frozenset({"members", "metrics", "vmlist"})
 
 
 _KINDS_OF_HA_STATUS = frozenset({"manager_status", "lrm_status"})
@@ -48,6 +52,29 @@ def written_files(view: TimelineIndex) -> Iterator[tuple[Instant, Snapshot, Mapp
             epoch = whole_number(row["mtime"])
             if 978_307_200 <= epoch < 4_102_444_800:
                 yield Instant(epoch * SECOND, SECOND), dump, row
+
+
+@remembered
+def files_with_own_times(view: TimelineIndex) -> Sequence[Snapshot]:
+    """Return the files in the plain copies of /etc/pve whose `saved` is the time of their last change."""
+    collected = {dump.evidence[0].path.removesuffix("collect/manifest.tsv") for dump in view.dumps("collect_manifest")}
+    copies = group_by_key((copy_of_file(dump), dump) for dump in view.timeline.snapshots if dump.evidence)
+    plain = (files for root, files in copies.items() if root.removesuffix("etc/pve") not in {root, *collected})
+    return [file for files in plain if _has_kept_times(files) for file in files if file.saved]
+
+
+def _has_kept_times(files: Sequence[Snapshot]) -> bool:
+    """Return whether a copy has the times of pmxcfs, which dates its virtual files to 1970. `cp` and `scp` lose them."""
+    virtual = [file for file in files if file.kind in _KINDS_OF_VIRTUAL_FILES]
+    # This file states when it was written, and so reveals an archive that has local times without a zone.
+    stamped = (file for file in files if file.kind == "lrm_status")
+    is_shifted = any(abs(file.saved.us - file.at.us) > 10 * MINUTE for file in stamped if file.saved and file.at)
+    return bool(virtual) and not any(file.saved for file in virtual) and not is_shifted
+
+
+def path_on_node(file: Snapshot) -> str:
+    """Return the path of a file of /etc/pve on its node, without the leading slash."""
+    return "etc/pve/" + file.evidence[0].path.rpartition("etc/pve/")[2]
 
 
 def _is_full_copy(root: str, dumps: Sequence[Snapshot]) -> bool:

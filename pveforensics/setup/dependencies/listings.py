@@ -7,6 +7,7 @@ from itertools import islice
 from msgspec import Struct
 
 from pveforensics.index.by_node import remembered
+from pveforensics.index.copies_of_etc_pve import files_with_own_times, path_on_node, written_files
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.setting_lines import lines_of_options
 from pveforensics.index.timeline_index import TimelineIndex
@@ -120,9 +121,17 @@ def last_change_of(view: TimelineIndex, node: str, path: str) -> Instant | None:
     """Return when a collected file was last modified. A time after the collection is that of a later copy."""
     modified_us = _manifest_rows(view, node).get(path, {}).get("modified_us")
     if modified_us is None:
-        return None
+        return _times_in_plain_copies(view).get(path)
     began = view.snapshots_of(node, "collect_manifest")[-1].at
     return Instant(int(modified_us), SECOND) if began and int(modified_us) < began.us else None
+
+
+@remembered
+def _times_in_plain_copies(view: TimelineIndex) -> Mapping[str, Instant]:
+    """Return the newest time of each file of /etc/pve, because the copy of a node without quorum can be outdated."""
+    copied = ((file.saved, path_on_node(file)) for file in files_with_own_times(view) if file.saved)
+    stored = ((at, f"etc/pve/{row['path']}") for at, _, row in written_files(view))
+    return {path: at for at, path in sorted((*copied, *stored))}
 
 
 def option_line(view: TimelineIndex, section: Evidence | None, key: str) -> Evidence | None:

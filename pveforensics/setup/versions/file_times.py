@@ -4,14 +4,14 @@ from collections.abc import Iterator, Mapping
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
-from pveforensics.index.copies_of_etc_pve import written_files
+from pveforensics.index.copies_of_etc_pve import files_with_own_times, path_on_node, written_files
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.meanings import meaning_of
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Evidence, Snapshot
 from pveforensics.model.changes import HOST_KEYS
-from pveforensics.timebase import DAY, HOUR, SECOND, Instant
+from pveforensics.timebase import DAY, FOREVER_US, HOUR, SECOND, Instant
 
 _CLUSTER_FILE = LazyPattern(r"corosync\.conf$|(?:^|/)(?:ha|sdn)/|\.fw$")
 _FILE_OF_NODE = LazyPattern(
@@ -35,6 +35,7 @@ _LONGEST_COLLECTION_US = HOUR // 2
 def find_modified_files(view: TimelineIndex) -> Iterator[Change]:
     """Yield the last change of each file that matters and that Proxmox VE does not rewrite all the time."""
     yield from _files_in_database(view)
+    yield from _files_of_plain_copies(view)
     seen = set()
     for manifest in manifests_with_times(view):
         earliest_us = _after_installation_us(view, manifest)
@@ -47,13 +48,17 @@ def find_modified_files(view: TimelineIndex) -> Iterator[Change]:
 
 @remembered
 def modification_times(view: TimelineIndex) -> Mapping[str, Instant]:
-    """Return the times that `collect` preserved, by the path of each configuration file in the bundle."""
-    times = {}
+    """Return the times that `collect` or a plain copy preserved, by the path of each configuration file in the bundle."""
+    times = _times_of_plain_copies(view)
     for manifest in manifests_with_times(view):
         for row in manifest.rows:
             if "modified_us" in row and row["what"].startswith(("etc/", "var/log/ifupdown2/")):
                 times[_path_in_bundle(manifest, row["what"])] = Instant(int(row["modified_us"]), SECOND)
     return times
+
+
+def _times_of_plain_copies(view: TimelineIndex) -> dict[str, Instant]:
+    return {file.evidence[0].path: file.saved for file in files_with_own_times(view) if file.saved}
 
 
 def _path_in_bundle(manifest: Snapshot, path: str) -> str:
@@ -76,12 +81,23 @@ def _after_installation_us(view: TimelineIndex, manifest: Snapshot) -> int:
 
 
 def _copied_files(view: TimelineIndex, manifest: Snapshot) -> Iterator[Change]:
-    for row in filter(_is_dated_setting, manifest.rows):
-        path = row["what"]
+    for row in manifest.rows:
+        path = row.get("what", "")
+        if "modified_us" not in row or not _is_setting(path):
+            continue
         modified = modification_times(view)[_path_in_bundle(manifest, path)]
         node = "" if path.startswith("etc/pve/") else manifest.node  # Any node can have written a file in /etc/pve.
         if manifest.saved and modified.us < manifest.saved.us:
             yield _file_change(modified, node, f"/{path}", lines_of_rows(manifest, row))
+
+
+def _files_of_plain_copies(view: TimelineIndex) -> Iterator[Change]:
+    """Yield the files of /etc/pve that were written since the logs begin. An older one may be as installed."""
+    logged_us = min((log.start.us for log in view.timeline.coverage if log.whole), default=FOREVER_US)
+    distinct = {(path_on_node(file), file.saved): file for file in reversed(files_with_own_times(view))}
+    for (path, modified), file in distinct.items():
+        if modified and modified.us > logged_us and _is_setting(path):
+            yield _file_change(modified, "", f"/{path}", file.evidence[:1])
 
 
 def _listed_files(view: TimelineIndex, node: str) -> Iterator[Change]:
@@ -109,10 +125,9 @@ def _files_in_database(view: TimelineIndex) -> Iterator[Change]:
             yield _file_change(at, writer, f"/etc/pve/{row['path']}", dump.evidence[:1])
 
 
-def _is_dated_setting(row: Mapping[str, str]) -> bool:
-    """Return whether a row of a manifest dates a relevant file. pmxcfs itself logs each new corosync.conf."""
-    path = row.get("what", "")
-    if "modified_us" not in row or path.endswith("corosync.conf"):
+def _is_setting(path: str) -> bool:
+    """Return whether the time of a file is relevant. pmxcfs itself logs each new corosync.conf."""
+    if path.endswith("corosync.conf"):
         return False
     is_of_cluster = path.startswith("etc/pve/") and bool(meaning_of("file", path.removeprefix("etc/pve/")))
     return is_of_cluster or bool(_FILE_OF_NODE.fullmatch(path))
@@ -135,7 +150,7 @@ def write_times(view: TimelineIndex) -> Mapping[str, Instant]:
         dump.evidence[0].path.removesuffix("collect/manifest.tsv"): dump for dump in view.dumps("collect_manifest")
     }
     saved = {dump.evidence[0].path: dump.saved for dump in view.timeline.snapshots if dump.evidence and dump.saved}
-    times = {}
+    times = _times_of_plain_copies(view)
     for path, written in {**saved, **modification_times(view)}.items():
         root, is_setting, _ = path.rpartition("etc/")
         manifest = manifests.get(root) if is_setting else None
