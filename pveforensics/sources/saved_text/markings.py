@@ -34,6 +34,8 @@ _LINE_PREFIXES = (
     LazyPattern(r"\[\d{1,2}[./]\d{1,2}[./]\d{2,4}, \d{1,2}:\d\d(?::\d\d)?(?: [AP]M)?\] ([^:]{1,40}): "),
 )
 """These match a bullet, a bar that does not belong to a table, grep's file name, and the sender in a chat."""
+_FIREWALL_SECTION = LazyPattern(r"\[(?:OPTIONS|RULES|ALIASES|IPSET |group )")
+"""Proxmox VE itself double-spaces a short firewall configuration, and repairs name its lines by their numbers."""
 _CODE = LazyPattern(r"^`(.*)`\s*$")
 _INDENT = LazyPattern(r"\t| {4}")
 _MIN_LINES = 3
@@ -49,7 +51,7 @@ def find_change(lines: list[str]) -> LineChange | None:
     if any(map(_FENCE.match, filled)):
         return change_each(functools.partial(_FENCE.sub, ""))
     is_double_spaced = len(filled) >= _MIN_LINES and not any(map(str.strip, lines[1::2]))
-    if is_double_spaced and not all(map(stamp_of, filled)):
+    if is_double_spaced and not all(map(stamp_of, filled)) and not _FIREWALL_SECTION.match(filled[0]):
         return drop_empty_lines
     if change := _find_wrapped(filled) or _find_visible_line_ends(filled) or _find_quote_marks(lines):
         return change
