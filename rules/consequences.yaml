@@ -1664,6 +1664,15 @@
   because: one packet filter blocks both the guests and the node
 
 - causes: service_failure
+  effects: service_failure
+  cause_rules: web-clients-were-blocked
+  effect_rules: firewall-logger-not-reloaded
+  shared: line
+  within: 1m
+  only_related: true
+  because: the firewall reloads its logger after it has loaded the rules
+
+- causes: service_failure
   effects: task_failure
   cause_rules: guest-down-for-backup
   effect_rules: guest-start-failed

@@ -145,7 +145,7 @@ states:
     not_forwarding: {fields: user needs purpose chain defect expected actual problem bridge sids subnet outbound lacks_nat firewall_bridges
       program table number client filter_chain base_chain owner, shown_by: forwarding}
     without_time: {fields: user needs purpose chain defect expected actual problem, shown_by: chrony_sources}
-    without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address stale_peers absent_peers absent_addresses hosts_line new_version lacks port master successor, shown_by: ip_addresses}
+    without_link_address: {fields: user needs purpose chain defect expected actual problem address redundant iface file number peer peer_address stale_peers absent_peers absent_addresses hosts_line new_version lacks port master successor resolved, shown_by: ip_addresses}
     closed_to_transfers: {fields: problem option subnet lacking ambiguous source peer peer_address has_failed jobs has_unknown_jobs announced file name number client clients, seen_by: any, shown_by: ip_addresses}
     behind_firewall: {fields: problem file name number clients source ports users blocked, seen_by: any, shown_by: collect_manifest}
     unfit_to_join: {fields: user needs purpose chain defect expected actual problem file option peer peer_address, shown_by: unit_status}
@@ -155,6 +155,7 @@ states:
       culprit other new_line cycle port source_path, shown_by: unit_status}
     shut_off: {fields: user needs purpose chain defect expected actual problem file iface former subnet users ports port_set also loopback stateless
       program table number client filter_chain base_chain owner, shown_by: web_clients}
+    was_shut_off: {fields: file name number also closed_by}
     was_locked_out: {fields: account problem closed_by}
     locked_out: {fields: user needs purpose chain defect expected actual problem account login file number}
     quorum_forced: {fields: votes needed members}

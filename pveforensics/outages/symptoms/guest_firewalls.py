@@ -18,9 +18,9 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import web_requests
 from pveforensics.model import Evidence
 from pveforensics.setup.collected.interfaces import parse_ip, parse_subnets
-from pveforensics.setup.dependencies.firewall import uses_nftables
+from pveforensics.setup.dependencies.firewall import firewall_files, is_firewall_stopped, uses_nftables
 from pveforensics.setup.dependencies.guest_networks import network_devices
-from pveforensics.setup.dependencies.listings import ListedRow, last_change_of, listing_of
+from pveforensics.setup.dependencies.listings import ListedRow, last_change_of
 from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.references import parse_properties
 from pveforensics.setup.versions.earlier_values import differences_at
@@ -158,7 +158,7 @@ def _offers_service(rule: ListedRow, cluster: _Sections) -> bool:
 
 def _is_applied(view: TimelineIndex, node: str) -> bool:
     """Return whether the configured rules are in effect. A service that cannot load them logs that every 10 seconds."""
-    if "stopped" in listing_of(view, node, "firewall_status", "state").rows:
+    if is_firewall_stopped(view, node):
         return False
     errors = view.events_of(node, "service.firewall_not_applied")[-1:]
     times = filter(None, (error.last or error.at for error in errors))
@@ -181,7 +181,7 @@ def _firewall_files(view: TimelineIndex, node: str) -> Mapping[str, _Sections]:
     """Return the sections of the complete files by VMID. That of the datacenter has an empty one."""
     return {
         dump.fields["owner"]: group_by_key((row["section"], ListedRow(row, dump)) for row in dump.rows)
-        for dump in view.snapshots_of(node, "firewall_config")
+        for dump in firewall_files(view, node)
         if dump.fields["scope"] != "host" and "is_cut" not in dump.fields
     }
 

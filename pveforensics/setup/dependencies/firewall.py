@@ -9,11 +9,15 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.by_node import remembered
+from pveforensics.index.copies_of_etc_pve import copy_of_file
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, Snapshot
+from pveforensics.model import Event, Evidence, Snapshot
+from pveforensics.setup.collected.build import copies_of_view
 from pveforensics.setup.collected.interfaces import Subnet, parse_network
-from pveforensics.setup.dependencies.node_defects import newest_rows
+from pveforensics.setup.dependencies.node_defects import is_in_this_boot, newest_rows
+from pveforensics.setup.service_table import any_unit_named_by
+from pveforensics.timebase import Instant
 
 _MOST_RULES = 2_000
 _BLACKLIST = "ipset blacklist"
@@ -166,17 +170,41 @@ def firewall_of(view: TimelineIndex, node: str, local_network: Subnet | None, co
 
     `copy_on` names another node from whose /etc/pve the configuration is read.
     """
-    if any(row["state"] == "stopped" for row, _ in newest_rows(view, node, "firewall_status")):
+    if is_firewall_stopped(view, node):
         return None
     firewall = configured_firewall(view, node, local_network, copy_on)
     return firewall if firewall and firewall.switch.row["value"] != "0" else None
+
+
+def is_firewall_stopped(view: TimelineIndex, node: str) -> bool:
+    """Return whether the status of pve-firewall, or else its last line in the current boot, shows it stopped."""
+    if states := [row["state"] for row, _ in newest_rows(view, node, "firewall_status")]:
+        return "stopped" in states
+    for at, line in _jobs_of_service(view, node)[-1:]:
+        return line.kind == "service.stopped" and is_in_this_boot(view, node, at)
+    return False
+
+
+@remembered
+def _jobs_of_service(view: TimelineIndex, node: str) -> Sequence[tuple[Instant, Event]]:
+    jobs = view.dated_events(node, "service.stopped", "service.starting", "service.started")
+    return [(at, line) for at, line in jobs if any_unit_named_by(line) == "pve-firewall"]
+
+
+def firewall_files(view: TimelineIndex, node: str) -> Sequence[Snapshot]:
+    """Return the firewall configuration of the cluster. A plain bundle often has only one copy of /etc/pve."""
+    own = view.snapshots_of(node, "firewall_config")
+    if own or node not in view.nodes or view.snapshots_of(node, "collect_manifest"):
+        return own
+    files = copies_of_view(view).all("firewall_config")
+    return [file for file in files if copy_of_file(file) == copy_of_file(files[0])]
 
 
 def configured_firewall(
     view: TimelineIndex, node: str, local_network: Subnet | None, copy_on: str = ""
 ) -> HostFirewall | None:
     """Return the firewall that a node has while its service runs and that of the datacenter is enabled."""
-    files = view.snapshots_of(copy_on or node, "firewall_config")
+    files = firewall_files(view, copy_on or node)
     dumps = {dump.fields["scope"]: dump for dump in files if _applies_to(dump, node)}
     cluster = dumps.get("cluster")
     host = dumps.get("host")
@@ -195,7 +223,7 @@ def configured_firewall(
 @remembered
 def uses_nftables(view: TimelineIndex, node: str) -> bool:
     """Return whether proxmox-firewall applies the rules of a node in place of pve-firewall."""
-    own = (dump for dump in view.snapshots_of(node, "firewall_config") if dump.fields["owner"] == node)
+    own = (dump for dump in firewall_files(view, node) if dump.fields["owner"] == node)
     return any(_selects_nftables(row) for dump in own for row in dump.rows)
 
 

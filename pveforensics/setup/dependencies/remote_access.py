@@ -13,6 +13,7 @@ from pveforensics.model.dependencies import DefectKind, Requirement, Resource, R
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_network
 from pveforensics.setup.dependencies.firewall import FirewallLine, HostFirewall, covers, firewall_of
 from pveforensics.setup.dependencies.listings import last_change_of
+from pveforensics.setup.dependencies.logins import web_logins
 from pveforensics.setup.dependencies.network import INTERFACES_FILE
 from pveforensics.setup.dependencies.node_defects import (
     NodeDefect,
@@ -103,7 +104,9 @@ def _find_firewall_block(view: TimelineIndex, node: str, clients: WebClients | N
         return None
     changed = max(filter(None, (last_change_of(view, node, path[1:]) for path in firewall.files)), default=None)
     end = view.last_sign(node)
-    if changed is None or end is None or end.us - changed.us > _RECENT_US or _bypasses_firewall(clients, changed):
+    if changed is None or end is None or end.us - changed.us > _RECENT_US:
+        return None
+    if _bypasses_firewall(view, node, clients, changed):
         return None
     sources = clients.network if clients else _EVERYBODY
     block = firewall.find_block(sources, WEB_PORT)
@@ -139,9 +142,10 @@ def find_unevaluated_access(view: TimelineIndex, node: str) -> tuple[Evidence, .
     return find_unevaluated_rule(view, node, request) if request else ()
 
 
-def _bypasses_firewall(clients: WebClients | None, changed: Instant) -> bool:
+def _bypasses_firewall(view: TimelineIndex, node: str, clients: WebClients | None, changed: Instant) -> bool:
     if clients is None:
-        return False
+        # Without the access log, only a login shows that the users get in another way, such as through a tunnel.
+        return any(at.us > changed.us + _OPEN_CONNECTION_US for at, _, _ in web_logins(view, node))
     is_exempt = clients.is_local or covers([_TAILSCALE], clients.network)
     return is_exempt or clients.last_request.us > changed.us + _OPEN_CONNECTION_US
 
