@@ -8,7 +8,7 @@ goal: Restore the corosync address of {node}. Use the console, because the conne
 cautions:
   - Do not lower the expected votes while other nodes may still be running, because a split-brain can corrupt the configuration and guest disks.
   - text: If the new address is intended, restore the old one first anyway. corosync.conf can be changed only with quorum.
-    when: link.fields.problem=changed
+    when: link.fields.problem=changed|moved
 forbids: [pvecm expected]
 tested:
   extent: repair
@@ -17,7 +17,18 @@ tested:
   stopped_when: the node had rejoined the cluster
 steps:
   - {include: check-still-outside, when: link.fields.peer}
+  - role: check
+    when: link.fields.problem=moved
+    text: Check the addresses of {node}, whose name now resolves to {link.fields.resolved}.
+    on: "{node}"
+    command: ip -br address
+    expect: no interface has {link.fields.address}.
+    otherwise: Stop. Check whether the other nodes are running and still have their addresses from corosync.conf.
   - {include: before-power-on}
+  - role: change
+    when: link.fields.problem=moved
+    text: Replace {link.fields.resolved} with {link.fields.address} in /etc/network/interfaces and /etc/hosts. Restore the old address of each other node that was changed, too.
+    on: "{node}"
   - role: change
     when: link.fields.problem=changed
     text: Change the address of {link.fields.iface} in [[line {link.fields.number} of ]]{link.fields.file} from {link.fields.actual} to {link.fields.address}.

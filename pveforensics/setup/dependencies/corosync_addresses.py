@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.index.corosync_runs import corosync_runs
 from pveforensics.index.evidence import distinct_lines
+from pveforensics.index.rings import ring_memberships
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Member, join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, Resource, ResourceKind
@@ -17,16 +18,40 @@ from pveforensics.timebase import FOREVER_US, Instant
 
 
 def build(view: TimelineIndex) -> Iterator[Requirement]:
-    """Yield the address of each corosync link of each node whose interfaces are listed in full."""
+    """Yield the address of each corosync link of each node whose interfaces are listed in full, or that has moved."""
     for member in view.cluster.members if view.cluster.is_from_corosync_conf else ():
         network = network_of(view, member.name)
         if network.listing is None or not network.live_ips:
+            yield from _logged_moves(view, member)
             continue
         for link, ip in enumerate(link_addresses(view, member)):
             if ip is not None:
                 defect = None if ip in network.live_ips else _describe_loss(view, member, link, ip)
                 address = Resource(ResourceKind.ADDRESS, str(ip), member.name)
                 yield NodeFunction.CLUSTER_MEMBERSHIP.requires(address, defect)
+
+
+def _logged_moves(view: TimelineIndex, member: Member) -> Iterator[Requirement]:
+    """Yield the corosync address to which the name of a node resolved, if it now has another and the node is alone.
+
+    pmxcfs logs that address whenever it starts. A link that came up afterward shows that the node has kept both.
+    """
+    node = member.name
+    starts = [(at, start) for at, start in view.dated_events(node, "pmxcfs_started") if start.fields.get("ip")]
+    former = [start for _, start in starts if start.fields["ip"] in member.addresses][-1:]
+    if not former or starts[-1][1].fields["ip"] in member.addresses:
+        return
+    moved, latest = starts[-1]
+    rings = ring_memberships(view, node)
+    is_alone = bool(rings) and len(rings[-1].present) == 1
+    if not is_alone or view.events_between(node, moved.us, FOREVER_US, "knet_link_up"):
+        return
+    address = former[0].fields["ip"]
+    facts = {"lacks": "old_address", "address": address, "redundant": "no", "resolved": latest.fields["ip"]}
+    lines = distinct_lines(*latest.evidence[:1], *_configured_line(view, address), *former[0].evidence[:1])
+    since = _time_of_loss(view, node)
+    defect = NodeDefect(DefectKind.MISSING, address, evidence=lines, problem="moved", facts=facts, since=since)
+    yield NodeFunction.CLUSTER_MEMBERSHIP.requires(Resource(ResourceKind.ADDRESS, address, node), defect)
 
 
 def link_addresses(view: TimelineIndex, member: Member) -> list[IpAddress | None]:

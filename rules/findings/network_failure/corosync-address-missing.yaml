@@ -1,11 +1,14 @@
 id: corosync-address-missing
 class: network_failure
 component: cluster
-title: "No interface of {node} has its corosync address {link.fields.address}"
-summary: "corosync.conf gives {node} the address {link.fields.address}, but no interface has it.[[ Line {link.fields.number} of {link.fields.file} gives {link.fields.iface} the address {link.fields.actual}.]]"
+title: "{link.fields.problem} its corosync address {link.fields.address}"
+summary: "corosync.conf gives {node} the address {link.fields.address}, but {link.fields.resolved}.[[ Line {link.fields.number} of {link.fields.file} gives {link.fields.iface} the address {link.fields.actual}.]]"
 phrases:
+  link.fields.problem: {moved: "{node} likely no longer has", "*": "No interface of {node} has"}
+  link.fields.resolved: {"": "no interface has it", "*": "its name now resolves to {link.fields.resolved}"}
   link.fields.lacks:
     address: "no interface has its corosync address {link.fields.address}"
+    old_address: "its address was changed, while corosync.conf still has {link.fields.address}"
     own_interface: "corosync interface {link.fields.iface} is a port of {link.fields.master}"
     nic: "corosync NIC {link.fields.port} is missing[[ (likely renamed to {link.fields.successor})]]"
 check: "Corosync addresses on the interfaces of each node"
@@ -26,6 +29,8 @@ severity_reason: "a node cannot join the cluster without its corosync address"
 criticality_when:
   - {to: medium, because: "the node still has the address of another corosync link", when: {state: node.without_link_address, where: {redundant: "yes"}, on: same}}
 confidence: 0.97
+confidence_when:
+  - {add: -0.22, because: "only the address of its name is logged, not those of its interfaces", when: {state: node.without_link_address, where: {problem: moved}, on: same}}
 per: node
 find:
   - {as: link, state: node.without_link_address, on: same}
