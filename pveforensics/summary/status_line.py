@@ -24,7 +24,7 @@ from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target
 from pveforensics.incidents.failures import has_left_data, is_failed_start, is_failure, is_lasting_stop, is_only_ticket
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
-from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest
+from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest, is_left_shut_down
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job
 from pveforensics.incidents.repeats import find_recurrence
@@ -145,9 +145,11 @@ def write_status(
 
 
 def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterator[str]:
-    """Yield the guests that an all-clear does not cover, because their node has left the cluster."""
-    absent = {node.name for node in index.case.at_end.nodes if _label(node) == "absent"}
-    if status is not Status.NO_FAILURE or not absent or index.case.guest_story is not None:
+    """Yield the guests of a node that was shut down, and those that an all-clear does not cover, because theirs left."""
+    nodes = index.case.at_end.nodes
+    absent = {node.name for node in nodes if _label(node) == "absent" and status is Status.NO_FAILURE}
+    absent |= {node.name for node in nodes if is_left_shut_down(index, node.name)}
+    if not absent or index.case.guest_story is not None:
         return
     left_behind = find_guests_left_behind(index, absent)
     yield from _describe_stopped_guests([guest for guest in left_behind if guest.was_shut_down])
@@ -310,6 +312,7 @@ def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
     others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
     likely_down = {state.guest: "likely_down" for state in others.guests if is_likely_down(index, state.guest)}
     sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS, likely_down)]
+    hosts = {guest: node for guest, node in hosts.items() if not is_left_shut_down(index, node)}
     if hosts:
         # No other part of the first screen names these guests.
         guests = list_guests(list(hosts), _MOST_UNSEEN_GUESTS)

@@ -34,6 +34,9 @@ from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
 _RESTART_S = 25.0
 """A restart of pve-cluster takes less than this, and so does the time from the last log line to the collection."""
 
+SHUTDOWN_STEP_US = 3 * MINUTE
+"""In a shutdown, corosync stops within this time of the guests and the LRM."""
+
 _SAME_CHANGE_US = 2 * SECOND
 """pmxcfs logs a membership change of corosync within this time."""
 
@@ -284,7 +287,7 @@ def unreachable_nodes(view: TimelineIndex) -> tuple[Interval, ...]:
         end = _end_of_loss(view, group)
         meanwhile, end = _activity_during_loss(view, replace(group[0], end=end))
         fields |= {"meanwhile": meanwhile, "closed_by": _what_ended_loss(view, group[0].node, end)}
-        found.append(replace(group[0], end=end, fields=fields, evidence=lines))
+        found.append(_with_shutdown(view, replace(group[0], end=end, fields=fields, evidence=lines)))
     return (*found, *_shutdowns_before_logs(view, {loss.node for loss in found}))
 
 
@@ -306,16 +309,36 @@ def losses_by_span(view: TimelineIndex, node: str) -> SpanIndex[Interval]:
     return index_intervals(losses_of_node(view, node))
 
 
-def _shutdowns_before_logs(view: TimelineIndex, logged: Collection[str]) -> Iterator[Interval]:
-    """Yield the missing nodes whose last LRM status, which stays in /etc/pve, is that of a shutdown."""
+@remembered
+def _last_shutdowns(view: TimelineIndex) -> Mapping[str, tuple[Instant, Snapshot]]:
+    """Return the nodes whose last LRM status is that of a shutdown. A mere stop of corosync leaves it as it was."""
     statuses = sorted(view.dumps("lrm_status"), key=lambda status: whole_number(status.fields.get("timestamp")))
     newest = {status.node: status for status in statuses}
+    return {
+        node: (at, status)
+        for node, status in newest.items()
+        if status.fields.get("mode") == "shutdown"
+        and (at := row_time(view, node, status.fields.get("timestamp", "")) or status.at)
+    }
+
+
+def _with_shutdown(view: TimelineIndex, loss: Interval) -> Interval:
+    """Mark the clean leave of a node whose log is missing, if its last LRM status shows that it was shut down."""
+    shutdown = _last_shutdowns(view).get(loss.node)
+    if shutdown is None or loss.start is None or loss.fields["manner"] != "clean" or loss.fields["meanwhile"]:
+        return loss
+    written, status = shutdown
+    if abs(loss.start.us - written.us) > SHUTDOWN_STEP_US or view.covered(loss.node, loss.start, loss.start):
+        return loss
+    return replace(loss, fields={**loss.fields, "meanwhile": "shut_down"}, evidence=(*loss.evidence, *status.evidence))
+
+
+def _shutdowns_before_logs(view: TimelineIndex, logged: Collection[str]) -> Iterator[Interval]:
+    """Yield the missing nodes whose last LRM status, which stays in /etc/pve, is that of a shutdown."""
     for missed in _missed_in_dumps(view):
-        status = newest.get(missed.node)
         has_other_signs = missed.state != "missed" or missed.node in logged or view.last_sign(missed.node)
-        if status is None or status.fields.get("mode") != "shutdown" or has_other_signs:
-            continue
-        if since := row_time(view, missed.node, status.fields.get("timestamp", "")) or status.at:
+        if not has_other_signs and (shutdown := _last_shutdowns(view).get(missed.node)):
+            since, status = shutdown
             fields = dict.fromkeys(("seen_by", "observers", "meanwhile", "closed_by"), "")
             fields |= {"manner": "clean", "side": "quorate"}
             yield Interval(missed.subject, "unreachable", since, None, fields, (*status.evidence, *missed.evidence))

@@ -9,7 +9,7 @@ from collections.abc import Iterator, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.history.cluster.membership import losses_by_start
+from pveforensics.history.cluster.membership import SHUTDOWN_STEP_US, losses_by_start
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.backup_processes import backup_at
 from pveforensics.history.guests.guest_changes import find_second_instances
@@ -308,6 +308,9 @@ class SampledGuest:
         """Return whether a node began a planned shutdown soon after the last sample of the running guest."""
         window = running.us, min(stopped.us, running.us + _SAMPLE_HOLDS_US)
         has_left = any(loss.fields["manner"] == "clean" for loss in losses_by_start(self._view, node).between(*window))
+        # Its guests stop before it leaves the cluster, so they can be sampled as stopped.
+        later = losses_by_start(self._view, node).between(stopped.us, stopped.us + SHUTDOWN_STEP_US)
+        has_left = has_left or any(loss.fields["meanwhile"] == "shut_down" for loss in later)
         return has_left or self._view.ends_of_boots(node, BootManner.CLEAN).any_between(*window)
 
     def _proven_end(self, gap: _SampleBreak, death: NodeDeath) -> NodeDeath | None:

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.history.guests.records import GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest, is_left_shut_down
 from pveforensics.model import (
     AtEnd,
     Finding,
@@ -34,7 +34,8 @@ def find_guests_left_behind(index: CaseIndex, absent: Collection[str]) -> list[G
 
 def _was_shut_down_by_node(index: CaseIndex, record: GuestRecord) -> bool:
     last_entries = index.intervals(f"node:{record.configured_on}", "last_word")
-    return any(record.guest in entry.fields.get("stopped_guests", "").split() for entry in last_entries)
+    is_listed = any(record.guest in entry.fields.get("stopped_guests", "").split() for entry in last_entries)
+    return is_listed or is_left_shut_down(index, record.configured_on)
 
 
 def find_unsaved_guests(index: CaseIndex) -> set[str]:

@@ -22,7 +22,7 @@ from pveforensics.incidents.impact.guest_surroundings import (
     index_failures,
     may_block_any_guest,
 )
-from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS
+from pveforensics.incidents.impact.guests_at_end import SPARE_RUNNING_GUESTS, is_left_shut_down
 from pveforensics.incidents.impact.hung_guests import word_as_hang
 from pveforensics.incidents.impact.last_backups import backups_by_guest, last_backups, lasting_losses
 from pveforensics.incidents.requested_stops import EARLY_S, RequestedStops, with_forgotten_guests, with_moves_back
@@ -410,7 +410,8 @@ def _classes_of_node_ends(index: CaseIndex, outage: GuestOutage) -> frozenset[st
     if outage.interval.fields.get("request") in ("backup", "migration"):
         return frozenset()
     if outage.state in _OWN_ENDS:
-        may_be_shutdown = outage.state in ("ended", "stopped") and has_ended_boot(index, outage.node_before)
+        has_node_ended = has_ended_boot(index, outage.node_before) or is_left_shut_down(index, outage.node_before)
+        may_be_shutdown = outage.state in ("ended", "stopped") and has_node_ended
         return _SHUTDOWNS if may_be_shutdown else frozenset()
     return _SHUTDOWNS if outage.planned else _SHUTDOWNS | NODE_ENDING_CLASSES
 

@@ -152,3 +152,9 @@ def _has_started_since(state: GuestAtEnd, finding: Finding) -> bool:
     if state.state is not GuestState.RUNNING or state.since is None or finding.start is None:
         return False
     return state.since.us > finding.start.us
+
+
+def is_left_shut_down(index: CaseIndex, node: str) -> bool:
+    """Return whether the last LRM status of a node without logs is that of a shutdown, and it has not rejoined since."""
+    absences = index.intervals(f"node:{node}", "unreachable")
+    return any(absence.end is None and absence.fields.get("meanwhile") == "shut_down" for absence in absences)
