@@ -44,7 +44,7 @@ _Row = tuple[str, Snapshot, Mapping[str, str]]
 
 def _collected_rows(view: TimelineIndex, node: str) -> Iterator[_Row]:
     for dump in view.snapshots_of(node, "guest_states"):
-        yield from ((f"{row['type']}:{row['vmid']}", dump, row) for row in dump.rows if row["node"] == node)
+        yield from ((f"{row['type']}:{row['vmid']}", dump, row) for row in dump.rows if row["node"] in ("", node))
 
 
 def _rows_of_status_file(view: TimelineIndex, node: str) -> Iterator[_Row]:
