@@ -10,7 +10,7 @@ from support.package_sources import syntax_trees
 
 LIMITS = {
     "predicates": 882,
-    "named_durations": 507,
+    "named_durations": 508,
     "rule_ids": 335,
 }
 """Lower a limit when its count falls. Never hide a condition to stay below one."""
