@@ -13,11 +13,12 @@ from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.tasks import all_tasks
-from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.operations.decide import all_operations
+from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
 from pveforensics.index.row_times import newest_time
-from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, Interval
 from pveforensics.setup.dated import setup_of
@@ -141,8 +142,12 @@ def _start_of_all(view: TimelineIndex, node: str, at: Instant) -> FinishedTask |
 
 @remembered
 def _starts_of_all(view: TimelineIndex, node: str) -> TimeSequence[FinishedTask]:
+    """Return the bulk starts without those of users, which skip the guests that are running or were not selected."""
+    bulk_starts = (task for task in all_operations(view) if task.type == "startall" and task.node == node)
+    requested = SortedTimes.build(task.end for task in bulk_starts if task.channel is Channel.API and task.end)
     tasks = (task for task in finished_tasks(view, "startall").get("", ()) if task.node == node)
-    return TimeSequence(tasks, lambda task: task.start)
+    of_boots = (task for task in tasks if not requested.any_between(task.end.us - SECOND, task.end.us + SECOND))
+    return TimeSequence(of_boots, lambda task: task.start)
 
 
 def _was_included(view: TimelineIndex, guest: str, task: FinishedTask) -> bool | None:

@@ -87,6 +87,18 @@ def test_a_container_that_stopped_without_a_task_is_down(tmp_path, copy, status,
     assert [row.start.seconds_since(START) for row in case.downtimes if row.end is None] == stops
 
 
+def test_the_bulk_start_of_a_user_does_not_show_which_guests_start_at_boot(tmp_path):
+    bundle = PlainBundle()
+    del bundle.etc_pve[GUEST_FILE]
+    bundle.etc_pve["nodes/alpha/lxc/100.conf"] = "hostname: web\nonboot: 1\n", 2800
+    bundle.say(0, "kernel: Linux version 6.8.12-4-pve")
+    bundle.task(100, "vzstart", 100)
+    bundle.say(2000, "systemd[1]: pve-container@100.service: Deactivated successfully.")
+    bundle.task(2200, "vzstart", 100)
+    bundle.task(2400, "startall", "")
+    assert "guest-process-ended" in rules_of(bundle.analyze_in(tmp_path))
+
+
 def test_a_guest_that_was_stopped_on_request_is_not_missing(tmp_path):
     bundle = PlainBundle("stopped")
     bundle.task(100, "qmstart", 100)
