@@ -85,6 +85,7 @@ _SUBJECT = LazyPattern(r"([\w./-]{2,60}): ")
 _SUCCESS = LazyPattern(
     r"(?i)(?<!not )\b(?:added|succeeded|success(?:ful(?:ly)?)?|established|connected|is up|online|ready)\b"
 )
+_RESULT_OF_TASK = LazyPattern(r"\bend task UPID:\S+ (?P<error>.+)")
 _VARYING = LazyPattern(r"UPID:\S+|'[^']*'|\"[^\"]*\"|`[^`]*`|(?<![\w/])/[\w./@+-]+|\b(?=\w*\d)[\w.:-]+")
 
 
@@ -598,6 +599,7 @@ class _ExplainedTimes:
         in_findings = _places(_lines_of_findings(verdicts.findings))
         cited_events = [event for event in events if not in_findings.isdisjoint(_places(event.evidence))]
         self._lines_by_program = _lines_by_program(cited_events)
+        self._cited_events = group_by_key((event.node, event) for event in cited_events)
         self._signatures = {(event.signature, event.node) for event in cited_events}
         self._benign_signatures = {(event.signature, event.node) for event in events if self.is_benign(event)}
         self._spans = _spans_around_findings(verdicts.findings)
@@ -684,7 +686,12 @@ class _ExplainedTimes:
     def is_in_finding(self, alarm: _Alarm) -> bool:
         """Return whether a finding cites the line, a copy of it, or the same message from the same node."""
         event = alarm.event
-        return self._cites(event) or (alarm.signature, event.node) in self._signatures or self._cites_copy(alarm)
+        if self._cites(event) or (alarm.signature, event.node) in self._signatures or self._cites_copy(alarm):
+            return True
+        # The last line of a task repeats the error of its worker.
+        result = None if alarm.signature else _RESULT_OF_TASK.search(alarm.message)
+        lines = (line for cited in self._cited_events.get(event.node, ()) for line in cited.evidence)
+        return result is not None and any(line.text.rstrip().endswith(f": {result['error']}") for line in lines)
 
     def is_during_failure(self, alarm: _Alarm) -> bool:
         """Return whether findings were in progress on the node from the first to the last of the lines."""
