@@ -12,7 +12,7 @@ from pveforensics.incidents.durations import BRIEF_S
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Evidence, GuestOutage, ImpactRow, KeyFact, Phrase, StoryRow
-from pveforensics.model.actions import AUTOMATIC_ACTORS, JOBS
+from pveforensics.model.actions import AUTOMATIC_ACTORS, HA, JOBS
 from pveforensics.model.incidents import LOSSY
 from pveforensics.model.wording import count_words, guest_label, list_guests
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -97,6 +97,8 @@ def _name_requester(outage: GuestOutage) -> str:
     deed = _DEEDS.get(outage.kind_of_stop)
     if outage.kind_of_stop == "stop":
         deed = _DEEDS_OF_STOP_TASKS.get(outage.interval.fields.get("operation", ""), deed)
+    if outage.actor == HA and outage.kind_of_stop == "stop":
+        return "HA stopped it on request"
     is_proxmox = outage.actor in AUTOMATIC_ACTORS - JOBS
     return f"{outage.actor} {deed}" if deed and outage.actor and not is_proxmox else ""
 

@@ -390,6 +390,8 @@ def states_for_rules(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     elif why := _why_started_again(view, down, setup):
         fields |= {"actor": actor, "why": why, "closed_by": ClosedBy.BACK.value}
         fields |= {"requester": actor} if why == "request" else {"requester": "", "operation": ""}
+        # HA stops a guest only on request, but does not log whose that was.
+        fields |= {"operation": "order"} if (why, actor) == ("request", HA) else {}
         yield replace(down, subject=subject, state="started_again", fields=fields | _describe_restore(view, down))
 
 
@@ -444,7 +446,7 @@ def _why_started_again(view: TimelineIndex, down: Interval, setup: GuestSetup) -
     start = _only_start(view, setup.guest, since, until)
     if start is None or "id_reused" in down.fields:
         return ""
-    if down.fields.get("request") == "stop" and _is_by_account(down) and setup.should_run:
+    if down.fields.get("request") == "stop" and down.fields.get("actor") and setup.should_run:
         return "request"
     return "no_onboot" if down.fields.get("request") == "node_shutdown" and "left_out" in down.fields else ""
 

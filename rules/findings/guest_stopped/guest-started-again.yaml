@@ -8,6 +8,7 @@ phrases:
     hibernation: "{stop.fields.actor} hibernated it"
     rollback: "{stop.fields.actor} rolled it back to a snapshot"
     restore: "{stop.fields.actor} stopped it before its deletion and restore"
+    order: "HA stopped it on request"
     overwrite: "{stop.fields.actor} stopped it before it was restored from a backup"
     "": "“Start at boot” was not enabled when the node booted"
   stop.fields.restore:
