@@ -65,6 +65,7 @@ from pveforensics.summary.headline import add_names
 from pveforensics.summary.headline_parts import StatedFacts, plain_text
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
+from pveforensics.summary.interruptions import lead_with_interruption
 from pveforensics.summary.key_facts import describe_scope
 from pveforensics.summary.known_problems import defer_steps, write_own_headline
 from pveforensics.summary.missing_logs import (
@@ -129,11 +130,13 @@ def write_summary(
     teller: Storyteller | None = None,
 ) -> Case:
     """Return a case whose causes are settled with its summary, led by the opening that `choose` returns."""
-    index, incidents, _ = assessment
+    index, incidents, table = assessment
     times = TimePhrases(index.clock, index.start, index.end)
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
-    opening = choose(index, times, incidents)
+    # An accepted failure is not to head the report again.
+    rows = [row for row in table.rows if row.planned] if accepted_failures(case) else table.rows
+    opening = lead_with_interruption(index, times, choose(index, times, incidents), incidents, rows)
     case = describe_incidents(mark_relevant_changes(case, index, incidents), index, incidents, opening, teller)
     return add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
 
@@ -452,7 +455,7 @@ def _key_facts(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedI
         yield describe_nearest_outages(index, lead, index.case.outages)
         return
     elif is_risk(lead.view.head):
-        yield None if lead.has_failed else describe_routine_work(index)
+        yield None if lead.has_failed else describe_routine_work(index, opening.planned_stop)
         yield describe_recent_changes(index, lead) or describe_last_changes(index)
     else:
         view = lead.view

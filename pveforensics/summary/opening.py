@@ -25,6 +25,10 @@ class Opening(Struct, frozen=True):
     steps: Sequence[AdvisedStep] = ()
     """The checks for a headline that rests on no finding."""
     stated: StatedFacts = StatedFacts()
+    remarks: Sequence[Sentence] | None = None
+    """If the headline gives way to an interruption, as an all-clear does: what it still has to say, the fullest first."""
+    replaces_all_clear: bool = False
+    """Whether the headline has given way. A doubt about the logs still comes before the interruption."""
     planned_work: AssessedIncident | None = None
     """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
     planned_stop: PlannedStop | None = None

@@ -1,16 +1,13 @@
 """What leads a report that has no failure: an unrecognized error, a risk, planned work, or a healthy log."""
 
-import math
-from collections.abc import Iterator, Sequence
-from itertools import pairwise
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.case.restore import restore_time
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.findings.time_order import end_us, start_us
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.extent import find_nodes_with_logs, has_recognized_lines
 from pveforensics.incidents.circumstances.quiet_logs import (
@@ -22,9 +19,7 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_silent_network,
     find_waits_after_start,
 )
-from pveforensics.incidents.failures import is_orderly_shutdown, nodes_of
-from pveforensics.incidents.incident_view import is_prompt_restart
-from pveforensics.incidents.length_words import describe_length, joint_duration
+from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.network_restarts import (
     find_network_restart,
     find_restarted_guests,
@@ -38,7 +33,6 @@ from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.standing import is_dispensable, is_mere_message
 from pveforensics.incidents.status import find_missing_nodes, is_anything_checked
 from pveforensics.incidents.system_logs import lacks_system_logs
-from pveforensics.incidents.totals import sum_by_subject
 from pveforensics.incidents.unanswered_commands import UnansweredCommand, find_unanswered_commands
 from pveforensics.model import (
     Case,
@@ -67,8 +61,7 @@ from pveforensics.model.wording import (
     start_with_nodes,
     time_words,
 )
-from pveforensics.summary.clauses import as_sentence, describe
-from pveforensics.summary.failure_clause import state_failure
+from pveforensics.summary.clauses import describe
 from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import (
     MOST_WORDS,
@@ -80,6 +73,13 @@ from pveforensics.summary.headline_parts import (
 from pveforensics.summary.known_problems import NO_OUTAGE, NOTHING_NEW, remark_on_other_storages, state_known_problem
 from pveforensics.summary.missing_logs import CANNOT_JUDGE, DOUBTS
 from pveforensics.summary.opening import Opening
+from pveforensics.summary.planned_rounds import (
+    describe_downtime_of_work,
+    find_last_round,
+    find_recent_round,
+    name_planned_work,
+    state_planned_work,
+)
 from pveforensics.summary.planned_stops import (
     describe_planned_stops,
     find_planned_stops,
@@ -93,7 +93,6 @@ from pveforensics.timebase import (
     FOREVER_US,
     HOUR,
     MINUTE,
-    SECOND,
     Instant,
     duration_words,
     longest_pause_us,
@@ -158,12 +157,14 @@ def open_with_known_problem(
     headline = first_that_fits(options, MOST_WORDS)
     # The stops of the last day are what users can have noticed.
     stops = list_planned_stops(find_planned_stops(index))
+    remarks = [statement.sentence for statement in statements] if preface.sentence else None
     if problem.tier is not Tier.HABIT:
-        return replace(Opening.about(problem, headline), timeline=stops, is_draft=not preface.sentence)
+        opening = Opening.about(problem, headline)
+        return replace(opening, remarks=remarks, timeline=stops, is_draft=not preface.sentence)
     # A habit needs no repair, so it is named without becoming the subject of the report.
     if _has_new_error(index):
         return open_without_failure(index, times, incidents)
-    return Opening(headline.sentence, Status.NO_FAILURE)
+    return Opening(headline.sentence, Status.NO_FAILURE, remarks=remarks)
 
 
 def _choose_preface(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> HeadlinePart:
@@ -193,14 +194,13 @@ def is_without_outage(index: CaseIndex, incidents: Sequence[AssessedIncident]) -
 def open_with_undone_stop(
     index: CaseIndex, times: TimePhrases, stop: AssessedIncident, incidents: Sequence[AssessedIncident]
 ) -> Opening:
-    """Return the headline of a stop. Beside known problems, it says if nothing is new, and names the worst if that fits."""
+    """Return the headline of a stop. It names the worst known problem if that fits."""
     statement = write_headline(index, stop, times)
     worst = _find_worst_known(incidents)
     if worst is None:
         return Opening.about(stop, statement)
-    begin = NOTHING_NEW + statement if _is_surely_nothing_new(index, incidents) else statement
-    options = [begin.followed_by(" ") + problem for problem in state_known_problem(index, worst)]
-    return Opening.about(stop, first_that_fits([*options, begin, statement], MOST_WORDS))
+    options = [statement.followed_by(" ") + problem for problem in state_known_problem(index, worst)]
+    return Opening.about(stop, first_that_fits([*options, statement], MOST_WORDS))
 
 
 def _find_worst_known(incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
@@ -246,9 +246,11 @@ def withhold_all_clear(opening: Opening) -> Opening:
 
 def qualify_all_clear(opening: Opening, doubt: Sentence) -> Opening:
     """Return the opening with a doubt about the logs in front of its denial of an outage, if it begins with one."""
-    if not doubt or _replace_denial(opening.headline[:1], CANNOT_JUDGE) == opening.headline[:1]:
+    has_denial = _replace_denial(opening.headline[:1], CANNOT_JUDGE) != opening.headline[:1]
+    if not doubt or not (has_denial or opening.replaces_all_clear):
         return opening
-    denial, remarks = _split_first_sentence(tuple(replace(part, strong=False) for part in opening.headline))
+    plain = tuple(replace(part, strong=False) for part in opening.headline)
+    denial, remarks = _split_first_sentence(plain) if has_denial else ((), plain)
     # What follows the denial, such as a known problem or a requested stop, takes its place.
     endings = (remarks, _split_first_sentence(remarks)[0]) if remarks else (denial,)
     options = [HeadlinePart((*doubt, *ending)) for ending in endings]
@@ -472,7 +474,7 @@ def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
     row = StoryRow(at, "", "", f"{clause}.", (stop.node_before,), evidence=lines[:1])
     timeline = (row,) if lines else ()
     if not failures:
-        return Opening((_NO_FAILURE, Phrase(f". {clause}"), *removal), Status.NO_FAILURE, timeline=timeline)
+        return Opening((Phrase(clause, strong=True), *removal), Status.NO_FAILURE, timeline=timeline)
     # Below this headline, the recovery from those failures would read as the return of the guest.
     remark = Phrase(f" The report also lists {count_words(len(failures), 'earlier failure')}.")
     return Opening((Phrase(clause, strong=True), *removal, remark), Status.UNKNOWN, timeline=timeline)
@@ -499,7 +501,8 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[E
         headline = (*begin, Phrase(f": {quote}."))
     lines = index.lines_at(error.at, error.evidence) if error.at else ()
     row = StoryRow(error.at, "", "", f"{clause}.", nodes, evidence=lines[:1])
-    return Opening(headline, Status.UNKNOWN, timeline=(row,) if lines else (), steps=_checks_of_error(error, nodes))
+    steps, remarks = _checks_of_error(error, nodes), _remark_on_old_error(index, times, error, subject)
+    return Opening(headline, Status.UNKNOWN, timeline=(row,) if lines else (), steps=steps, remarks=remarks)
 
 
 def _checks_of_error(error: Event, nodes: Sequence[str]) -> tuple[AdvisedStep, ...]:
@@ -508,6 +511,16 @@ def _checks_of_error(error: Event, nodes: Sequence[str]) -> tuple[AdvisedStep, .
         return ()
     text = error.fields["check"].removesuffix(".")
     return (_check_now(Remedy(text, "look", command=error.fields["command"], node=join_names(nodes, None))),)
+
+
+def _remark_on_old_error(index: CaseIndex, times: TimePhrases, error: Event, subject: str) -> list[Sentence] | None:
+    """Return short sentences on an error from before the last day, which is not why somebody looks at the logs now."""
+    if error.at is None or index.end is None or error.at.us >= index.end.us - DAY:
+        return None
+    remark = f"{subject} first logged an error on {date_words(error.at, times.clock)}"
+    return [
+        (Phrase(f"{remark}{ending}"),) for ending in (f": {quote_within(error.fields['text'], _SHORTEST_QUOTE)}.", ".")
+    ]
 
 
 def _with_meaning(begin: Sentence, error: Event) -> Sentence:
@@ -524,11 +537,12 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
     if risk is None or risk.category is not IncidentCategory.RISK:
         return None
     alone = Opening.about(risk, write_headline(index, risk, times))
+    alone = replace(alone, remarks=(alone.headline, write_headline(index, risk, times, most_words=1).sentence))
     is_in_doubt = bool(index.case.unresolved_errors) or any(map(_is_unexplained_restart, index.case.findings))
     if index.end is None or is_in_doubt or any(incident.has_failed for incident in incidents):
         return alone
-    stops = _recent_planned_round(index)
-    work = f" {_name_planned_work(index, stops)}" if stops else ""
+    stops = find_recent_round(index)
+    work = f" {name_planned_work(index, stops)}" if stops else ""
     for preface, named in ((f".{work} ", stops), (". ", [])):
         begin = (_NOTHING_FAILED, Phrase(preface))
         rest = write_headline(index, risk, times, most_words=MOST_WORDS - count_headline_words(begin)).sentence
@@ -538,79 +552,14 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
     return alone
 
 
-def _name_planned_work(index: CaseIndex, stops: Sequence[Finding]) -> str:
-    if _is_rolling_restart(stops):
-        return f"{_name_rolling_restart(index, stops)}."
-    clause = describe(stops, index)
-    return as_sentence(f"{clause} and later booted again" if _powered_on_at(index, stops) else clause)
-
-
-def _state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
-    """Return a sentence on planned stops. After a power-off, it also says that the nodes are running again."""
-    if _is_rolling_restart(stops):
-        return _state_rolling_restart(index, times, stops)
-    powered_on = _powered_on_at(index, stops)
-    if powered_on is None:
-        return (*state_failure(index, stops, times).sentence, Phrase("."))
-    # The span of several power-offs of one node would read as the time for which it was off.
-    last_stops = list({stop.nodes: stop for stop in stops}.values())
-    statement = state_failure(index, last_stops, times).sentence
-    verb = "has" if len(last_stops) == 1 else "have"
-    since, *_ = times.since(powered_on)
-    return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."))
-
-
-def _is_rolling_restart(stops: Sequence[Finding]) -> bool:
-    """Return whether corosync was restarted on several nodes, and was running again on each before the next stop."""
-    are_restarts = all(stop.rule == "corosync-stopped" and is_prompt_restart(stop) for stop in stops)
-    if not are_restarts or len(nodes_of(stops)) <= 1:
-        return False
-    return all(end_us(earlier) < start_us(later) for earlier, later in pairwise(sorted(stops, key=start_us)))
-
-
-def _name_rolling_restart(index: CaseIndex, stops: Sequence[Finding]) -> str:
-    nodes = list_nodes(nodes_of(stops), index.count_nodes(stops[0].start))
-    return f"corosync was restarted one node at a time on {nodes}"
-
-
-def _state_rolling_restart(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
-    """Return the sentences on a rolling restart. Its period alone would read as one stop of the whole cluster."""
-    edges = [edge for stop in stops for edge in (stop.start, stop.end) if edge]
-    longest_s = max(end_us(stop) - start_us(stop) for stop in stops) / SECOND
-    length = Phrase(f". Each restart took at most {duration_words(math.ceil(longest_s) or 1)}.")
-    return (Phrase(_name_rolling_restart(index, stops), strong=True), *times.between(min(edges), max(edges)), length)
-
-
-def _powered_on_at(index: CaseIndex, stops: Sequence[Finding]) -> Instant | None:
-    """Return when the last node began its current boot, if these stops were power-offs and all nodes are online."""
-    online = {node.name for node in index.case.at_end.nodes if node.state is NodeState.ONLINE}
-    names = {name for stop in stops for name in stop.nodes}
-    if not names <= online or not all(stop.end and _may_be_power_off(stop) for stop in stops):
-        return None
-    current_boots = (boot for name in names for boot in index.nodes[name].boots[-1:])
-    return max((boot.start for boot in current_boots if boot.start), default=None)
-
-
-def _may_be_power_off(stop: Finding) -> bool:
-    return any(match.first.fields.get("outcome") in ("poweroff", "unknown") for match in stop.facts)
-
-
-def _last_planned_round(index: CaseIndex) -> list[Finding]:
-    return last_round([stop for stop in index.case.findings if stop.class_ == "planned_shutdown" and stop.start])
-
-
-def _recent_planned_round(index: CaseIndex) -> list[Finding]:
-    return [stop for stop in _last_planned_round(index) if index.end and index.end.us - start_us(stop) <= DAY]
-
-
 def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
     """Return a headline about the last round of planned shutdowns, which does not deny the `incidents` around it."""
-    stops = _last_planned_round(index)
+    stops = find_last_round(index)
     if not stops:
         return None
     work = next((incident for incident in incidents if is_orderly_shutdown(incident.view.head)), None)
     others = [each for each in incidents if each.tier not in (Tier.REQUESTED, Tier.RISK)]
-    statement = _state_planned_work(index, times, stops)
+    statement = state_planned_work(index, times, stops)
     if outdated := sum(incident.has_failed for incident in others):
         remark = Phrase(f" The report also lists {count_words(outdated, 'separate failure')}.")
         # The status is that of the planned work, so a node that is back leaves nothing unknown.
@@ -634,23 +583,13 @@ def _work_beside_known_problem(
         return doubt
     stops = work.view.group
     preface = NOTHING_NEW if _is_surely_nothing_new(index, incidents) else HeadlinePart()
-    dated = preface + HeadlinePart(_state_planned_work(index, times, stops))
-    undated = preface.followed_by(_name_planned_work(index, stops))
+    dated = preface + HeadlinePart(state_planned_work(index, times, stops))
+    undated = preface.followed_by(name_planned_work(index, stops))
     problems = list(state_known_problem(index, worst))
     options = [begin.followed_by(" ") + problem for problem in problems for begin in (dated, undated)]
     headline = first_that_fits([*options, dated, undated], MOST_WORDS)
-    return Opening(headline.sentence, Status.NO_FAILURE, findings=stops, planned_work=work)
-
-
-def _word_downtime(work: AssessedIncident, duration: str) -> Iterator[Phrase]:
-    """Yield the forms of that sentence. After a power-off, no all-clear sets the downtime apart from an outage."""
-    has_other_trigger = any(end.fields.get("trigger") for end in matches_of(work.view.group, "end"))
-    is_requested = work.has_powered_off_guests and not has_other_trigger
-    guests = [row.guest for row in work.planned_downtimes]
-    verb = "was" if len(guests) == 1 else "were"
-    state = "down on request" if is_requested else "down"
-    yield Phrase(f" {list_guests(guests, 1)} {verb} {state} for {duration}.")
-    yield Phrase(f" {'Requested guest' if is_requested else 'Guest'} downtime was {duration}.")
+    remarks = [problem.sentence for problem in problems] if preface.sentence else None
+    return Opening(headline.sentence, Status.NO_FAILURE, findings=stops, planned_work=work, remarks=remarks)
 
 
 def _uneventful_work(
@@ -668,25 +607,15 @@ def _uneventful_work(
         return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
     # Only `No failure was found` is emphasized in this headline.
     plain = (Phrase(part.text, quiet=part.quiet) for part in statement)
-    headline = _with_downtime((_NO_FAILURE, Phrase(". "), *plain), work, _failed_units(index.case))
-    return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
+    warning = _failed_units(index.case)
+    headline = _with_downtime((_NO_FAILURE, Phrase(". "), *plain), work, warning)
+    return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work, remarks=[warning])
 
 
 def _with_downtime(statement: Sentence, work: AssessedIncident | None, warning: Sentence) -> Sentence:
     """Return a statement followed by the downtime of the guests and a warning, as far as these fit."""
-    endings = [*((downtime, *warning) for downtime in _planned_downtime(work)), warning, ()]
+    endings = [*((downtime, *warning) for downtime in describe_downtime_of_work(work)), warning, ()]
     return first_that_fits([HeadlinePart((*statement, *ending)) for ending in endings], MOST_WORDS).sentence
-
-
-def _planned_downtime(work: AssessedIncident | None) -> Iterator[Phrase]:
-    """Yield a sentence on how long the guests, or else quorum, were out for work that is over, and a shorter one."""
-    rows = work.planned_downtimes if work else ()
-    duration = joint_duration(rows) if all(row.end for row in rows) else ""
-    if work and duration:
-        yield from _word_downtime(work, duration)
-    losses = [row for row in work.rows if row.kind == "quorum"] if work and not rows else []
-    if losses and all(row.end for row in losses) and (length := describe_length(sum_by_subject(losses))):
-        yield Phrase(f" Quorum was lost for {length}.")
 
 
 def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]) -> Opening | None:
@@ -703,8 +632,8 @@ def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]
     address = f" Its address is now {moved.new} instead of {moved.old}." if moved else ""
     why = "This is when the file was last saved."
     row = StoryRow(at, "", "", f"{clause}.", (node,), basis="inferred", why=why, evidence=edit.evidence[:1])
-    headline = (_NO_FAILURE, Phrase(f". {clause}"), *times.at("at", at), Phrase(f".{address}"))
-    return Opening(headline, Status.NO_FAILURE, timeline=(row,))
+    remark = (Phrase(clause), *times.at("at", at), Phrase(f".{address}"))
+    return Opening((_NO_FAILURE, Phrase(". "), *remark), Status.NO_FAILURE, timeline=(row,), remarks=[remark])
 
 
 def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
@@ -807,7 +736,10 @@ def _with_remark(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Op
     if opening.timeline:
         return opening
     remark = _failed_units(case) or _tasks_without_end(case) or _logged_risk(case)
-    return Opening((*headline, *remark), Status.NO_FAILURE) if remark else _with_planned_stops(index, times, headline)
+    opening = (
+        Opening((*headline, *remark), Status.NO_FAILURE) if remark else _with_planned_stops(index, times, headline)
+    )
+    return replace(opening, remarks=[remark])
 
 
 def _with_planned_stops(index: CaseIndex, times: TimePhrases, headline: Sentence) -> Opening:
@@ -870,4 +802,4 @@ def _with_rollback(index: CaseIndex, times: TimePhrases, headline: Sentence) -> 
     why = "This is the start time of the task."
     row = StoryRow(last.at, "", "", f"{clause}.", (last.node,), basis="inferred", why=why, evidence=last.evidence[:1])
     second = (Phrase(f" {clause}", strong=True), *times.at("at", last.at), Phrase("."))
-    return Opening((*headline, *second), Status.NO_FAILURE, timeline=(row,))
+    return Opening((*headline, *second), Status.NO_FAILURE, timeline=(row,), remarks=[second])

@@ -14,6 +14,7 @@ from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import document_json, make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.common.span_index import span_of_times
+from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.migration.loading import load_document
 from pveforensics.model import FailureHarm, RuleTraits
@@ -24,6 +25,9 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import Example
+from pveforensics.summary.assemble import choose_opening
+from pveforensics.summary.headline_parts import plain_text
+from pveforensics.summary.times import TimePhrases
 
 END = datetime(2026, 3, 14, 2, tzinfo=UTC)
 CRASH = (
@@ -222,11 +226,11 @@ def test_maintenance_leads_over_a_known_problem_with_all_its_downtimes():
     assert not any(advice.immediate for advice in (*case.steps, *case.repairs))
 
 
-def test_a_restart_of_a_guest_beside_a_known_problem_is_nothing_new(tmp_path):
+def test_a_restart_of_a_guest_leads_over_a_known_problem_without_an_all_clear(tmp_path):
     logs = files_with(*failed_backups(range(10)), *task(200, "qmstart"), *task(2.2, "qmstop"), *task(2.1, "qmstart"))
     case = case_on_disk(tmp_path, logs | {"alpha/etc/pve/nodes/alpha/qemu-server/150.conf": "memory: 512\nonboot: 1\n"})
     assert main_failure(case).guests == ("vm:150",)
-    assert case.summary.headline.startswith("Nothing new was found.")
+    assert case.summary.headline.startswith("VM 150")
 
 
 @pytest.mark.parametrize(("hours_ago", "leads"), [(2, True), (40, False)])
@@ -274,5 +278,8 @@ def test_a_share_that_stays_offline_belongs_to_the_outage_of_its_server_while_th
 
 
 def test_each_spare_storage_that_is_offline_is_named_once():
-    headline = recording_case("ordinary-night-with-clients").summary.headline
+    """The report itself leads with a backup that stopped a container."""
+    index, incidents, _ = assess_case(recording_case("ordinary-night-with-clients"))
+    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
+    headline = plain_text(opening.headline)
     assert [headline.count(storage) for storage in ("rdx", "ds218")] == [1, 1]

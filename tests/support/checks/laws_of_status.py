@@ -1,9 +1,12 @@
 """What must hold for the order of the incidents and for the status. Each check yields its faults."""
 
+import re
+
 from pveforensics.timebase import DAY, HOUR
 from support.checks.case_facts import leading_incident, leading_rows
 
 _VITAL = ("guest", "node", "quorum")
+_DENIAL = re.compile(r"\b(?:no (?:failure|outage)|nothing new) was found", re.IGNORECASE)
 
 
 def _other_dated_outages(case):
@@ -63,7 +66,25 @@ def no_node_is_both_known_and_unknown(case):
             yield f"the state of {node.name} is both stated and unknown"
 
 
+def no_all_clear_heads_an_interruption(case):
+    """An outage from before the last day counts if it ended on that day, and no requested work has followed it."""
+    if case.at_end.at is None or not _DENIAL.search(case.summary.headline):
+        return
+    since_us = case.at_end.at.us - DAY
+    work = [row.start for row in case.outages if row.planned]
+    work += (finding.start for finding in case.findings if finding.class_ == "planned_shutdown")
+    has_resumed = any(start and start.us >= since_us for start in work)
+    has_accepted = any(finding.accepted for finding in case.findings)
+    for row in case.outages:
+        was_out = row.kind == "web" or (row.kind in ("guest", "node") and row.effect != "failing")
+        moment = row.start if has_resumed else row.end or row.start
+        is_recent = moment is not None and moment.us >= since_us
+        if was_out and is_recent and (row.duration_s or 0) >= 60 and (row.planned or not has_accepted):
+            yield f"the headline denies a failure, although {row.subject} was {row.effect} at {row.start}"
+
+
 LAWS_OF_STATUS = (
+    no_all_clear_heads_an_interruption,
     a_guest_that_never_ran_displaces_no_outage,
     an_ended_lesser_failure_displaces_no_outage_of_its_hour,
     a_guest_whose_restart_failed_is_down,
