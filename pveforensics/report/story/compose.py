@@ -17,6 +17,7 @@ from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_oth
 from pveforensics.report.story.mentions import PrivateNames
 from pveforensics.report.story.narration import headline_of, narrate
 from pveforensics.report.story.other_matters import tell_other_matters
+from pveforensics.report.story.other_outages import tell_other_outages
 from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
 from pveforensics.report.story.repair import choose_repair, tell_repair
@@ -93,14 +94,16 @@ def _write_story(view: Viewpoint) -> schema.Story:
     narration = narrate(view, shows_seconds=table.shows_seconds)
     has_question = any(statement.part == StoryPart.QUESTIONS for statement in narration)
     follow_ups = choose_follow_ups(view, has_question=has_question)
+    other_matters = tell_other_matters(view, clock, repair.ids)
     statements = (
         *narration,
         *tell_state(view, has_rows=bool(table.rows)),
         *alerts,
         *tell_missing_logs(view),
-        *tell_other_matters(view, clock, repair.ids),
+        *other_matters,
         *tell_effects(view, table, has_alert=bool(alerts)),
         *tell_other_downtimes(view),
+        *tell_other_outages(view, clock, {matter.incident for matter in other_matters}),
         *tell_steps(view),
         *tell_annotations(view),
         *(state_follow_up(view, goal, repair) for goal in follow_ups),

@@ -79,10 +79,11 @@ def _tell_nearby(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySt
         nearby = report.simultaneous.during(view.incident, margin_us)
         # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
         is_lead = margin_us == 0 and view.is_only_reported
-        if outages := [other for other in nearby if is_lead or _noticeable_rows(report, other)]:
+        if outages := [other for other in nearby if is_lead or list_noticeable_rows(report, other)]:
             first, *rest = outages
             line = describe_incident(clock, first, describe_duration(report, first))
-            more = f" The logs show {count_words(len(rest), 'more outage')} around that time." if rest else ""
+            is_counted = rest and not view.is_lead  # The leading story has a line for each.
+            more = f" The logs show {count_words(len(rest), 'more outage')} around that time." if is_counted else ""
             yield _about(view, first, StatementKind.OTHER_OUTAGE, f"Another outage {when}: {line}{more}")
             return
 
@@ -93,7 +94,7 @@ def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySta
     if not (view.is_lead and view.has_proof and end):
         return
     lesser = [other for other in report.happened if other != view.incident and _has_unintended_stop(report, other)]
-    outages = [other for other in report.other_outages if _noticeable_rows(report, other)]
+    outages = [other for other in report.other_outages if list_noticeable_rows(report, other)]
     later = [other for other in (*outages, *lesser) if (other.start or "") > end and not other.long_standing]
     if latest := max(later, key=lambda other: other.start or "", default=None):
         line = _describe_later(report, clock, latest)
@@ -156,7 +157,7 @@ def _about_repair(view: Viewpoint, repair: schema.Repair, kind: StatementKind, t
     return replace(statement, incident=repair.incident, repair=repair.id, is_internal=True)
 
 
-def _noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[OutageRow]:
+def list_noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[OutageRow]:
     """Return the unplanned rows of guests, nodes, quorum and web interfaces. Nobody misses a guest that never ran."""
     rows = (row for row in report.rows_of(incident.incident) if _is_noticeable(row) and not row.planned)
     return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
@@ -174,7 +175,7 @@ def _is_noticeable(row: OutageRow) -> bool:
 
 def _is_still_out(report: ReportContent, incident: schema.IncidentSummary) -> bool:
     """Return whether a noticeable row is open. A node that only its collected state shows to be out may have none."""
-    if any(row.ongoing for row in _noticeable_rows(report, incident)):
+    if any(row.ongoing for row in list_noticeable_rows(report, incident)):
         return True
     is_of_node = any(failure.class_ in _OF_NODES for failure in _lasting_failures(report, incident))
     return is_of_node and incident.category == IncidentCategory.OUTAGE
