@@ -980,7 +980,7 @@
   because: "the guest was still an HA resource"
   sample: "unable to remove VM 101 - used in HA resources and purge parameter not set."
   fix:
-    - text: "Remove the guest from the HA resources only if it is meant to be deleted. `--purge` does that too, but also removes its replication jobs"
+    - text: "Remove the guest from the HA resources only if it is meant to be deleted. Deleting it with `--purge` removes its HA resource and its replication jobs too"
 
 - id: ha-stop-mode
   means: unsupported

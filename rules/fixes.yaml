@@ -72,7 +72,7 @@ check_replica:
     Check that the replica of {guests} on {target} holds no data of its own. Only then enable or repair its job, let it
     complete a sync, and schedule it often enough
   on: "{target}"
-  command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
+  command: zfs list -t all -o name,written,creation | grep -- -{vmid}-
   caution: >-
     A replication run overwrites the replica, which can hold the newest data after a failover. Each disk must have a
     `WRITTEN` of 0, and {home} must also have its newest snapshot.

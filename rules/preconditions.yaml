@@ -6,7 +6,7 @@
 - id: replica-unchanged
   text: "Check that the replica[[ of {guests}]] holds no data of its own, because the next replication run overwrites it"
   on: "the replication target"
-  command: "zfs list -t all -o name,written,creation[[ | grep -- -{vmid}-disk-]]"
+  command: "zfs list -t all -o name,written,creation[[ | grep -- -{vmid}-]]"
   expect: "each disk has a `WRITTEN` of 0, and the source also has its newest snapshot."
   otherwise: "disable the job until you have saved the data of the replica."
 

@@ -13,7 +13,10 @@ UNJUDGED = "Outage not ruled out"
 
 LEADS = "Leads"
 QUESTIONS = "Still unknown"
-FINISH_REPAIR = "Then finish the repair, which saves any such data and enables replication again."
+FINISH_REPAIR = (
+    "Then finish the repair, which saves any such data and enables replication again. "
+    "Until then, let nobody migrate the guest back, not even HA, because a migration runs even a disabled job."
+)
 STATEMENTS = {"cause": "Cause, as stated by the administrator", "fix": "Fix, as stated by the administrator"}
 KNOWN_PROBLEMS = "Known problems"
 OTHER_PROBLEMS = "Also wrong now"

@@ -11,6 +11,6 @@ steps:
   - role: check
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: "{target}"
-    command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
-    expect: "each disk on {target} has 0 in the second column (`WRITTEN`), and the source also has its newest snapshot. Volumes whose names begin with `old-` do not count."
+    command: zfs list -t all -o name,written,creation | grep -- -{vmid}-
+    expect: "each disk on {target} has 0 in the second column (`WRITTEN`), and the same command on the source also lists its newest snapshot. Cloud-init volumes and those whose names begin with `old-` do not count."
     otherwise: Stop, and disable the job with `pvesr disable`. Enable it again once you have saved the data of the replica.

@@ -36,14 +36,18 @@ steps:
     otherwise: If the job is missing or has another target, stop and collect again, because the disks on {node} may be in use. If it is syncing, let the run end, and repeat this check.
   - role: check
     text: Check that the replica holds no data of its own, because the next run overwrites the other disks of the guest.
-    on: "{node}"
-    command: zfs list -t all -o name,written,creation | grep -- -{vmid}-disk-
-    expect: "each disk has 0 in the second column (`WRITTEN`), and its newest snapshot is from replication. Volumes whose names begin with `old-` do not count."
+    on: both nodes
+    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-
+    expect: >-
+      each disk on {node} has a `WRITTEN` of 0, and {damage.fields.source} also has the `GUID` of its newest snapshot.
+      Ignore the `WRITTEN` of snapshots, cloud-init volumes, and the volumes with the prefix `old-`.
     otherwise: Stop, leave the job disabled, and collect again.
   - role: change
     text: Rename the damaged replica. This keeps its data under a name that replication ignores.
     on: "{node}"
     command: zfs rename {damage.fields.dataset} {damage.fields.aside}
+    expect: no error.
+    otherwise: If that name exists, it belongs to other data, which you must keep. Use an unused name that begins with `old-`, and continue.
   - role: change
     text: Enable replication again, and start the full sync.
     on: "{damage.fields.source}"
@@ -52,7 +56,7 @@ steps:
       - pvesr schedule-now {damage.fields.job}
   - {include: verify-replication, given: {source: "{damage.fields.source}"}}
 afterward:
-  - Once the sync has succeeded, destroy {damage.fields.aside} on {node}. Then scrub the pool twice to clear its list of errors.
+  - Once the sync has succeeded, destroy the volume that you have just renamed on {node}, if `zpool status -v` lists it as damaged. Keep any other `old-` volume. Then scrub the pool twice to clear its list of errors.
 examples:
   - name: the target lists the disk
     base: replicated-ha-guest

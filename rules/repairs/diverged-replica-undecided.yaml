@@ -18,7 +18,7 @@ steps:
     risks: data_loss
     text: Compare the snapshot GUIDs of the disks on the source and the target.
     on: both nodes
-    command: "zfs list -t all -o name,guid,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
+    command: "zfs list -t all -o name,guid,written,creation[[ | grep -e NAME -e -{vmid}-]]"
     expect: >-
       a disk exists on both nodes without a common snapshot. If the guest runs on the source with the correct data,
       rename all of its disks on the target with the prefix `old-`. The next run is then a full sync.

@@ -21,7 +21,7 @@ steps:
   - role: check
     text: Check that {source} has the current data of {guest}, because the sync replaces the replica.
     on: both nodes
-    command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-disk-
+    command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-
     expect: "{source} has every disk, and the guest is not missing any data, as it can be after a rollback or restore."
     otherwise: Stop, and leave the job disabled, because the replica on {target} may be the only copy of that data.
   - {include: rename-replica}

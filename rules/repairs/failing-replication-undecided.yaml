@@ -17,14 +17,14 @@ steps:
     when: target
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: "{target}"
-    command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
+    command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-]]"
     expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
     otherwise: Stop, and disable the job. Enable it again once you have saved the data of the replica.
   - role: check
     unless: target
     text: Check that the replica holds no data of its own, because the next run overwrites it.
     on: the replication target
-    command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-disk-]]"
+    command: "zfs list -t all -o name,written,creation[[ | grep -e NAME -e -{vmid}-]]"
     expect: each disk without the prefix `old-` has a `WRITTEN` of 0, and the source also has its newest snapshot. Only then continue, and run the job again.
     otherwise: Stop, and disable the job. Enable it again once you have saved the data of the replica.
   - {include: replication-cause}

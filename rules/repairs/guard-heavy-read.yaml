@@ -6,7 +6,7 @@ steps:
     text: Check {failing_disks:disk|disks} {failing_disks} before the next step, because a full read strains a disk that has errors.
     on: "{node}"
     command: journalctl _TRANSPORT=kernel --no-pager | grep -iE 'error, dev |i/o error|zio pool=' | tail -n 20; lsblk -o NAME,SERIAL,MOUNTPOINT
-    expect: The fault has been repaired, or none of the guests is stored there.
+    expect: No error is newer than the repair of the fault, or none of the guests is stored there.
     otherwise: Stop. Copy only the most important data, keep the older backups, and check the disk with `smartctl -x`.
   - role: check
     when: unreadable_guests

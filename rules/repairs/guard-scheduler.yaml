@@ -5,6 +5,6 @@ steps:
     when: may_be_overwritten
     text: Check that no replica holds data of its own, because the scheduler runs replication.
     on: every node
-    command: zfs list -o name,written | grep -e -disk-
+    command: zfs list -o name,written | grep -E '/(vm|subvol)-[0-9]+-'
     expect: the last column is 0 for each disk of a guest on another node.
     otherwise: Stop until you have saved the data of that replica, or have disabled its job with `pvesr disable`.

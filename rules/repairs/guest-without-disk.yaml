@@ -19,7 +19,7 @@ steps:
   - role: check
     text: "Find the disks of {guest}. Do not start it before you know which node has the current ones."
     on: "every node"
-    command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-disk-"
+    command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-"
     expect: "the node that last ran the guest lists them. Only in that case, take the guest out of HA, move {vmid}.conf to the directory of that node in /etc/pve/nodes, and start it there."
     otherwise: "Check with `pvesm status` whether their storage is inactive."
     unless: home
@@ -34,7 +34,7 @@ steps:
   - role: check
     text: "Check that the disks of {guest} are on {home}."
     on: "{home}"
-    command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-disk-"
+    command: "(timeout -k 5 20 lvs; timeout -k 5 20 zfs list; ls /var/lib/vz/images/*) 2>/dev/null | grep -e -{vmid}-"
     expect: "the output lists every disk of the guest."
     otherwise: "Stop, and collect again from all nodes."
     unless: storages

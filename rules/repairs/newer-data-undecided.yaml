@@ -31,10 +31,10 @@ steps:
     decides: true
     when: can_compare
     text: >-
-      Check whether {target} has data of its own. It does if a disk there has a `WRITTEN` above 0,
+      Check whether {target} has data of its own. It does if a disk there (a name without `@` or `old-`) has a `WRITTEN` above 0,
       or a snapshot with a `GUID` that {source} lacks.
     on: both nodes
-    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-disk-
+    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-
     expect: >-
       {target} has such data. Only if the guest is running on {source} and not on {target},
       rename all of its disks on {target} with the prefix `old-`.
@@ -46,7 +46,7 @@ steps:
     unless: [can_compare, target_is_down]
     text: Check which disks on {target} hold data that was never replicated.
     on: "{target}"
-    command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-disk-
+    command: zfs list -t all -o name,written,creation | grep -e NAME -e -{vmid}-
     expect: >-
       `WRITTEN` is above 0 for such a disk. Only if the guest is running on another node and not on {target},
       rename all of its disks on {target} with the prefix `old-`.

@@ -3,7 +3,7 @@ id: node-stays-down
 stage: quorum
 goal: If {lost} cannot come back, continue on the rest of the cluster instead.
 cautions:
-  - text: Arming HA while {lost} {lost:is|are} down starts replicated guests without the writes since their last sync. Powering on {lost} first loses nothing.
+  - text: Arming HA while {lost} {lost:is|are} down starts replicated guests without the writes since their last sync. Powering on {lost} first loses nothing, unless a guest was already started elsewhere.
     when: [is_disarmed, reversed]
 tested:
   extent: repair

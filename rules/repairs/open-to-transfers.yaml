@@ -11,7 +11,7 @@ steps:
     each: replicas
     text: Check that the replica of {every_guest} holds no data of its own, because replication will resume and overwrite it.
     on: "{target}"
-    command: zfs list -o name,written | grep -e -{vmid}-disk-
+    command: zfs list -o name,written | grep -e -{vmid}-
     expect: the last column is 0 for each disk without the prefix `old-`.
     otherwise: Disable the job with `pvesr disable`, and enable it again once you have saved the data of the replica. Leave that job out of the remaining steps, and continue.
   - role: check

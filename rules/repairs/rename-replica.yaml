@@ -19,11 +19,11 @@ steps:
   - role: check
     decides: true
     text: >-
-      Check whether {target} has data of its own. It does if a disk there has a `WRITTEN` above 0,
+      Check whether {target} has data of its own. It does if a disk there (a name without `@` or `old-`) has a `WRITTEN` above 0,
       or a snapshot with a `GUID` that {source} lacks.
     on: both nodes
-    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-disk-
-    expect: "{target} has such data. Ignore the `WRITTEN` of snapshots, and the volumes with the prefix `old-`."
+    command: zfs list -t all -o name,written,guid | grep -e NAME -e -{vmid}-
+    expect: "{target} has such data. A cloud-init volume does not count."
     otherwise: >-
       If either node lists no volume, stop and collect again, because its pool may not be imported.
       If every disk on {target} has a `WRITTEN` of 0 and only snapshots that {source} has too,
@@ -39,7 +39,7 @@ steps:
     text: Check that all disks are renamed and that {target} has space for a full sync.
     on: "{target}"
     # The `AVAIL` of a container's volume is only what its quota leaves, so the pools are listed too.
-    command: zfs list -o name,used,avail,written | grep -e '^[^/]*$' -e -{vmid}-disk-
+    command: zfs list -o name,used,avail,written | grep -e '^[^/]*$' -e -{vmid}-
     expect: each replicated disk has the prefix `old-`, and the pool's `AVAIL` exceeds their `USED`.
     otherwise: Give any other replicated disk an unused name that begins with `old-`, or free up space without deleting these disks. Then repeat this check.
   - role: change

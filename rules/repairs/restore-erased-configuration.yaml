@@ -17,7 +17,7 @@ steps:
   - role: check
     text: List the volumes of {every_guest}.
     on: "{node}"
-    command: timeout -k 5 20 pvesm status | grep -w active | cut -d ' ' -f 1 | xargs -n1 timeout -k 5 20 pvesm list | grep -e -{vmid}-disk-
+    command: timeout -k 5 20 pvesm status | grep -w active | cut -d ' ' -f 1 | xargs -n1 timeout -k 5 20 pvesm list | grep -e -{vmid}-
     expect: The root disk and each mount point have a volume.
     otherwise: Stop, and keep any listed volume or replica. Restore the last backup under a new ID, on a storage with enough space.
   - role: change

@@ -27,7 +27,7 @@ steps:
     each: replica_nodes
     text: Check whether the replica of {guest} on {item} is newer than its backups.
     on: "{item}"
-    command: zfs list -t snapshot -o name,creation | grep -e -{vmid}-disk-
+    command: zfs list -t snapshot -o name,creation | grep -e -{vmid}-
     expect: No disk is listed, or you want the state of a backup.
     otherwise: >-
       Use the replica instead. Move what is left of {vmid}.conf to /root, but do not remove the guest, which can delete its disks and replica.

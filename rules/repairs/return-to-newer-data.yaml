@@ -24,7 +24,7 @@ steps:
     each: both_nodes
     text: Check that {home} has the disks, and that the guest has not run on its replica.
     on: "{item}"
-    command: zfs list -o name,written | grep -e NAME -e -{vmid}-disk-
+    command: zfs list -o name,written | grep -e NAME -e -{vmid}-
     expect: both list the guest's disks under the same names, and `WRITTEN` is 0 on {node}. A failed start can write a few hundred KB to a container or TPM volume.
     otherwise: Stop, and collect again. Both nodes may have data that the other one lacks.
   - role: change

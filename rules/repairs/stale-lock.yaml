@@ -84,8 +84,8 @@ steps:
   - role: check
     text: "Check that {guest} has not been started since its rollback failed."
     on: "{node}"
-    command: "{tool} status {vmid}; pvenode task list --vmid {vmid} --limit 5"
-    expect: "`status: stopped`, and no start has ended with `OK` since the rollback."
+    command: "{tool} status {vmid}; pvenode task list --vmid {vmid} --limit 50"
+    expect: "`status: stopped`. The failed rollback is listed, and no later start has ended with `OK`."
     otherwise: Stop, and save its new data first, because another rollback discards it.
     when: lock=rollback
   - role: protect

@@ -4,7 +4,7 @@ steps:
   - role: check
     text: Check the replica of {guest} on {target}[[, which is from {synced_at}]].
     on: "{target}"
-    command: zfs list -t snapshot -o name,creation | grep -e -{vmid}-disk-
+    command: zfs list -t snapshot -o name,creation | grep -e -{vmid}-
     expect: every disk of the guest has a `__replicate_` snapshot, and no backup is newer.
     otherwise: Restore the backup of that guest under a new ID instead, and skip to {next_step}.
     skip_past: hand-over
@@ -18,7 +18,7 @@ steps:
   - role: check
     text: Check that {node} has no disk of {guest}, because that would be newer than its replica.
     on: "{node}"
-    command: zfs list -o name | grep -e /vm-{vmid}-disk- -e /subvol-{vmid}-disk-
+    command: zfs list -o name | grep -e /vm-{vmid}-disk- -e /subvol-{vmid}-
     expect: no output.
     otherwise: >-
       If all of its disks are listed, stop, and start the guest on {node}.

@@ -15,7 +15,7 @@ steps:
   - role: check
     text: Check that the disks below the pool are healthy, because a repair writes to them.
     on: "{node}"
-    command: journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20
+    command: journalctl _TRANSPORT=kernel --no-pager | grep -iE 'error, dev |i/o error' | tail -n 20
     expect: No physical disk of the volume group has I/O errors.
     otherwise: Stop until you have copied the failing disk to a healthy one.
   - role: check
@@ -27,12 +27,14 @@ steps:
   # Moving a disk or backing up a container in snapshot mode would write to the pool.
   - role: protect
     text: >-
-      Copy each guest disk that is still `active` to another storage, as with `qemu-img convert -U`, and keep the older backups.
+      Copy each guest disk that this command lists as `active` to another storage, as with `qemu-img convert -U`, and keep the older backups.
       A read-only pool can still be read, but perhaps not after it is deactivated or its repair fails.
     on: "{node}"
     command: lvs -o lv_path,lv_active,lv_size --select pool_lv={name} {group}
   - role: protect
-    text: Stop the guests that are still running on the pool, and keep HA from starting them. They stay down until the pool works.
+    text: >-
+      Stop the guests that are still running on the pool, and keep HA from starting them. They stay down until the pool works.
+      The copy of a running guest can be inconsistent, so make a second copy of each disk that is still `active` now.
     risks: guest_stop
   - role: protect
     text: Deactivate the pool. pvestatd would activate it again, so it stays stopped until the last of these steps. Start it yourself if you stop earlier.

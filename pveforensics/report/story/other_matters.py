@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import sum_by_subject
-from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow, RepairStage
+from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow, RepairStage, StepRole
 from pveforensics.model.incidents import SKIPPED_AT_BOOT
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
@@ -38,10 +38,12 @@ def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequenc
     lines = _tell_worst_other(view, clock)
     named = {line.incident for line in lines}
     lines += (line for line in _tell_later(view, clock) if line.incident not in named)
-    repairs = {hazard.incident: hazard.repair for hazard in reversed(hazards)}
+    # A plain line can stand for a diverged replica, but never for data that is about to be lost.
+    lesser = [hazard for hazard in hazards if hazard.kind != StatementKind.HAZARD]
+    repairs = {hazard.incident: hazard.repair for hazard in reversed(lesser)}
     linked = [replace(line, repair=repairs.get(line.incident, "")) for line in lines]
     linked_repairs = {line.repair for line in linked}
-    return [*linked, *(hazard for hazard in hazards if not (hazard.repair and hazard.repair in linked_repairs))]
+    return [*linked, *(each for each in hazards if not (each in lesser and each.repair in linked_repairs))]
 
 
 def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, text: str) -> schema.StoryStatement:
@@ -119,8 +121,16 @@ def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schem
     for repair in saving:
         data = f"the data of {list_guests(repair.guests)}" if repair.guests else "data"
         text = f"A separate problem puts {data} at risk, so its repair comes before any other change."
-        yield _about_repair(view, repair, StatementKind.HAZARD, text)
+        yield _about_repair(view, repair, StatementKind.HAZARD, f"{text}{_name_first_protection(repair)}")
     yield from _tell_diverged(view, [repair for repair in foreign if repair not in saving])
+
+
+def _name_first_protection(repair: schema.Repair) -> str:
+    """Return the command with which a repair begins, if that only protects the data and waits for no other repair."""
+    first = repair.steps[0] if repair.steps and not repair.requires else None
+    if first is None or first.role != StepRole.PROTECT or not first.command:
+        return ""
+    return f" It begins with `{first.command}`{f' on {first.node}' if first.node else ''}."
 
 
 def _tell_diverged(view: Viewpoint, repairs: Sequence[schema.Repair]) -> Iterator[schema.StoryStatement]:

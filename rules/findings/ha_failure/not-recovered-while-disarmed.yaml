@@ -33,7 +33,7 @@ diagnose:
   - text: "Check on the console or the BMC of {node} whether it is still running {guests}"
     where: {missing: "yes"}
 avoid:
-  - text: "Do not arm HA or start {guests} on another node while {node} may be running outside the cluster. A disarmed node does not fence itself"
+  - text: "Do not arm HA or start {guests} on another node while {node} may be running outside the cluster. A disarmed node does not fence itself. Even if {node} is off, power it on first if you can, because a replica lacks the writes since its last sync"
     where: {missing: "yes"}
 fix:
   - text: "Bring {node} back into the cluster, or confirm that it is powered off. Then arm HA again with `ha-manager crm-command arm-ha`"

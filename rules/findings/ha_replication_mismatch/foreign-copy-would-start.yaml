@@ -26,7 +26,7 @@ storages: "{place.fields.storage}"
 diagnose:
   - text: "Compare the disks of {guests} on these nodes"
     on: "{place.fields.home} and {place.fields.nodes}"
-    command: "zfs list -Hp -o name,used,written,creation | grep -E -- '-{vmid}-disk-'"
+    command: "zfs list -Hp -o name,used,written,creation | grep -E -- '-{vmid}-'"
 avoid:
   - text: "Do not shut down {place.fields.home} until this is fixed, because HA could start {guests} from the wrong disk without any error"
 fix:

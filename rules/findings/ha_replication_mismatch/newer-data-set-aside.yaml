@@ -26,7 +26,7 @@ jobs: "{back.fields.jobid}"
 diagnose:
   - text: "Check whether {back.fields.guest} needs any of the newer data in {back.fields.saved_in}"
     on: "{back.fields.node_before}"
-    command: "zfs list -o name,written,creation | grep -E -- 'WRITTEN|-{vmid}-disk-'"
+    command: "zfs list -o name,written,creation | grep -E -- 'WRITTEN|-{vmid}-'"
     expect: "`WRITTEN` is the amount of data that was written to the renamed volume after the last sync."
 avoid:
   - text: "Do not destroy {back.fields.saved_in} on {back.fields.node_before} until you have copied the data that {back.fields.guest} needs"

@@ -51,11 +51,11 @@ fix:
     aim: restore
     standalone: "Shut down the guests of {node}, then test its memory and replace any faulty module"
 prevent:
-  - text: "After the memory passes the test, restore the listed files and disks that are in use on this node from a backup that predates the damage, then scrub the pool twice to clear the list"
-    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
+  - text: "After the memory passes the test, restore the listed files and disks that belong to this node or its guests from a backup that predates the damage, then scrub the pool twice to clear the list"
+    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Check inside the guest that its files can still be read. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
     where: {type: zfs}
-  - text: "After the memory passes the test, restore the damaged files and disks that are in use on this node from a backup that predates the damage, then run another scrub"
-    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
+  - text: "After the memory passes the test, restore the damaged files and disks that belong to this node or its guests from a backup that predates the damage, then run another scrub"
+    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Check inside the guest that its files can still be read. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data."
     where: {type: btrfs}
 why: |
   ZFS and btrfs repair a damaged block from a redundant copy. If all copies have the same damage, no repair is possible,

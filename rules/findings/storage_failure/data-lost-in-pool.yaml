@@ -35,9 +35,9 @@ diagnose:
 avoid:
   - text: "Do not delete backups of the affected guests, because newer backups can contain the damage or fail"
 fix:
-  - text: "Restore the listed files and disks that are in use on this node from a backup that predates the damage"
+  - text: "Restore the listed files and disks that belong to this node or its guests from a backup that predates the damage"
     aim: restore
-    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
+    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Check inside the guest that its files can still be read. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
 prevent:
   - text: "Test the memory of {node}, replace any disk that has errors, then scrub the pool twice to clear the error list"
 why: |

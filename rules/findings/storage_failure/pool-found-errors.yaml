@@ -43,10 +43,10 @@ diagnose:
 avoid:
   - text: "Do not clear the error counters until you have used them to identify the disk"
 fix:
-  - text: "Restore any damaged files and disks that are in use on this node from a backup"
+  - text: "Restore any damaged files and disks that belong to this node or its guests from a backup"
     aim: restore
     where: {listed.fields.pool: ""}
-    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
+    caution: "Restore nothing for a listed snapshot, or for a volume of a guest that runs on another node, because the guest's own disk may be intact. Check inside the guest that its files can still be read. Restore a guest to a new VMID, because a restore over the existing guest deletes its newer data. If a guest is replicated, check its replica first, because that can be intact and newer than any backup."
     follows_check: true
   - text: "Replace a disk if it has read or write errors or bad SMART data. If there are only checksum errors, test the memory and check the cables and the controller first"
     aim: restore

@@ -42,7 +42,7 @@ fix:
     requires:
       text: "Check that the disks below the thin pool are healthy"
       on: "{node}"
-      command: "journalctl _TRANSPORT=kernel --no-pager | grep -i 'i/o error' | tail -n 20"
+      command: "journalctl _TRANSPORT=kernel --no-pager | grep -iE 'error, dev |i/o error' | tail -n 20"
       expect: "no physical disk of the volume group has I/O errors."
       otherwise: "copy the failing disk to a healthy one first, because a repair writes to it."
 why: |

@@ -1,5 +1,8 @@
 """The data that a failover left behind has a box of its own, and the status tells whether the guests work."""
 
+import shlex
+import subprocess
+
 import pytest
 from support.bundles.pve import case, job, tree, vm
 from support.shared_cases import recording_case
@@ -105,3 +108,22 @@ def test_a_guest_that_was_stopped_does_not_wait_for_disarmed_ha():
 
 def test_armed_ha_is_expected_to_recover_the_guest():
     assert after_loss("").repairs[0].procedure == "newer-data-on-replica"
+
+
+def test_the_deciding_check_shows_every_volume_that_the_guest_owns():
+    (check,) = (step for step in after_loss(RECOVERY, home="beta").repairs[0].steps if step.decides)
+    own = ["tank/vm-100-disk-0", "tank/vm-100-data", "tank/subvol-100-logs@__replicate_100-0_1__"]
+    listing = "\n".join([*own, "tank/vm-1000-disk-0", "tank/vm-2100-disk-0"])
+    command = shlex.split(check.command.partition("|")[2])
+    assert subprocess.run(command, input=listing, capture_output=True, text=True, check=True).stdout.split() == own
+
+
+def test_data_that_a_listing_shows_stays_a_hazard_beside_the_line_about_its_problem():
+    disk = "rpool/data/vm-100-disk-0"
+    listing = f"NAME WRITTEN\n{disk} 700M\n{disk}@__replicate_100-0_1773450000__ 1G\n"
+    files = tree(vm(scsi0="local-zfs:vm-100-disk-0"), home="gamma", jobs=job(), beta__zfs=listing)
+    reading = read(case(files | {"beta/var/log/syslog": LOSS}, rules=True))
+    saves = [repair.id for repair in reading.report.doc.repairs if repair.stage == "data"]
+    told = [*reading.story.repairs, *(line.repair for line in reading.other_matters if line.kind == "hazard")]
+    assert saves
+    assert set(saves) <= set(told)

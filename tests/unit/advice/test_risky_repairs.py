@@ -113,7 +113,9 @@ def test_a_command_is_guarded_once_in_any_repair(command, guards):
     assert bool(write(procedure, {"is_membership_unknown": True}).cautions) == bool(guards)
 
 
-@pytest.mark.parametrize(("has_jobs", "guards"), [(True, ["zfs list -o name,written | grep -e -disk-"]), (False, [])])
+@pytest.mark.parametrize(
+    ("has_jobs", "guards"), [(True, ["zfs list -o name,written | grep -E '/(vm|subvol)-[0-9]+-'"]), (False, [])]
+)
 def test_the_jobs_are_checked_before_the_scheduler_starts(has_jobs, guards):
     command = "systemctl start pvestatd pvescheduler"
     start = StepTemplate(role=StepRole.CHANGE, text="Start it.", on="{node}", commands=(command,))

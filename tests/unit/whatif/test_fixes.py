@@ -85,7 +85,7 @@ def test_a_new_job_gets_a_free_id(fixes_for):
     assert commands(fixes) == [CREATE_JOB.format("100-1 pve1")]
 
 
-CHECK_REPLICA = "zfs list -t all -o name,written,creation | grep -- -100-disk-"
+CHECK_REPLICA = "zfs list -t all -o name,written,creation | grep -- -100-"
 CHECK_AND_ENABLE = ["pvesr status --guest 100", f"ssh pve1 '{CHECK_REPLICA}'", "pvesr enable 100-0"]
 
 
