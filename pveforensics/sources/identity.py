@@ -12,7 +12,6 @@ from msgspec.structs import replace
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Member
 from pveforensics.sources.clusters import find_cluster
-from pveforensics.sources.documents import reference_files
 from pveforensics.sources.host_names import (
     find_former_names,
     find_machines,
@@ -445,7 +444,9 @@ def _gather_folder_evidence(
     for document in documents:
         if document.node_hint not in folders:
             folders[document.node_hint] = _FolderEvidence(document.node_hint, document.path)
-        folders[document.node_hint].has_evidence |= document.kind != reference_files.KIND
+        folders[document.node_hint].has_evidence |= any(
+            (document.snapshots, document.settings, document.clusters, document.series)
+        )
         name = _name_stated_by(document, hints_with_hosts, members)
         if name and not _PLACEHOLDER.fullmatch(name):
             folders[document.node_hint].stated[aliases.get(name.lower(), name)] += 1
