@@ -25,7 +25,6 @@ from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.common.free_memory import return_free_memory
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.shared_ids import SharedIds
-from pveforensics.migration.loading import load_document
 from pveforensics.model import Case, Options
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
@@ -201,6 +200,8 @@ def load_or_analyze(
         options = replace(options, logs=False)  # A comparison shows no log excerpts.
         return make_document(analyze([path], pack, options, progress=progress, show_bytes=show_bytes))
     entries = _load_accepted(options, pack)
+    from pveforensics.migration.loading import load_document
+
     document = load_document(Path(path).read_bytes(), path)
     if not entries:
         return document

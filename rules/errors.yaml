@@ -1140,7 +1140,7 @@
   fix:
     - text: "Check that PCI device {error.fields.device} exists, that its driver is vfio-pci, and that neither the node nor another VM uses a device of its IOMMU group. Correct that, or remove the device from the VM"
       on: "{node}"
-      command: "lspci -nnk -s {error.fields.device}; ls /sys/bus/pci/devices/{error.fields.device}/iommu_group/devices"
+      command: "lspci -nnk -s {error.fields.device} && ls /sys/bus/pci/devices/{error.fields.device}/iommu_group/devices"
 
 - id: iommu-off
   means: disabled

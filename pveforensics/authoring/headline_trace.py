@@ -20,7 +20,6 @@ from pveforensics.summary import assemble
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.headline_parts import HeadlinePart
 from pveforensics.summary.opening import Opening
-from pveforensics.summary.times import TimePhrases
 
 HEADLINE = "headline"
 """The value of `--why` that selects this trace."""
@@ -62,20 +61,19 @@ def explain_headline(
 
 
 def trace_headline(case: Case) -> list[str]:
-    """Return the lines that explain the headline of a finished case, whose summary is written again for this."""
-    lines: list[str] = []
-
-    def choose_and_describe(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
-        authors = _Authors()
-        with authors.watching_calls():
-            opening = assemble.choose_opening(index, times, incidents)
-        lines.extend((f"  {case.summary.headline}", f"  Chosen by {authors.function_for(opening)}"))
-        lines.extend(_describe_lead(opening, incidents))
-        lines.extend(_describe_parts(index, opening, authors))
-        return opening
-
-    assemble.write_summary(case, assess_case(without_accepted(case)), choose_and_describe)
-    return lines
+    """Return the lines that explain the headline of a finished case, whose opening is chosen again for this."""
+    assessment = assess_case(without_accepted(case))
+    index, incidents, _ = assessment
+    authors = _Authors()
+    with authors.watching_calls():
+        opening = assemble.open_report(case, assessment, assemble.choose_opening)
+    chooser = f"  Chosen by {authors.function_for(opening)}"
+    return [
+        f"  {case.summary.headline}",
+        chooser,
+        *_describe_lead(opening, incidents),
+        *_describe_parts(index, opening, authors),
+    ]
 
 
 class _Authors:

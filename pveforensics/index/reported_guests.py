@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import copy_of_file
-from pveforensics.index.row_times import end_of_logs, row_time
+from pveforensics.index.row_times import end_of_logs, is_after_window, row_time
 from pveforensics.index.storage_status import POLL_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Snapshot
@@ -56,6 +56,8 @@ def _rows_of_status_file(view: TimelineIndex, node: str) -> Iterator[_Row]:
     if not rounds:
         return
     polled, dump = max(rounds, key=lambda each: (each[0], each[1].node == node))
+    if is_after_window(view, polled):
+        return  # The samples before `--until` show what ran then.
     owners = _owners_by_copy(view).get(copy_of_file(dump), {})
     for row in dump.rows:
         guest, owner = owners.get(row.get("vmid", ""), ("", ""))

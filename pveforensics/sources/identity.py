@@ -445,7 +445,7 @@ def _gather_folder_evidence(
         if document.node_hint not in folders:
             folders[document.node_hint] = _FolderEvidence(document.node_hint, document.path)
         folders[document.node_hint].has_evidence |= any(
-            (document.snapshots, document.settings, document.clusters, document.series)
+            (document.snapshots, document.settings, document.clusters, document.series, document.timezone)
         )
         name = _name_stated_by(document, hints_with_hosts, members)
         if name and not _PLACEHOLDER.fullmatch(name):

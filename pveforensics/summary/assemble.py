@@ -130,15 +130,21 @@ def write_summary(
     teller: Storyteller | None = None,
 ) -> Case:
     """Return a case whose causes are settled with its summary, led by the opening that `choose` returns."""
-    index, incidents, table = assessment
-    times = TimePhrases(index.clock, index.start, index.end)
+    index, incidents, _ = assessment
     if planner is not None:
         case = planner.add_repairs(case, index, incidents)
-    # An accepted failure is not to head the report again.
-    rows = [row for row in table.rows if row.planned] if accepted_failures(case) else table.rows
-    opening = lead_with_interruption(index, times, choose(index, times, incidents), incidents, rows)
+    opening = open_report(case, assessment, choose)
     case = describe_incidents(mark_relevant_changes(case, index, incidents), index, incidents, opening, teller)
     return add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
+
+
+def open_report(case: Case, assessment: Assessment, choose: ChooseOpening) -> Opening:
+    """Return the opening that `choose` returns, unless that denies an interruption."""
+    index, incidents, table = assessment
+    times = TimePhrases(index.clock, index.start, index.end)
+    # An accepted failure is not to head the report again.
+    rows = [row for row in table.rows if row.planned] if accepted_failures(case) else table.rows
+    return lead_with_interruption(index, times, choose(index, times, incidents), incidents, rows)
 
 
 def describe_incidents(

@@ -101,7 +101,7 @@ def _choose_work(
 ) -> _ToldWork:
     """Return the last round of shutdowns, unless it was over before all of these rows. Otherwise, the longest counts."""
     shutdowns = find_recent_round(index)
-    if shutdowns and any(row.start_us < end_us(shutdowns[-1]) for row in rows):
+    if shutdowns and any(row.start_us <= end_us(shutdowns[-1]) for row in rows):
         work = next((incident for incident in incidents if is_orderly_shutdown(incident.view.head)), None)
         return _tell_shutdowns(index, times, shutdowns, work)
     stops = find_planned_stops(index)
@@ -116,7 +116,7 @@ def _tell_longest(index: CaseIndex, times: TimePhrases, longest: OutageRow) -> _
     during = [stop for stop in planned if start_us(stop) < longest.end_us and longest.start_us < end_us(stop)]
     if during and longest.planned and longest.end:
         return _tell_shutdowns(index, times, last_round(during), None)
-    return _tell_row(times, longest)
+    return _tell_row(index, times, longest)
 
 
 def _tell_shutdowns(
@@ -127,14 +127,14 @@ def _tell_shutdowns(
     return _ToldWork(forms, (Phrase(name_planned_work(index, shutdowns), strong=True),), shutdowns, work)
 
 
-def _tell_row(times: TimePhrases, row: OutageRow) -> _ToldWork:
+def _tell_row(index: CaseIndex, times: TimePhrases, row: OutageRow) -> _ToldWork:
     """Return a sentence such as `VM 105 was paused on request at 09:02 for 81 s`."""
     label = start_with_label(label_subject(row.subject, row.name))
     state = f"{row.effect} on request" if row.planned and row.effect in ("down", "paused") else "unavailable"
     start = row.start or Instant(row.start_us)
     clause = f"{label} {'has been' if row.ongoing else 'was'} {state}"
     when = times.since(start) if row.ongoing else times.lasting(start, describe_length([sum_periods([row])]))
-    edge = StoryRow(start, "", "", f"{label} was {state}.", (), evidence=row.evidence[:1])
+    edge = StoryRow(start, "", "", f"{label} was {state}.", (), evidence=index.lines_at(start, row.evidence)[:1])
     return _ToldWork([(Phrase(clause), *when, Phrase("."))], timeline=(edge,) if edge.evidence else ())
 
 

@@ -21,7 +21,7 @@ _FATES: Mapping[str, str] = {
         "A replication that failed during its transfer may have discarded the newer data of {guests} on {nodes}. "
         "The next one overwrites whatever is left."
     ),
-    NewerData.LIKELY_GONE: "Replication has {likely}overwritten the newer data of {guests} on {nodes}.",
+    NewerData.LIKELY_GONE: f"Replication has {hedge(SentenceBasis.LIKELY)}overwritten the newer data of {{guests}} on {{nodes}}.",
 }
 _MAYBE_COPIED = "The next replication overwrites any newer data of {guests} on {nodes}."
 _BLOCKED = (
@@ -63,7 +63,7 @@ def _describe_fates(recoveries: Sequence[_Recovery]) -> Iterator[str]:
     for pattern, alike in group_by_key((_choose_pattern(recovery), recovery) for recovery in recoveries).items():
         guests = list_guests(recovery["guest"] for recovery in alike)
         nodes = list_nodes(recovery["node_before"] for recovery in alike)
-        yield pattern.format(guests=guests, nodes=nodes, likely=hedge(SentenceBasis.LIKELY))
+        yield pattern.format(guests=guests, nodes=nodes)
 
 
 def _choose_pattern(recovery: _Recovery) -> str:

@@ -235,6 +235,8 @@ def _is_as_old_as_logs(index: CaseIndex, error: Event) -> bool:
 def admit_accepted_failures(opening: Opening) -> Opening:
     """Return an opening that does not deny the failures that were accepted."""
     admissions = {_NO_FAILURE: _NO_OTHER_FAILURE, _NOTHING_FAILED: Phrase("Only accepted failures were found")}
+    # Behind a doubt about the logs, the denial has lost its emphasis.
+    admissions[replace(_NO_FAILURE, strong=False)] = replace(_NO_OTHER_FAILURE, strong=False)
     return replace(opening, headline=tuple(admissions.get(part, part) for part in opening.headline))
 
 
@@ -507,7 +509,7 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[E
 
 def _checks_of_error(error: Event, nodes: Sequence[str]) -> tuple[AdvisedStep, ...]:
     """Return the check for a known error. No finding covers it, so nothing else would give the reader a step."""
-    if "command" not in error.fields:
+    if not error.fields.get("command"):
         return ()
     text = error.fields["check"].removesuffix(".")
     return (_check_now(Remedy(text, "look", command=error.fields["command"], node=join_names(nodes, None))),)

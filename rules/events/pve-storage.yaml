@@ -1551,7 +1551,6 @@
   kind: storage.ceph_daemon_refused
   says: The Ceph monitors refused the key of a Ceph daemon on this node.
   program: [ceph-osd, ceph-mgr, ceph-mds]
-  tagged: true
   match: 'monclient\b.*: handle_auth_bad_method (?:failed to auth|server allowed_methods)'
   storm: true
   versions: all

@@ -23,6 +23,7 @@ UNMET_CHECKS = {
     # The shutdown was orderly, so its guests have rows of requested stops, and their starts are no steps.
     "ups-self-test-shuts-down": {"guests", "response"},
     # A plain bundle shows no successful replication and no web request.
+    "both-copies-run": {"over"},
     "ha-local-directory": {"over", "trigger"},
     "shell-banner-breaks-replication": {"over"},
     # Only its time connects the stop of a second container with the outage, so it is neither a row nor a step.

@@ -862,6 +862,7 @@ def _summarize_as_event(group: Sequence[_Alarm], judge: ErrorJudge, background: 
     ends = [at for alarm in ordered for at in (alarm.event.at, alarm.event.last) if at is not None]
     events = [alarm.event for alarm in group]
     foreground = list(filterfalse(background.has, events))
+    check, command = ordered[0].check or ("", "")
     return Event(
         kind="unexplained_line",
         node=first.node,
@@ -869,7 +870,8 @@ def _summarize_as_event(group: Sequence[_Alarm], judge: ErrorJudge, background: 
         fields={
             "text": ordered[0].message,
             "says": ordered[0].says,
-            **dict(zip(("check", "command"), ordered[0].check, strict=False)),
+            "check": check,
+            "command": command,
             "nodes": " ".join(of_node),
             "relevance": judge.relevance_of(foreground or events).value,
             "no_effect": "" if foreground else "yes",

@@ -107,8 +107,10 @@ def may_have_run_unseen(view: TimelineIndex, configuration: Configuration, found
     possible = possible_from(view, found)
     if possible is None:
         return False
-    due = due_from(view, found) or possible
-    return _has_pass_followed(view, found.after, possible) and _has_pass_followed(view, found.after, due)
+    # Once the old node is back, people often run the job before its retry is due, and that request leaves no line.
+    has_failed_since = possible > max(found.returned, found.left_by or found.returned)
+    due = due_from(view, found) if has_failed_since else None
+    return _has_pass_followed(view, found.after, due or possible)
 
 
 def is_shown_intact(configuration: Configuration, found: RecoveredGuest) -> bool:

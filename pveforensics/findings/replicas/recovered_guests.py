@@ -99,8 +99,16 @@ def _judge_newer_data(
         return {"newer_data": NewerData.ROLLED_BACK, "was_due": ""}, error.evidence[:1]
     if not found.back_at and (run := find_likely_run(view, configuration, found)):
         return {"newer_data": NewerData.LIKELY_GONE, "ran_back_by": run.last.utc_words(), "was_due": ""}, run.evidence
-    is_in_doubt = overwritten == "possibly" or has_logged_in(view, found)
+    is_in_doubt = has_logged_in(view, found) or (overwritten == "possibly" and not _awaits_retry(view, found))
     return {"newer_data": NewerData.MAY_BE_GONE if is_in_doubt else NewerData.PRESUMED}, ()
+
+
+def _awaits_retry(view: TimelineIndex, found: RecoveredGuest) -> bool:
+    """Return whether the logs end before the job is due again, and that of the old node would show any login."""
+    due, end = due_from(view, found), end_of_logs(view)
+    if found.back_at or found.returned is None or due is None or end is None or due <= end:
+        return False
+    return view.covered(found.before, found.returned, end.plus(-PASS_S))
 
 
 def _outlook(fields: dict[str, str]) -> str:

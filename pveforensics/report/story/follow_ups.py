@@ -62,14 +62,15 @@ def _choose_goals(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
     has_next_step = bool(remaining) and remaining[0].is_repair and (is_lasting or remaining[0].protects_data)
     next_steps = [remaining.pop(0)._replace(is_next=True)] if has_next_step else []
     chosen = _choose_best(remaining, tests[:1], prevention)
-    return [*next_steps, *_after_next_step(next_steps[0], chosen)] if next_steps else chosen
+    return [*next_steps, *_after_next_step(view, chosen)] if next_steps else chosen
 
 
-def _after_next_step(next_step: FollowUp, goals: list[FollowUp]) -> list[FollowUp]:
+def _after_next_step(view: Viewpoint, goals: list[FollowUp]) -> list[FollowUp]:
     """Return the goals with a reminder of the next step, which is far above them. The order can protect data."""
     if not (goals and goals[0].is_repair and goals[0].is_change):
         return goals
-    condition = "Once the data is safe" if next_step.protects_data else "After the next step"
+    # After a recovery, the only next step is to save data, and the box about that has no such label.
+    condition = "Once the data is safe" if view.status == Status.RECOVERED else "After the next step"
     return [goals[0]._replace(text=f"{condition}, {lower_first(goals[0].text)}"), *goals[1:]]
 
 

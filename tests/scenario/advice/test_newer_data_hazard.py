@@ -25,7 +25,7 @@ def programs(steps):
     ("name", "status", "is_folded"),
     [
         ("both-copies-run", "unknown", True),
-        ("ha-local-directory", "ongoing", False),
+        ("ha-local-directory", "unknown", False),
         ("seven-outages", "ongoing", False),
     ],
 )

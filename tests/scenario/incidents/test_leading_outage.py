@@ -140,7 +140,7 @@ def test_the_metrics_show_whether_a_guest_had_run(analyze, first, last, leader):
 )
 def test_only_a_spare_storage_that_never_worked_is_no_outage(analyze, storage, first, status):
     case = analyze(*offline(storage, first))
-    assert (brief_of(case).story.outcome.status, case.summary.status) == (status, "ongoing")
+    assert (case.summary.news_status or case.summary.status, case.summary.status) == (status, "ongoing")
     assert storage in case.summary.headline
 
 

@@ -253,7 +253,8 @@ def test_a_time_without_an_incident_gets_the_actions_and_the_metrics_that_stoppe
     assert "traffic of VM 100 fell to less than a quarter" in screen(case)
     assert "The metrics of storage nas on alpha stopped after 06:00" in screen(case)
     for at, answer in (("03:00", "No change"), ("05:58", "ifreload")):
-        assert answer in lead_with_time(make_document(case), f"2026-03-14T{at}:00Z").summary.facts[0].answer
+        facts = lead_with_time(make_document(case), f"2026-03-14T{at}:00Z").summary.facts
+        assert answer in next(fact.answer for fact in facts if fact.topic == "requested_time")
 
 
 def cluster_without_gamma(refusal, lrm):

@@ -20,6 +20,7 @@ from support.bundles.storage_logs import (
     procedures,
     stamp,
     task,
+    task_of_boot,
 )
 from support.checks.case_facts import fields_of, guests_out, leading_incident, leading_rows, time_of_day
 from support.checks.invariants import find_contradictions
@@ -262,7 +263,7 @@ def test_a_crash_after_the_end_of_emergency_mode_is_another_outage():
     assert periods(report, "node:alpha")[-2:] == [(1190, 2130), (5000, 5100)]
 
 
-MISSED_BOOT = (*RUNNING, *reboot(1010, 100, 101), *task(1130, "startall", ""), *start(2000, 100))
+MISSED_BOOT = (*RUNNING, *reboot(1010, 100, 101), *task_of_boot(1130, "startall", ""), *start(2000, 100))
 CORRECTED = (2100, "pvedaemon[80]: <root@pam> update VM 100: -onboot 1")
 FAILED_BOOT = (*RUNNING, *reboot(1010, 100, 101), (1190, HALT), (1800, BASIC_TARGET), *start(2000, 100))
 

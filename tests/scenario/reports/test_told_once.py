@@ -21,13 +21,13 @@ def statements_of(name, *parts):
         ("bridge-does-not-exist", "to bridge vmbr10"),
         ("timer-starts-corrected-vm", "to 48"),
         ("oom-in-container", "terminated celery"),
-        ("wrong-guest-destroyed", "are lost"),
+        ("wrong-guest-destroyed", "lost"),
         ("snapshot-gone-from-pool", "could not find any snapshots"),
         ("backup-killed", "could not be started"),
     ],
 )
 def test_a_fact_is_told_once(name, fact):
-    assert sum(fact in statement.text for statement in statements_of(name, "title", "lead", "events")) == 1
+    assert sum(fact in statement.text for statement in statements_of(name, "title", "lead", "alert", "events")) == 1
 
 
 def test_a_cause_that_the_headline_only_sums_up_keeps_its_sentence():

@@ -105,8 +105,8 @@ def test_a_statement_replaces_what_the_analysis_concluded(kind, counts):
 def test_guests_that_run_again_keep_the_urgency_of_saving_their_data():
     brief = brief_of(make_document(recording_case("ha-local-directory")))
     (step,) = on_top(brief, "next_step")
-    assert (brief.story.outcome.status, protects_data(brief, step)) == ("unknown", True)
-    assert "data at risk" in brief.status()
+    assert (brief.story.outcome.status, protects_data(brief, step)) == ("recovered", True)
+    assert [alert.kind for alert in brief.alerts] == ["hazard"]
     assert brief_of(make_document(recording_case("collected-before-fence"))).status().startswith("Ongoing")
 
 

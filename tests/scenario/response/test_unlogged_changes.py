@@ -57,6 +57,7 @@ def test_a_start_on_another_node_without_a_migration_shows_a_moved_configuration
     if is_migrated:
         log.task(900, "qmigrate", 100)
     other = RepairLog()
+    other.say(300, "pmxcfs[800]: [status] notice: node has quorum")
     other.task(960, "qmstart", 100)
     on_beta = {path.replace("alpha", "beta"): text.replace("alpha", "beta") for path, text in other.files().items()}
     steps = inferred(leading_incident(case({"alpha/var/log/syslog": log.files()["alpha/var/log/syslog"], **on_beta})))

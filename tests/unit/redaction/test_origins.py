@@ -78,7 +78,7 @@ def test_an_account_named_like_a_word_is_replaced_in_a_stored_report(account):
         schema.ResponseStep(actor=account, text=f"{account} reloaded the network."),
         schema.ResponseStep(actor="HA", text="HA started VM 100."),
     ]
-    incident = schema.IncidentSummary(incident="", response=steps, resolution=f"It was repaired by {account}.")
+    incident = schema.IncidentSummary(incident="", response=steps, fix=f"It was repaired by {account}.")
     text = redacted(summary=schema.Summary(incidents=[incident]))
     assert ('"actor":"user1"' in text, "user1 reloaded" in text, "by user1." in text) == (True, True, True)
     assert '"actor":"HA"' in text

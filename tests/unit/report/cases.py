@@ -4,6 +4,9 @@ from __future__ import annotations
 
 import datetime
 
+import msgspec
+from msgspec.structs import replace
+
 from pveforensics.case import schema
 from pveforensics.case.document import case_document
 from pveforensics.migration.loading import parse_document
@@ -48,7 +51,9 @@ def document(case: Case) -> schema.Document:
     stored = case_document(case)
     for node in stored["nodes"]:
         del node["periods"]
-    return parse_document(stored)
+    # Loading also masks the lines of a stored report, but the tests of escaping need theirs whole.
+    written = msgspec.convert(stored, schema.Document, strict=False)
+    return replace(parse_document(stored), log_excerpts=written.log_excerpts, evidence=written.evidence)
 
 
 def first_sentence(document) -> str:

@@ -28,7 +28,7 @@ def test_a_recorded_outage_fits_on_one_screen():
     assert tuple(sorted(parts, key=answer.index)) == parts
     assert "09:52" in answer or "2 other outages" in answer
     crowded = terminal_answer(document, followed_by="x" * 80 * ANSWER_LINES)
-    assert ("\nIMPACT\n" in answer, "\nIMPACT\n" in crowded) == (True, False)
+    assert ("\nIMPACT\nWhat " in answer, "\nIMPACT\nWhat " in crowded) == (True, False)
     assert "The report lists 1 impact row" in crowded
     assert crowded.partition("WHAT TO DO")[2].split("\n\n")[0] == answer.partition("WHAT TO DO")[2].split("\n\n")[0]
 

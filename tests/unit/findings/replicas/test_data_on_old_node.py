@@ -307,10 +307,20 @@ def test_logins_decide_no_status_fold_or_step(name):
     assert decisions(files) == decisions({**files, "alpha/var/log/syslog": of_others})
 
 
-@pytest.mark.parametrize(("on_old_node", "newer_data"), [(logins(), "may_be_gone"), ("", "presumed")])
+UNTIL_THE_END = """\
+Mar 14 01:19:51 alpha kernel: vmbr0: port 1(eno1) entered forwarding state
+Mar 14 01:19:55 alpha pmxcfs[8]: [status] notice: received log
+Mar 14 01:20:00 alpha pvestatd[9]: starting server
+Mar 14 01:23:00 alpha CRON[21]: (root) CMD (true)
+"""
+
+
+@pytest.mark.parametrize(
+    ("on_old_node", "newer_data"), [(logins(), "may_be_gone"), ("", "may_be_gone"), (UNTIL_THE_END, "presumed")]
+)
 def test_logins_before_a_retry_is_due_only_weaken_the_words(on_old_node, newer_data):
     recovery = restored(after_return(on_old_node, FAILED_BEFORE_RETURN + SHELL))
-    assert (recovery["overwritten"], recovery["newer_data"]) == ("no", newer_data)
+    assert (recovery["overwritten"], recovery["newer_data"]) == ("possibly", newer_data)
 
 
 WRITTEN = f"NAME WRITTEN\n{DISK} {{}}\n{DISK}@__replicate_100-0_{EPOCH}__ 1G\n"
@@ -335,7 +345,7 @@ def test_a_failed_transfer_may_have_discarded_the_data_and_keeps_the_repair(erro
 
 
 def test_the_data_is_still_at_risk_while_a_failed_job_waits_for_its_retry():
-    assert restored(after_return("", FAILED_BEFORE_RETURN))["overwritten"] == "no"
+    assert restored(after_return("", failed_run("01:21:09", "100-0")))["overwritten"] == "no"
 
 
 def test_the_snapshots_of_the_old_node_outrank_its_logins():

@@ -3,7 +3,7 @@
 from datetime import UTC, datetime
 
 import pytest
-from support.bundles.pve import case
+from support.bundles.pve import case, corosync
 from support.bundles.query_outputs import query_output
 
 LAST_NIGHT = int(datetime(2026, 3, 14, 1, tzinfo=UTC).timestamp())
@@ -199,5 +199,6 @@ def test_a_killed_run_also_skipped_the_member_of_its_pool_that_another_node_back
     )
     for path, text in bundle(run(1, results=("ok",)), guests=(), jobs="").items():
         files[path.replace("alpha", "beta")] = text.replace("alpha", "beta").replace("VM 100", "VM 102")
+    files["alpha/etc/pve/corosync.conf"] = corosync(("alpha", "beta"))
     result = case({path: text.replace("--all 1", "--pool shop") for path, text in files.items()})
     assert failures(result)["backup-task-aborted"].guests == ("vm:100", "vm:101", "vm:102")
