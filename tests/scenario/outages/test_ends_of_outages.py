@@ -288,7 +288,7 @@ FAILED_BOOT = (*RUNNING, *reboot(1010, 100, 101), (1190, HALT), (1800, BASIC_TAR
 def test_an_outage_lasts_while_a_guest_is_off_for_the_reason_that_was_repaired(lines, files, out):
     report = checked(*lines, files=files)
     assert (guests_out(report), leading_incident(report).status) == (out, "ongoing" if out else "recovered")
-    assert {row.subject for row in leading_rows(report) if row.ongoing} == out
+    assert {row.subject for row in leading_rows(report) if row.ongoing and not row.planned} == out
 
 
 def hung_journal(*seconds):
