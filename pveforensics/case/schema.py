@@ -873,6 +873,9 @@ class StoryStatement(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     phrases: list[StoryPhrase] = []
     label: str = ""
     at: Time = None
+    node: str = ""
+    guests: list[str] = []
+    count: int = 1
     result: str = ""
     incident: str = ""
     repair: str = ""
@@ -935,6 +938,8 @@ class Story(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     statements: list[StoryStatement] = []
     impact: list[StoryImpact] = []
     steps_title: str = ""
+    activity: list[StoryStatement] = []
+    activity_note: str = ""
     repairs: list[str] = []
     proofs: list[StoryProof] = []
 

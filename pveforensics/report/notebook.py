@@ -58,10 +58,10 @@ def _tell_story(reading: TextReading) -> Iterator[str]:
     yield from (passage.plain for passage in reading.introduction)
     yield f"{reading.status()} {reading.present_state.plain}"
     yield from (f"{passage.plain} {passage.command}".rstrip() for passage in reading.warnings)
-    yield from (passage.plain for passage in (*reading.other_effects, *reading.explanation))
-    if steps := " ".join(f"{time} {step.plain}" for time, step in reading.dated_steps(LIST_LENGTHS[0])):
-        yield f"{reading.story.steps_title}: {steps}"
-    yield from (passage.plain for passage in reading.quoted_fix)
+    yield from (passage.plain for passage in reading.other_effects)
+    if rows := " ".join(f"{time} {row.plain}" for time, row in reading.dated_rows(LIST_LENGTHS[0])):
+        yield f"{reading.story.steps_title}: {rows}"
+    yield from (passage.plain for passage in reading.explanation)
     if reading.has_repair:
         yield "The report has the repair, with its steps and cautions."
 

@@ -184,7 +184,6 @@ class _Postmortem(MarkupWriter):
         """Yield the status and the steps of the story. A review needs each step in its long form, with its command."""
         reading = self.reading
         yield f"{MARKDOWN.bold(_literal(reading.status()))} {self._passage(reading.present_state)}".rstrip()
-        yield from self._write(*reading.quoted_fix)
         actions = list(self.outline.response)
         rows = [self._step_row(_take_action(actions, step)) for step in reading.steps]
         yield MARKDOWN.table((f"Time ({self.clock.label})", "Action", "Result", "Evidence"), rows) if rows else ""

@@ -85,7 +85,7 @@ def answer_sections(reading: TextReading, width: int) -> AnswerSections:
     screen = _Screen(reading, width, colour=False, wraps_logs=False)
     opening = ["\n".join(lines) for lines in screen.opening(has_status_label=True) if lines]
     return AnswerSections(
-        opening, "\n".join(screen.events()), "\n".join(screen.repair(reading.repairs.without_alternatives()))
+        opening, "\n".join(screen.events(_ALL)), "\n".join(screen.repair(reading.repairs.without_alternatives()))
     )
 
 
@@ -144,14 +144,14 @@ class _Screen(TextScreen):
         """Yield the sections up to the notes, with up to `most` items in each list."""
         reading = self.reading
         yield _section("Impact", (*self._impact_table(reading.table(most)), *self._write(reading.other_effects)))
-        yield self.events()
-        steps = self._dated_lines([(time, step.plain) for time, step in reading.dated_steps(most)])
-        yield _section(reading.story.steps_title, (*steps, *self._write(reading.quoted_fix)))
+        yield self.events(most)
+        yield _section("Scope", self._write(reading.key_facts))
         yield self._write(reading.dated_notes)
 
-    def events(self) -> list[str]:
+    def events(self, most: int) -> list[str]:
         reading = self.reading
-        return _section(reading.events_title, self._write((*reading.explanation, *reading.key_facts)))
+        rows = self._dated_lines([(time, row.plain) for time, row in reading.dated_rows(most)])
+        return _section(reading.story.steps_title, (*rows, *self._write(reading.explanation)))
 
     def _impact_table(self, table: Sequence[Sequence[str]]) -> Iterator[str]:
         """Yield the rows in columns, of which the first is wrapped. If that leaves it no room, they become a list."""

@@ -20,7 +20,7 @@ from pveforensics.report.story.narration import headline_of
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.report.story.statements import StatementKind
 
-LIST_LENGTHS = (12, 6, 3, 0)
+LIST_LENGTHS = (15, 10, 6, 3, 0)
 """How many rows and steps a text with a limit tries to show. A story has no more than the first of these."""
 
 
@@ -109,10 +109,10 @@ class TextReading(TeamReading):
 
     @property
     def explanation(self) -> list[StoryPassage]:
-        """What happened, the stated cause and the open questions."""
+        """What follows the list: the mechanism, the stated cause and fix, and the open questions."""
         events = (passage._replace(clock=self.events_clock) for passage in self._joined(self.events))
         questions = self._joined(self.questions, QUESTIONS)
-        return [*events, *self.quoted_cause, *questions]
+        return [*events, *self.quoted_cause, *self.quoted_fix, *questions]
 
     @property
     def key_facts(self) -> list[StoryPassage]:
@@ -129,13 +129,13 @@ class TextReading(TeamReading):
         """The fix as the administrator stated it, if at all."""
         return self._joined([self.stated_fix], STATEMENTS[FIX]) if self.stated_fix else []
 
-    def dated_steps(self, most: int) -> list[tuple[str, StoryPassage]]:
-        """Return up to `most` steps after their times. Those of the repair are left out last."""
-        shown = sorted(self.steps, key=lambda step: not is_credited(step))[:most]
+    def dated_rows(self, most: int) -> list[tuple[str, StoryPassage]]:
+        """Return up to `most` rows of the list after their times. The marked ones are left out last."""
+        shown = sorted(self.sequence, key=lambda row: not (row.label or is_credited(row)))[:most]
         return [
-            (plain_prose(timestamp(step.at), self.list_clock), StoryPassage([step.text], self.clock, time_us(step.at)))
-            for step in self.steps
-            if step in shown
+            (plain_prose(timestamp(row.at), self.list_clock), StoryPassage(_marked(row), self.clock, time_us(row.at)))
+            for row in self.sequence
+            if row in shown
         ]
 
     @property
@@ -177,7 +177,7 @@ class TextReading(TeamReading):
     def name_omissions(self, most: int) -> str:
         """Return what a text with lists of this length leaves to the report, or nothing."""
         more = "more " if most else ""
-        counts = {f"{more}impact row": len(self.rows[most:]), f"{more}action": len(self.steps[most:])}
+        counts = {f"{more}impact row": len(self.rows[most:]), f"{more}event": len(self.sequence[most:])}
         omitted = [count_words(count, noun) for noun, count in counts.items() if count]
         return f"The report lists {join_names(omitted)}." if omitted else ""
 
@@ -187,6 +187,10 @@ def describe_rows(table: Sequence[Sequence[str]]) -> Iterator[str]:
     for what, effect, *cells in table[1:]:
         known = ((title, cell) for title, cell in zip(table[0][2:], cells, strict=True) if cell not in ("", UNKNOWN))
         yield " ".join((f"{what}: {as_sentence(effect)}", *(f"{title}: {cell}." for title, cell in known)))
+
+
+def _marked(row: schema.StoryStatement) -> list[str]:
+    return [row.text, f"({row.label})"] if row.label else [row.text]
 
 
 def _display(statement: schema.StoryStatement) -> DisplayedStep:

@@ -118,9 +118,9 @@ class _TicketText(MarkupWriter):
             return
         table, guests = self._table(reading.table(layout.most)), self._guests_to_check() if layout.most else ""
         yield self._section("Impact", table, guests, self._write(reading.other_effects))
-        yield self._section(reading.events_title, self._write((*reading.explanation, *reading.key_facts)))
-        steps = (f"{self.markup.escape(time)} {self._write([step])}" for time, step in reading.dated_steps(layout.most))
-        yield self._section(reading.story.steps_title, self._bullets(steps), self._write(reading.quoted_fix))
+        rows = (f"{self.markup.escape(time)} {self._write([row])}" for time, row in reading.dated_rows(layout.most))
+        yield self._section(reading.story.steps_title, self._bullets(rows), self._write(reading.explanation))
+        yield self._section("Scope", self._write(reading.key_facts))
         yield reading.name_omissions(layout.most)
         yield self._section("Notes", self._notes())
 

@@ -15,6 +15,9 @@ from pveforensics.report.story.impact import edges_of
 from pveforensics.report.story.outcome import describe_outcome
 from pveforensics.report.story.statements import StatementKind, StoryPart
 
+_KINDS_OF_ROWS = (StatementKind.OCCURRENCE, StatementKind.STEP)
+_KINDS_OF_EXPLANATIONS = (StatementKind.EVENT, StatementKind.CAUSE)
+
 
 class StoryReading:
     """The given statements of a story by their part."""
@@ -25,6 +28,7 @@ class StoryReading:
         self.rows = story.impact
         self.clock = report.clock_for(story)
         self.near = time_us(story.at)
+        statements = list(statements)
         parts = group_by_key((statement.part, statement) for statement in statements)
         self.title = parts[StoryPart.TITLE][0]
         self.lead = parts[StoryPart.LEAD]
@@ -34,7 +38,11 @@ class StoryReading:
         """The commands in the box about a hazard to data."""
         self.other_matters = parts[StoryPart.OTHER_MATTERS]
         self.effects = parts[StoryPart.IMPACT]
-        self.events = [event for event in parts[StoryPart.EVENTS] if event.kind != StatementKind.STATED_CAUSE]
+        self.sequence = [row for row in statements if row.kind in _KINDS_OF_ROWS]
+        """The timed list. `steps` are those of its rows that somebody or something did."""
+        self.activity = story.activity
+        self.events = [event for event in parts[StoryPart.EVENTS] if event.kind in _KINDS_OF_EXPLANATIONS]
+        """The sentences after the list."""
         self.stated_cause = _find(parts[StoryPart.EVENTS], StatementKind.STATED_CAUSE)
         self.questions = parts[StoryPart.QUESTIONS]
         self.scope = parts[StoryPart.SCOPE]
@@ -51,8 +59,8 @@ class StoryReading:
 
     @cached_property
     def list_clock(self) -> ReportClock:
-        """The clock of the table, the chart and the steps, which have their dates either all or not at all."""
-        return self.clock.for_list([*edges_of(self.rows), *(time_us(step.at) for step in self.steps)])
+        """The clock of the table, the chart and the list, which have their dates either all or not at all."""
+        return self.clock.for_list([*edges_of(self.rows), *(time_us(row.at) for row in self.sequence)])
 
     @cached_property
     def events_clock(self) -> ReportClock:
@@ -72,11 +80,6 @@ class TeamReading(StoryReading):
         saves_data = any(repair.protects_data for repair in self.repairs.whole) and not self.first_steps
         self.is_repair_urgent = self.has_repair and (saves_data or not story.outcome.is_over)
         self.columns = filled_columns(self.rows, ("start", "until", "duration", "last_backup"))
-
-    @property
-    def events_title(self) -> str:
-        """The heading of the events, the open questions and the scope."""
-        return "What happened" if self.events or self.questions or self.stated_cause else "Scope"
 
 
 def _find(statements: Iterable[schema.StoryStatement], kind: StatementKind) -> schema.StoryStatement | None:

@@ -29,6 +29,7 @@ class StoryPart(StrEnum):
     NOTES = "notes"
     FOLLOW_UP = "follow_up"
     REPAIR = "repair"
+    ACTIVITY = "activity"
 
 
 class StatementKind(StrEnum):
@@ -54,6 +55,7 @@ class StatementKind(StrEnum):
     OTHER_PROBLEM = "other_problem"
     OTHER_OUTAGE = "other_outage"
     HAZARD = "hazard"
+    OCCURRENCE = "occurrence"
     STEP = "step"
     NOTE = "note"
     NEXT_STEP = "next_step"

@@ -37,9 +37,8 @@ def tell_steps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 
 def name_steps(view: Viewpoint) -> str:
-    """Return the heading of the steps."""
-    is_unfinished = _has_response(view) and not (_is_repaired(view) or view.is_only_reported)
-    return "Actions so far" if is_unfinished else "What was done"
+    """Return the heading of the list."""
+    return "What happened" if view.has_happened else "Latest activity"
 
 
 def _has_response(view: Viewpoint) -> bool:

@@ -69,7 +69,7 @@ NEXT_TEST = SentenceKind("next_test", Role.UNKNOWN, Basis.UNKNOWN, Topic.NEXT_TE
 # What a page adds to the narrative. `report/story/` words these, and places the sentences above as events or causes.
 OF_PAGES: Mapping[str, Basis] = {
     **{kind.name: kind.basis for kind in (FAILURE, TRIGGER, CAUSE, QUESTION)},
-    **dict.fromkeys(("event", "step"), Basis.LOGGED),
+    **dict.fromkeys(("event", "occurrence", "step"), Basis.LOGGED),
     **dict.fromkeys(("remark", "fix", "selection", "state", "gap", "key_fact"), Basis.DERIVED),
     **dict.fromkeys(("still_affected", "data_loss", "effect"), Basis.DERIVED),
     **dict.fromkeys(("other_problem", "other_outage", "hazard"), Basis.DERIVED),
