@@ -9,6 +9,17 @@
   const groups = [...subject.querySelectorAll("optgroup")].map(group => [group, [...group.children]]);
   const quote = word => /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
+  // The report of a case is the same file as its download, so only its address shows that the server has the form.
+  const casePath = location.href.match(/^https?:\/\/[^/]+(\/cases\/[\w-]+)\/report\.html/)?.[1];
+  for (const way of lookup.querySelectorAll(".on-server")) way.hidden = !casePath;
+  for (const way of lookup.querySelectorAll(".in-shell")) way.hidden = Boolean(casePath);
+
+  const writeLink = () => {
+    if (!casePath) return;
+    const query = new URLSearchParams({ outage: subject.value, at: at.value.trim(), ended: ended.value.trim() });
+    lookup.querySelector(".on-server a").href = `${casePath}${subject.value || at.value ? `?${query}` : ""}#again`;
+  };
+
   const showPeriods = () => {
     for (const [key, list] of lists) list.hidden = key !== subject.value;
     const count = Number(lists.get(subject.value)?.dataset.count ?? 0);
@@ -20,6 +31,7 @@
 
   const writeCommand = () => {
     if (!code) return;
+    writeLink();
     const start = at.value.trim(), end = ended.value.trim();
     const words = ["--outage", subject.value || "GUEST_OR_NODE"];
     // An end needs a start, so the command asks for one.
