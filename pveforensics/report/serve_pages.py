@@ -39,9 +39,18 @@ class PageSettings(Struct, frozen=True):
     keep_s: int
 
 
-def start_page(listing: JsonObject, settings: PageSettings) -> str:
+class TypedForm(Struct, frozen=True):
+    """What was typed into the form `upload`, `again` or `ticket`. `mistake` is about `field` or the form."""
+
+    name: str = ""
+    typed: Mapping[str, str] = {}
+    field: str | None = None
+    mistake: str = ""
+
+
+def start_page(listing: JsonObject, settings: PageSettings, form: TypedForm = TypedForm()) -> str:
     """Return the page with the upload form and the list of cases."""
-    return _render("start", listing=listing, settings=settings)
+    return _render("start", listing=listing, settings=settings, sent=form)
 
 
 def case_page(
@@ -51,6 +60,8 @@ def case_page(
     jira: str | None = None,
     related: Sequence[JsonObject] = (),
     choices: Sequence[JsonObject] = (),
+    *,
+    form: TypedForm = TypedForm(),
 ) -> str:
     """Return the page of a case in its current state.
 
@@ -60,7 +71,9 @@ def case_page(
     template = case["state"] if case["state"] in ("done", "failed") else "pending"
     # The summaries are escaped here, because the templates shorten long values and they must be copied in full.
     summaries = {"ticket": escape(ticket or ""), "jira": escape(jira or "")}
-    return _render(template, case=case, settings=settings, related=related, choices=choices, **summaries)
+    if case["advice"] == "options" and not form.mistake:
+        form = TypedForm("again", form.typed, case.get("field"), _reason_words(case))
+    return _render(template, case=case, settings=settings, related=related, choices=choices, sent=form, **summaries)
 
 
 def preparing_page(case_id: str) -> str:
@@ -68,10 +81,10 @@ def preparing_page(case_id: str) -> str:
     return _render("preparing", case_id=case_id)
 
 
-def key_page(path: str) -> str:
+def key_page(path: str, *, is_key_wrong: bool = False, has_expired: bool = False) -> str:
     """Return the page that asks for the access key and then opens `path`."""
     is_local_path = path.startswith("/") and path.isprintable() and not path.startswith(("//", "/\\"))
-    return _render("key", path=path if is_local_path else "/")
+    return _render("key", path=path if is_local_path else "/", is_key_wrong=is_key_wrong, has_expired=has_expired)
 
 
 def error_page(reason: str, case_id: str | None = None) -> str:
@@ -94,7 +107,7 @@ def _render(name: str, **values: object) -> str:
         size_words=size_in_decimal,
         limit_words=_limit_words,
         period_words=_period_words,
-        date_words=_date_words,
+        date_words=date_words,
         time_words=_time_words,
         files_words=_files_words,
         progress_words=_progress_words,
@@ -120,7 +133,7 @@ def _period_words(seconds: int) -> str:
     return count_words(int(seconds), "second")
 
 
-def _date_words(date: str) -> str:
+def date_words(date: str) -> str:
     """Return `14 Mar 2026` for an ISO 8601 date or time."""
     day = datetime.date.fromisoformat(date[:10])
     return f"{day.day} {day:%b %Y}"
@@ -128,7 +141,7 @@ def _date_words(date: str) -> str:
 
 def _time_words(time: str) -> str:
     """Return `14 Mar 2026 01:40 UTC` for a time of the API, which is always in UTC."""
-    return f"{_date_words(time)} {time[11:16]} UTC"
+    return f"{date_words(time)} {time[11:16]} UTC"
 
 
 def _files_words(case: JsonObject) -> str:

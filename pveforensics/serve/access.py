@@ -92,13 +92,21 @@ def _add_headers(request: Request, start: Message) -> None:
 def _ask_for_key(request: Request) -> Response:
     """Return a 401 response: the sign-in page for a browser, or JSON for a script."""
     if wants_page(request):
-        path = _own_path(request) if request.method in _READ_ONLY else "/"
-        answer = page_answer(serve_pages.key_page(path), HTTPStatus.UNAUTHORIZED)
+        answer = page_answer(_key_page(request), HTTPStatus.UNAUTHORIZED)
     else:
         reason = "The access key is missing or wrong. Send it in the header 'Authorization: Bearer KEY'."
         answer = json_answer({"reason": reason}, HTTPStatus.UNAUTHORIZED)
     answer.headers["WWW-Authenticate"] = "Bearer"
     return answer
+
+
+def _key_page(request: Request) -> str:
+    """Return the sign-in page, which says why it appears if that is not obvious."""
+    path = _own_path(request)
+    if request.method in _READ_ONLY:
+        return serve_pages.key_page(path, is_key_wrong="key" in request.query_params)
+    # The forms of a case are sent to its own page, but the address of the upload has no page.
+    return serve_pages.key_page(path if path.startswith("/cases/") else "/", has_expired=True)
 
 
 def _own_path(request: Request) -> str:

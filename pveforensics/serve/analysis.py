@@ -13,6 +13,7 @@ from pveforensics.case.schema import Document
 from pveforensics.common.disk import sync_path
 from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import InputError, PveForensicsError, SubjectError, UsageError
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lookup import list_known_guests
 from pveforensics.migration.loading import load_document
 from pveforensics.model import Options, Summary
@@ -29,11 +30,14 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.output_files import encode_text
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.reading import StoryReading
+from pveforensics.report.story.statements import StatementKind
 from pveforensics.report.subject_choices import list_choices, name_choices
 from pveforensics.rulepack import load_pack
-from pveforensics.serve.case_options import ACCEPT_FILE, FIELDS_OF_OPTIONS, describe_window_error, split_zones
+from pveforensics.serve.case_options import ACCEPT_FILE, FIELDS_OF_OPTIONS, describe_window_error, field_of, split_zones
 from pveforensics.serve.dated_options import date_options
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
@@ -51,6 +55,7 @@ from pveforensics.serve.record import (
     TICKET,
     AnalysisResult,
     CaseOptions,
+    ShownOutcome,
     utc_now,
 )
 from pveforensics.sources.clusters import DifferentClustersError
@@ -60,6 +65,8 @@ _WEB_PAGE = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?xml[^>]*>\s*)?<(?:!doctype h
 _ENCRYPTED = re.compile(r"\bencrypted\b")
 _EMPTY = re.compile(f"^{EMPTY_ARCHIVE}")
 _BROKEN = re.compile(r"\b(?:cut off|damaged|ends early|truncated)\b")
+_UNRESOLVED_KINDS = (StatementKind.HAZARD, StatementKind.OTHER_PROBLEM)
+_MOST_ALERTS = 8
 _OPTION_LABELS = {
     "--guest ": "Guest ",
     "--guest-log ": "Log of guest ",
@@ -89,9 +96,14 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     _store(order, TICKET, markdown_summary(content, footer=_footer(order)))
     _write_texts(content, order)
     guests = list_known_guests(case.history, case.events)
-    _store(order, SUBJECTS, [msgspec.json.encode(list_choices(document, guests))])
-    result = _summarize(document, case.summary, content.impact_reason)
-    return msgspec.structs.replace(result, dated_options=date_options(order.options, case))
+    choices = list_choices(document, guests)
+    _store(order, SUBJECTS, [msgspec.json.encode(choices)])
+    stated = {ticket.subject for ticket in document.reported} | {document.guest_story and document.guest_story.guest}
+    return msgspec.structs.replace(
+        _summarize(document, case.summary, content),
+        subjects=[_one_line(choice.label, 100) for choice in choices if choice.subject in stated],
+        dated_options=date_options(order.options, case),
+    )
 
 
 def write_missing_texts(order: ChildOrder) -> AnalysisResult:
@@ -204,23 +216,37 @@ def _footer(order: ChildOrder) -> str:
 def _describe_error(error: PveForensicsError, order: ChildOrder) -> AnalysisResult:
     fault = explain_error(error, order)
     status = 3 if isinstance(error, InputError) else 2
-    return AnalysisResult(exit=status, reason=_one_line(fault.reason), advice=fault.advice)
+    field = field_of(error) if isinstance(error, UsageError) else None
+    return AnalysisResult(exit=status, reason=_one_line(fault.reason), advice=fault.advice, field=field)
 
 
-def _summarize(document: Document, summary: Summary, impact_reason: str) -> AnalysisResult:
+def _summarize(document: Document, summary: Summary, content: ToldReport) -> AnalysisResult:
     """Return what the server shows about a finished case. Exit code 4 means that part of the upload was not read."""
+    outcome = content.story.outcome
+    nodes = [node.name for node in document.nodes if node.name != UNKNOWN_NODE]
     return AnalysisResult(
         exit=0 if document.complete else 4,
         sentence=_one_line(document.summary.headline),
         status=summary.status.value,
+        outcome=ShownOutcome(outcome.status, outcome.name),
+        alerts=_list_alerts(content),
         severity=summary.severity.value,
         impact_level=summary.impact_level.value,
-        impact_reason=_one_line(impact_reason),
+        impact_reason=_one_line(content.impact_reason),
         has_system_logs=not has_no_system_logs(document),
         cluster=_one_line(document.cluster.name or "", 100) or None,
+        node=_one_line(nodes[0], 100) if len(nodes) == 1 else None,
         day=local_time(summary.at, summary.clock).date().isoformat() if summary.at else None,
         reason=describe_damage(document),
     )
+
+
+def _list_alerts(content: ToldReport) -> list[str]:
+    """Return what the report says below its status, so that the status of one outage is not read as an all-clear."""
+    reading = StoryReading(content, content.story, content.story.statements)
+    unresolved = [matter for matter in reading.other_matters if matter.kind in _UNRESOLVED_KINDS]
+    texts = (": ".join(filter(None, (each.label, each.text))) for each in (*reading.alerts, *unresolved))
+    return [_one_line(plain_prose(text, reading.clock, reading.near)) for text in texts][:_MOST_ALERTS]
 
 
 def describe_damage(document: Document) -> str | None:

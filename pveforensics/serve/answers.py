@@ -2,6 +2,7 @@
 
 import datetime
 import json
+import re
 from collections.abc import Sequence
 from http import HTTPStatus
 from pathlib import Path
@@ -27,6 +28,11 @@ _MEDIA_TYPES = {
 }
 
 _LISTED = 50
+_DAY_AND_MONTH = re.compile(
+    r"(?<!\S)([0-9]{1,2})\.? +(jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec)"
+    r"(?:uary|ruary|ch|il|e|y|ust|tember|ober|ember)?(?!\S)"
+)
+_INTERNAL_RESULTS = ("dated_options", "subjects")
 
 
 def wants_page(request: Request) -> bool:
@@ -49,15 +55,16 @@ def redirect_answer(path: str) -> Response:
     return RedirectResponse(path, HTTPStatus.SEE_OTHER)
 
 
-def file_answer(path: Path, *, is_download: bool = False) -> Response:
-    """Return a stored output. Raises RefusedRequestError if there is none."""
+def file_answer(request: Request, record: CaseRecord, path: Path) -> Response:
+    """Return a stored output, which `?download` makes a browser save. Raises RefusedRequestError if there is none."""
     if not path.is_file():
         raise RefusedRequestError(HTTPStatus.NOT_FOUND, "This case has no report.")
     return FileResponse(
         path,
         headers={"Content-Security-Policy": _REPORT_POLICY},
         media_type=_MEDIA_TYPES[path.suffix],
-        filename=path.name if is_download else None,
+        filename=record.download_name(path.name),
+        content_disposition_type="attachment" if "download" in request.query_params else "inline",
     )
 
 
@@ -72,12 +79,12 @@ def pending_answer(request: Request) -> Response:
     return answer
 
 
-def error_answer(request: Request, status: HTTPStatus, reason: str) -> Response:
+def error_answer(request: Request, status: HTTPStatus, reason: str, field: str | None = None) -> Response:
     """Return the reason for a refusal as a page or as JSON."""
     if wants_page(request):
         case_id = None if status == HTTPStatus.NOT_FOUND else request.path_params.get("id")
         return page_answer(serve_pages.error_page(reason, case_id), status)
-    return json_answer({"reason": reason}, status)
+    return json_answer({"reason": reason, "field": field} if field else {"reason": reason}, status)
 
 
 def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any]:
@@ -88,7 +95,7 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
         "sentence": record.result.sentence,
         "state": record.state.value,
         "complete": record.result.is_complete,
-        **{key: value for key, value in msgspec.structs.asdict(record.result).items() if key != "dated_options"},
+        **{key: value for key, value in msgspec.to_builtins(record.result).items() if key not in _INTERNAL_RESULTS},
         **msgspec.structs.asdict(record.options.without_secrets()),  # An earlier release stored notes as typed.
         "reading": record.reading,
         "files": msgspec.to_builtins(record.files),
@@ -105,25 +112,38 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
 
 def list_cases(records: Sequence[CaseRecord], query: str, settings: ServerSettings) -> dict[str, Any]:
     """Return the first cases that contain every word of `query`, and how many there are."""
-    terms = query.casefold().split()
+    terms = _split_query(query)
     found = [record for record in records if _matches(record, terms)] if terms else records
     cases = [describe_case(record, settings) for record in found[:_LISTED]]
     return {"cases": cases, "total": len(found), "query": query}
 
 
-def _matches(record: CaseRecord, terms: Sequence[str]) -> bool:
-    """Return whether every term occurs in the ticket number, cluster, day, headline, uploader or file names of a case."""
+def _split_query(query: str) -> list[re.Pattern[str]]:
+    """Return a pattern for each word. A date such as `4 March` is one, so that it does not find `14 Mar`."""
+    folded = query.casefold()
+    dates = [rf"\b{int(day)} {month}\b" for day, month in _DAY_AND_MONTH.findall(folded)]
+    others = map(re.escape, _DAY_AND_MONTH.sub(" ", folded).split())
+    return list(map(re.compile, (*dates, *others)))
+
+
+def _matches(record: CaseRecord, terms: Sequence[re.Pattern[str]]) -> bool:
+    """Return whether every term occurs in what the list shows about a case, or in the names of its files."""
     result = record.result
     fields = (
         record.options.ticket_number,
+        record.options.outage,
+        record.options.guest,
+        *result.subjects,
         result.cluster,
+        result.node,
         result.day,
         result.sentence,
         record.by,
         *(file.name for file in record.files),
     )
-    text = " ".join(filter(None, fields)).casefold()
-    return all(term in text for term in terms)
+    dates = [result.day, _timestamp(record.uploaded)] if result.day else [_timestamp(record.uploaded)]
+    text = " ".join(filter(None, (*fields, *map(serve_pages.date_words, dates)))).casefold()
+    return all(term.search(text) for term in terms)
 
 
 def _timestamp(moment: datetime.datetime) -> str:

@@ -44,13 +44,30 @@ FIELDS_OF_OPTIONS = {
     "--guest-log": "the guest log",
 }
 """The words for the options that the messages of the command line name."""
+_FIELD_NAMES = {
+    "--since": "logs_since",
+    "--until": "logs_until",
+    "--outage": "outage",
+    "--at": "at",
+    "--ended": "ended",
+    "--note": "notes",
+    "--cause": "cause",
+    "--fix": "fix",
+    "--guest": "guest",
+    "--guest-log": "guest_logs",
+    "--timezone": "timezone",
+    "--accept": "accept",
+}
 _LONGEST_WITH_LINES = {"accept": LONGEST_ACCEPT_FILE, "notes": 8_000}
 
 
 def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOptions()) -> CaseOptions:
     """Return `current` with the options in `fields`. An empty value clears one. Raises RefusedRequestError."""
     options = read_some_options(fields, current)
-    check_reported_outage(options)
+    try:
+        check_ticket_options(Options(outages=options.outage_list, at=options.at, ended=options.ended))
+    except UsageError as error:
+        raise bad_request(describe_window_error(error), field_of(error)) from None
     return options
 
 
@@ -61,27 +78,27 @@ def read_some_options(fields: Mapping[str, object], current: CaseOptions) -> Cas
     fallback, zones_of_nodes = split_zones(options.timezone)
     if "" in zones_of_nodes:
         raise bad_request(
-            "The time zone names no node before the equals sign. Use a format such as pve1=Europe/Berlin."
+            "The time zone names no node before the equals sign. Use a format such as pve1=Europe/Berlin.", "timezone"
         )
     for zone in (fallback, *zones_of_nodes.values()):
         if zone is not None and load_zone(zone) is None:
-            raise bad_request(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.')
+            raise bad_request(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.', "timezone")
     try:
         check_window(Options(since=options.logs_since, until=options.logs_until))
         check_incident_time(options.at)
         check_notes(options.note_list)
         paths_of_guest_logs(options.guest_log_list)
     except UsageError as error:
-        raise bad_request(describe_window_error(error)) from None
+        raise bad_request(describe_window_error(error), field_of(error)) from None
     return options.without_secrets()
 
 
-def check_reported_outage(options: CaseOptions) -> None:
-    """Raise RefusedRequestError if the end of the outage is no time, or lacks its subject or its start."""
-    try:
-        check_ticket_options(Options(outages=options.outage_list, at=options.at, ended=options.ended))
-    except UsageError as error:
-        raise bad_request(describe_window_error(error)) from None
+def field_of(error: UsageError) -> str | None:
+    """Return the field of the option with which a message of the command line begins."""
+    message = str(error)
+    if message.startswith(ACCEPT_FILE):
+        return "accept"
+    return _FIELD_NAMES.get(message.partition(" ")[0].removesuffix(":"))
 
 
 def describe_window_error(error: UsageError) -> str:
@@ -112,7 +129,7 @@ def longest_value(name: str) -> int:
 
 def too_long(name: str) -> RefusedRequestError:
     """Return the error for a value that would bloat the record of its case."""
-    return bad_request(f"The {LABELS[name]} is longer than {longest_value(name):,} characters.")
+    return bad_request(f"The {LABELS[name]} is longer than {longest_value(name):,} characters.", name)
 
 
 def _read_text(value: object, name: str) -> str | None:
@@ -121,12 +138,12 @@ def _read_text(value: object, name: str) -> str | None:
         return None
     # A script may well send a guest ID or a ticket number as a JSON number.
     if isinstance(value, bool) or not isinstance(value, str | int):
-        raise bad_request(f"The {label} is not valid. Send it as text.")
+        raise bad_request(f"The {label} is not valid. Send it as text.", name)
     one_line = " ".join(str(value).removeprefix("\ufeff").split())
     # The lines and the indentation of YAML matter. Browsers send line ends as CRLF.
     text = str(value).replace("\r\n", "\n").rstrip() if name in _LONGEST_WITH_LINES else one_line
     if len(text) > longest_value(name):
         raise too_long(name)
     if not one_line.isprintable():
-        raise bad_request(f"The {label} contains a control character.")
+        raise bad_request(f"The {label} contains a control character.", name)
     return text or None

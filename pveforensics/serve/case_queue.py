@@ -8,13 +8,18 @@ from contextlib import asynccontextmanager
 from http import HTTPStatus
 
 from pveforensics.serve.messages import ChildTask, failure
-from pveforensics.serve.record import PREDICTION_FILES, TEXT_FILES, AnalysisResult, CaseRecord, CaseState
+from pveforensics.serve.record import OUTSIDE, PREDICTION_FILES, TEXT_FILES, AnalysisResult, CaseRecord, CaseState
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.settings import ServerSettings
 from pveforensics.serve.store import CaseStore
 from pveforensics.serve.supervisor import run_child
 
 _SWEEP_S = 60
+_TASKS_ON_DEMAND: dict[str, ChildTask] = {
+    **dict.fromkeys(PREDICTION_FILES, "predict"),
+    **dict.fromkeys(TEXT_FILES, "render"),
+    OUTSIDE: "redact",
+}
 _log = logging.getLogger(__name__)
 
 
@@ -127,15 +132,14 @@ class OnDemandOutputs:
         self._turns: dict[ChildTask, asyncio.Lock] = defaultdict(asyncio.Lock)
         self._tasks: dict[tuple[str, ChildTask], asyncio.Task[AnalysisResult]] = {}
 
-    async def wait_for(self, record: CaseRecord, name: str, seconds: float) -> bool:
+    async def wait_for(self, record: CaseRecord, name: str, seconds: float | None = None) -> bool:
         """Start writing an output if it is missing, and wait for it. Return False if it is still being written.
 
         Raises RefusedRequestError if it cannot be written. The request after that tries again.
         """
-        is_derivable = name in (*PREDICTION_FILES, *TEXT_FILES)
-        if not is_derivable or (self._store.directory(record) / name).exists():
+        kind = _TASKS_ON_DEMAND.get(name)
+        if kind is None or (self._store.directory(record) / name).exists():
             return True
-        kind: ChildTask = "predict" if name in PREDICTION_FILES else "render"
         key = (record.id, kind)
         if key not in self._tasks:
             self._tasks[key] = asyncio.create_task(self._write(kind, record))

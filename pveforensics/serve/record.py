@@ -13,7 +13,7 @@ from pveforensics.common.masking import mask_lines
 SCHEMA = "pveforensics.serve/1"
 REPORT, TICKET, DOCUMENT = "report.html", "ticket.md", "case.json"
 OUTSIDE = "redacted.html"
-"""The report of the external link. The `outside.html` of earlier releases may show names, so it is never served."""
+"""The redacted report. The `outside.html` of earlier releases may show names, so it is never served."""
 JIRA, POSTMORTEM, DOWNTIME = "jira.txt", "postmortem.md", "downtime.csv"
 BRIEF = "brief.html"
 SUBJECTS = "subjects.json"
@@ -24,6 +24,7 @@ PREDICTION, PREDICTION_TEXT, PREDICTION_DOCUMENT = "whatif.html", "whatif.md", "
 PREDICTION_FILES = (PREDICTION, PREDICTION_TEXT, PREDICTION_DOCUMENT)
 OUTPUTS = {
     "report": REPORT,
+    "redacted": OUTSIDE,
     "brief": BRIEF,
     "ticket": TICKET,
     "document": DOCUMENT,
@@ -108,20 +109,39 @@ class OutsideLink(Struct, frozen=True):
     until: datetime.datetime
 
 
+class ShownOutcome(Struct, frozen=True):
+    """The status at the top of a report, with its display name."""
+
+    status: str
+    name: str
+
+
 class AnalysisResult(Struct, frozen=True, kw_only=True):
-    """How an analysis ended. `exit` is the exit code of `analyze`, and None until then."""
+    """How an analysis ended. `exit` is the exit code of `analyze`, and None until then.
+
+    `status` is that of the whole upload, and `outcome` that of the outage in `sentence`, as the report displays it.
+    """
 
     exit: int | None = None
     sentence: str | None = None
     status: str | None = None
+    outcome: ShownOutcome | None = None
+    alerts: list[str] = []
+    """What the report says below that status about guests that are still out, data at risk and missing logs."""
     severity: str | None = None
     impact_level: str | None = None
     impact_reason: str | None = None
     has_system_logs: bool | None = None
     cluster: str | None = None
+    node: str | None = None
+    """The name of the node, if the upload is about only one."""
     day: str | None = None
+    subjects: list[str] = []
+    """The ID and name of what the options name, so that the search finds a guest by either."""
     reason: str | None = None
     advice: str | None = None
+    field: str | None = None
+    """The option that `reason` is about."""
     dated_options: dict[str, str] = {}
     """The options that had a day such as `yesterday`, with the date that it stood for."""
 
@@ -177,6 +197,14 @@ class CaseRecord(Struct, kw_only=True):
         self.result = result
         self.options = replace(self.options, **result.dated_options)
         self.reading = None
+
+    def download_name(self, output: str) -> str:
+        """Return the name under which a browser saves an output, such as `lab-2026-03-14-report.html`."""
+        day = self.result.day or self.uploaded.date().isoformat()
+        if output == OUTSIDE:
+            return f"{day}-redacted-report.html"  # The name of the cluster is among those that the file hides.
+        origin = re.sub(r"[^A-Za-z0-9_]+", "-", self.result.cluster or self.result.node or "").strip("-")
+        return "-".join(filter(None, (origin, day, output)))
 
     def bundle_path(self, number: int) -> Path:
         """Return the path of a complete file within the case. It keeps its name, which can identify the node."""

@@ -6,16 +6,20 @@ from pveforensics.errors import PveForensicsError
 
 
 class RefusedRequestError(PveForensicsError):
-    """A request is answered with `status`, and the message is the reason that the user reads."""
+    """A request is answered with `status`, and the message is the reason that the user reads.
 
-    def __init__(self, status: HTTPStatus, reason: str) -> None:
+    `field` is the field of a form that has the mistake.
+    """
+
+    def __init__(self, status: HTTPStatus, reason: str, field: str | None = None) -> None:
         super().__init__(reason)
         self.status = status
+        self.field = field
 
 
-def bad_request(reason: str) -> RefusedRequestError:
+def bad_request(reason: str, field: str | None = None) -> RefusedRequestError:
     """Return the error for a request that is invalid."""
-    return RefusedRequestError(HTTPStatus.BAD_REQUEST, reason)
+    return RefusedRequestError(HTTPStatus.BAD_REQUEST, reason, field)
 
 
 def no_such_case() -> RefusedRequestError:

@@ -25,12 +25,12 @@ from pveforensics.serve.answers import (
     wants_page,
 )
 from pveforensics.serve.bodies import body_chunks, declared_length, small_body
-from pveforensics.serve.case_options import read_options
+from pveforensics.serve.case_options import LABELS, read_options
 from pveforensics.serve.case_queue import CaseQueue
 from pveforensics.serve.links import OutsideLinks
 from pveforensics.serve.piece_upload import announce_upload, parse_range, receive_piece
 from pveforensics.serve.reanalysis import find_analysis, prepare_analysis
-from pveforensics.serve.record import JIRA, OUTPUTS, SUBJECTS, TICKET, CaseRecord, CaseState
+from pveforensics.serve.record import JIRA, OUTPUTS, OUTSIDE, SUBJECTS, TICKET, CaseRecord, CaseState
 from pveforensics.serve.refusal import RefusedRequestError, bad_request
 from pveforensics.serve.settings import ServerSettings, parse_duration
 from pveforensics.serve.store import CaseStore
@@ -52,7 +52,7 @@ class CaseRoutes:
         self._store = store
         self._queue = queue
         self._settings = settings
-        self._links = OutsideLinks(store, settings)
+        self._links = OutsideLinks(store, queue.on_demand)
         self._page_settings = serve_pages.PageSettings(max_size_bytes=settings.max_size_bytes, keep_s=settings.keep_s)
 
     def table(self) -> list[Route]:
@@ -81,7 +81,8 @@ class CaseRoutes:
         return PlainTextResponse(collect_script(), headers={"Content-Disposition": 'attachment; filename="collect.sh"'})
 
     async def _send_redacted_report(self, request: Request) -> Response:
-        return file_answer(await self._links.resolve(request.path_params["token"]))
+        record = await self._links.resolve(request.path_params["token"])
+        return file_answer(request, record, self._store.directory(record) / OUTSIDE)
 
     async def _send_output(self, request: Request) -> Response:
         """Return an output. For one that is written on demand, wait up to `?wait=` seconds, and then answer 202."""
@@ -93,7 +94,7 @@ class CaseRoutes:
         seconds = _seconds_to_wait(request, _PAGE_WAIT_S if wants_page(request) else _LONGEST_WAIT_S)
         if not await self._queue.on_demand.wait_for(record, name, seconds):
             return pending_answer(request)
-        return file_answer(self._store.directory(record) / name, is_download="download" in request.query_params)
+        return file_answer(request, record, self._store.directory(record) / name)
 
     async def _show(self, request: Request) -> Response:
         """Return a case as a page or as JSON, after waiting up to `?wait=` seconds for its result."""
@@ -102,13 +103,18 @@ class CaseRoutes:
         record = self._case_of(request)
         if not wants_page(request):
             return self._case_answer(record, HTTPStatus.OK)
+        # The link in a report brings what was chosen there.
+        typed = {name: value for name, value in request.query_params.items() if name in LABELS}
+        return page_answer(self._case_page(record, serve_pages.TypedForm("again", typed)))
+
+    def _case_page(self, record: CaseRecord, form: serve_pages.TypedForm) -> str:
         case = describe_case(record, self._settings)
         ticket = self._stored_text(record, TICKET)
         jira = self._stored_text(record, JIRA)
         others = [other for other in self._store.with_same_files(record) if other is not record]
         related = [describe_case(other, self._settings) for other in others]
         choices = self._stored_choices((record, *others))
-        return page_answer(serve_pages.case_page(case, self._page_settings, ticket, jira, related, choices))
+        return serve_pages.case_page(case, self._page_settings, ticket, jira, related, choices, form=form)
 
     def _stored_choices(self, records: Iterable[CaseRecord]) -> list[serve_pages.JsonObject]:
         """Return the subjects that the first analysis of some files has found, even if it refused its own."""
@@ -155,8 +161,16 @@ class CaseRoutes:
         quota.check_size(declared_length(request) - _FORM_OVERHEAD, self._settings)
         quota.check_space(declared_length(request), self._settings)
         options = read_options(request.query_params)
-        async with receive_whole(self._store, self._settings, _user_of(request), options) as upload:
-            await read_form(request.headers["content-type"], self._chunks(request), upload)
+        typed: dict[str, str] = {}
+        try:
+            async with receive_whole(self._store, self._settings, _user_of(request), options) as upload:
+                await read_form(request.headers["content-type"], self._chunks(request), upload, typed)
+        except RefusedRequestError as refusal:
+            if not wants_page(request):
+                raise
+            listing = list_cases(self._store.newest_first(), "", self._settings)
+            form = serve_pages.TypedForm("upload", typed, refusal.field, str(refusal))
+            return page_answer(serve_pages.start_page(listing, self._page_settings, form), refusal.status)
         self._queue.submit(upload.record)
         answer = self._case_answer(upload.record, HTTPStatus.SEE_OTHER)
         answer.headers["Location"] = f"/cases/{upload.record.id}"
@@ -187,7 +201,14 @@ class CaseRoutes:
         if action is None:
             reason = "The action is not valid. Send do=link, do=analyze, do=ticket or do=delete."
             raise bad_request(reason)
-        record, status = await action(record, fields)
+        try:
+            record, status = await action(record, fields)
+        except RefusedRequestError as refusal:
+            if not (wants_page(request) and refusal.field):
+                raise
+            name = "ticket" if fields["do"] == "ticket" else "again"
+            form = serve_pages.TypedForm(name, fields, refusal.field, str(refusal))
+            return page_answer(self._case_page(record, form), refusal.status)
         if wants_page(request):
             return redirect_answer(f"/cases/{record.id}")
         return self._case_answer(record, status)

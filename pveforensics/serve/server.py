@@ -104,7 +104,7 @@ def build_app(store: CaseStore, queue: CaseQueue, settings: ServerSettings, key:
 
 async def _answer_error(request: Request, error: Exception) -> Response:
     refusal = _as_refusal(request, error)
-    return error_answer(request, refusal.status, str(refusal))
+    return error_answer(request, refusal.status, str(refusal), refusal.field)
 
 
 def _as_refusal(request: Request, error: Exception) -> RefusedRequestError:

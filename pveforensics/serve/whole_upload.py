@@ -67,8 +67,9 @@ async def receive_whole(
 class _FormParts:
     """Receives the parser's callbacks, and passes on the files of the field `bundle` and the options."""
 
-    def __init__(self, upload: WholeUpload) -> None:
+    def __init__(self, upload: WholeUpload, typed: dict[str, str]) -> None:
         self._upload = upload
+        self._typed = typed
         self._header = self._value = self._disposition = b""
         self._is_file = False
         self._option: str | None = None
@@ -96,6 +97,8 @@ class _FormParts:
         self._option = field if field in case_options.LABELS else None
         self._option_value = b""
         if self._is_file:
+            # All fields of our form precede its files. A mistake thus keeps them, and does not wait for the upload.
+            case_options.read_some_options(self._typed, self._upload.record.options)
             self._upload.begin_file(name.replace("%22", '"'))  # Browsers escape quotation marks in this way.
 
     def add_content(self, data: bytes, start: int, end: int) -> None:
@@ -107,20 +110,23 @@ class _FormParts:
                 raise case_options.too_long(self._option)
 
     def end_content(self) -> None:
-        """Check an option at once, so that a mistake in it does not wait for the files that follow."""
         if self._option:
-            record = self._upload.record
-            fields = {self._option: self._option_value.decode(errors="replace")}
-            record.options = case_options.read_some_options(fields, record.options)
+            self._typed[self._option] = self._option_value.decode(errors="replace")
 
     def end_form(self) -> None:
-        case_options.check_reported_outage(self._upload.record.options)
+        record = self._upload.record
+        record.options = case_options.read_options(self._typed, record.options)
         self.is_complete = True
 
 
-async def read_form(content_type: str, chunks: AsyncIterator[bytes], upload: WholeUpload) -> None:
-    """Write the files of a form to `upload`. Raises RefusedRequestError if the form is malformed or incomplete."""
-    parts = _FormParts(upload)
+async def read_form(
+    content_type: str, chunks: AsyncIterator[bytes], upload: WholeUpload, typed: dict[str, str]
+) -> None:
+    """Write the files of a form to `upload`, and its options to `typed`, where they outlast a refusal.
+
+    Raises RefusedRequestError if the form is malformed or incomplete, or has a mistake.
+    """
+    parts = _FormParts(upload, typed)
     malformed = bad_request("The form data is incomplete or malformed. Try again.")
     try:
         parser = MultipartParser(

@@ -96,7 +96,7 @@ def new_page(browser, site):
     for context in contexts:
         context.close()
     assert problems == []
-    assert [url for url in requests if not url.startswith(site.url)] == []
+    assert [url for url in requests if not url.startswith((site.url, "file:"))] == []
 
 
 def check_accessibility(page):
@@ -131,6 +131,7 @@ def drop_file(page, name, content, repeat=1):
       document.body.dispatchEvent(new DragEvent("drop", { dataTransfer, bubbles: true, cancelable: true }));
     }"""
     page.evaluate(script, [name, content, repeat])
+    page.get_by_role("button", name="Upload and analyze").click()
 
 
 def padded_bundle(path):
@@ -149,6 +150,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     with page.expect_file_chooser() as chooser:
         press(page, page.locator("#bundle"), "Space")
     chooser.value.set_files(bundle)
+    press(page, page.get_by_role("button", name="Upload and analyze"))
     page.get_by_text("The upload will resume").wait_for()
     site.relay.bytes_left = 6 << 20  # This is enough to resume, but not to start again.
     page.get_by_role("heading", name=HEADLINE).wait_for()
@@ -165,6 +167,9 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
 
     press(page, page.get_by_role("button", name="Create link"))
     external_url = page.locator("#external-address").input_value()
+    with page.expect_download() as download:
+        press(page, page.get_by_role("link", name="Download the redacted report"))
+    assert download.value.suggested_filename.endswith("-redacted-report.html")
     check_accessibility(page)
     outsider = new_page()
     outsider.goto(external_url)
@@ -191,27 +196,43 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     check_accessibility(outsider)
 
 
-def test_a_ticket_by_keyboard_on_a_phone(site, new_page):
+def test_a_ticket_by_keyboard_on_a_phone(site, new_page, tmp_path):
     page = new_page(viewport={"width": 390, "height": 900})
     page.goto(f"{site.url}/?key={site.key}")
     press(page, page.get_by_label("What was out"), "End")
-    for text in ("<b>gamma", "02:13", "02:16"):
+    for text in ("<b>gamma", "02:13", "soon"):
         page.keyboard.type(text)
         page.keyboard.press("Tab")
-    page.locator("#bundle").set_input_files(
-        {"name": "outage.tgz", "mimeType": "application/gzip", "buffer": tarball(FILES)}
-    )
+    for name, content in (("outage.tgz", tarball(FILES)), ("notes.txt", b"Call back")):
+        page.locator("#bundle").set_input_files({"name": name, "mimeType": "text/plain", "buffer": content})
+    press(page, page.get_by_role("button", name="Upload and analyze"))
+    page.locator("#upload-ended[aria-invalid]:focus").fill("02:16")
+    page.keyboard.press("Enter")
     page.get_by_text("The subject <b>gamma: The bundle shows nothing").wait_for()
     assert page.get_by_label("Until when").input_value() == "02:16"
+    assert page.get_by_text("outage.tgz, notes.txt").is_visible()
 
-    press(page, page.get_by_label("What was out"), "Backspace")
-    page.keyboard.type("gamma\n")
+    page.locator("#again-outage[aria-invalid]:focus").fill("gamma")
+    page.keyboard.press("Enter")
     page.get_by_text("outage of gamma since 02:13 until 02:16").last.wait_for()
     press(page, page.get_by_role("link", name="Not the outage on your ticket?"))
     page.keyboard.press("Tab")
     offered = page.evaluate("[...document.activeElement.list.options].map(option => option.value)")
     assert {"node:alpha", "node:gamma", "web:beta", "vm:105"} <= set(offered)
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
+
+    with page.expect_download() as download:
+        page.get_by_role("link", name="Download the report").click()
+    download.value.save_as(tmp_path / "report.html")
+    page.get_by_role("link", name="Open the report").click()
+    page.goto(f"{page.url}#outage-lookup")
+    page.get_by_label("What was out").select_option("vm:105")
+    assert not page.locator("#outage-lookup .cmd").is_visible()
+    page.get_by_role("link", name="Continue with Analyze again").click()
+    assert page.locator("#again-outage").input_value() == "vm:105"
+    page.goto(f"{(tmp_path / 'report.html').as_uri()}#outage-lookup")
+    page.locator("#outage-lookup .cmd").wait_for()
+    assert page.get_by_role("link", name="Continue with Analyze again").count() == 0
 
 
 def test_a_case_without_javascript(site, new_page):
@@ -230,9 +251,9 @@ def test_a_case_without_javascript(site, new_page):
     assert HEADLINE in page.get_by_label("Summary", exact=True).input_value()
     assert page.get_by_role("button", name="Copy").count() == 0
     downloads = page.locator("a[download]:visible, a[href$='?download']:visible")
-    assert downloads.all_inner_texts() == ["Download the report", "Download the brief"]
+    assert downloads.all_inner_texts() == ["Download the report", "Download the brief", "Download the redacted report"]
     page.get_by_text("Other downloads").click()
-    assert len({link.get_attribute("href") for link in downloads.all()}) == 10
+    assert len({link.get_attribute("href") for link in downloads.all()}) == 11
     with page.expect_download() as download:
         downloads.first.click()
     assert HEADLINE in Path(download.value.path()).read_text(encoding="utf-8")
@@ -258,6 +279,7 @@ def test_a_refused_upload_and_a_failed_case_state_the_reason(site, new_page):
     drop_file(page, "large.tgz", "x", repeat=21 << 20)
     assert "20" in page.locator("#upload-status.bad").inner_text()
 
+    page.get_by_role("button", name="Remove large.tgz").click()
     drop_file(page, "<b>outage.tgz", "<!doctype html><title>Sign in</title><p>Your session has ended.")
     page.get_by_role("heading", name="<b>outage.tgz could not be analyzed").wait_for()
     assert page.locator(".now p").inner_text() == "The file is a web page, not a bundle."
@@ -279,3 +301,11 @@ def test_a_shared_link_asks_for_the_key_and_follows_the_upload(site, new_page):
     page.request.put(f"{case['page']}/0", headers=chunk_headers, data=b"x" * 300_000)
     page.get_by_text("0.3 MB received").wait_for()
     check_accessibility(page)
+
+    page.get_by_label("Ticket number").fill("INC-")
+    chunk_headers["Content-Range"] = "bytes 300000-899999/900000"
+    page.request.put(f"{case['page']}/0", headers=chunk_headers, data=b"x" * 600_000)
+    page.get_by_role("link", name="see the result").wait_for()
+    page.keyboard.type("7\n")
+    page.get_by_role("heading", name="could not be analyzed").wait_for()
+    assert page.locator("#ticket-number").input_value() == "INC-7"

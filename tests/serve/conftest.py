@@ -32,7 +32,8 @@ names = "case.json report.html ticket.md redacted.html jira.txt postmortem.md do
 for name in f"{names} whatif.html whatif.md whatif.json subjects.json".split():
     with open(os.path.join(order["scratch"], name), "w") as file:
         file.write(json.dumps(order["options"]) if name == "postmortem.md" else name)
-print(json.dumps({"result": {"exit": 0, "sentence": "alpha was fenced.", "status": "resolved", "severity": "high"}}))
+result = {"exit": 0, "sentence": "alpha was fenced.", "status": "resolved", "severity": "high"}
+print(json.dumps({"result": {**result, "cluster": "lab 1", "day": "2026-03-14", "subjects": ["VM 105 (shop)"]}}))
 """
 
 

@@ -13,7 +13,8 @@ def sign_out(client):
 def test_every_address_needs_the_key(client):
     page = client.put("/secret.tgz", content=b"x").json()["page"]
     sign_out(client)
-    reads = ["/", "/?key=wrong", "/?key=%C3%A4", "/collect.sh", "/missing", page, f"{page}/report.html"]
+    outputs = [f"{page}/report.html", f"{page}/redacted.html"]
+    reads = ["/", "/?key=wrong", "/?key=%C3%A4", "/collect.sh", "/missing", page, *outputs]
     writes = [("PUT", "/a"), ("PUT", "/out/a"), ("POST", "/cases"), ("POST", page), ("DELETE", page)]
     for method, path in [*(("GET", path) for path in reads), *writes]:
         for headers in ({}, BROWSER, {"Authorization": "Bearer wrong"}):
@@ -29,6 +30,15 @@ def test_the_key_in_the_address_becomes_a_cookie(client):
     assert key not in answer.headers["Set-Cookie"]
     assert "HttpOnly" in answer.headers["Set-Cookie"]
     assert client.get("/", headers=BROWSER).status_code == 200
+
+
+def test_the_sign_in_page_says_why_it_appears(client):
+    page = client.put("/a", content=b"x").json()["page"]
+    sign_out(client)
+    assert "key is wrong" not in client.get("/", headers=BROWSER).text
+    assert "key is wrong" in client.get("/?key=wrong", headers=BROWSER).text
+    expired = client.post(page, data={"do": "delete"}, headers=BROWSER).text
+    assert ("nothing was changed" in expired, f'action="/cases/{page.rpartition("/")[2]}"' in expired) == (True, True)
 
 
 def test_signing_in_redirects_to_this_server_only(client):
@@ -62,7 +72,7 @@ def test_every_answer_has_strict_headers(client):
     assert headers["Content-Security-Policy"].startswith("sandbox ")
 
 
-@pytest.mark.parametrize("name", ["state.json", "redacted.html", "bundles", "%2E%2E"])
+@pytest.mark.parametrize("name", ["state.json", "outside.html", "bundles", "%2E%2E"])
 def test_only_the_outputs_of_a_case_are_served(client, name):
     page = client.put("/a", content=b"x").json()["page"]
     assert client.get(f"{page}/{name}").status_code == 404

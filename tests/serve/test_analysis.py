@@ -144,7 +144,9 @@ def test_a_ticket_leads_the_case_and_a_mistyped_subject_gets_the_nearest(tmp_pat
     def write(**ticket):
         return analysis.write_reports(order_for(tmp_path, ["upload.tgz"], **ticket), lambda _: None)
 
-    assert write(outage="ledger, alpha", at="2026-03-14T02:00Z", ended="2026-03-14T02:10Z").has_report
+    result = write(outage="ledger, alpha", at="2026-03-14T02:00Z", ended="2026-03-14T02:10Z")
+    shown = load_document((tmp_path / "case.json").read_bytes()).stories[0].outcome
+    assert (result.outcome.name, result.subjects) == (shown.name, ["VM 731 (ledger)", "Node alpha"])
     reported = load_document((tmp_path / "case.json").read_bytes()).reported
     assert [(ticket.subject, ticket.end[:16]) for ticket in reported] == [
         ("vm:731", "2026-03-14T02:10"),
@@ -156,7 +158,7 @@ def test_a_ticket_leads_the_case_and_a_mistyped_subject_gets_the_nearest(tmp_pat
     (tmp_path / "subjects.json").unlink()
     mistyped = write(outage="legder")
     assert json.loads((tmp_path / "subjects.json").read_text())[:2] == choices[:2]
-    assert mistyped.advice == "options"
+    assert (mistyped.advice, mistyped.field) == ("options", "outage")
     assert mistyped.reason.startswith("The subject legder: ")
     assert "vm:731 (ledger)" in mistyped.reason
     backward = write(outage="ledger", at="2026-03-14T02:10Z", ended="2026-03-14T02:00Z")
@@ -185,7 +187,7 @@ def test_an_option_that_does_not_fit_the_bundle_can_be_corrected(tmp_path, monke
     monkeypatch.chdir(tmp_path)
     (tmp_path / "syslog").write_bytes(LOG)
     result = analysis.write_reports(order_for(tmp_path, ["syslog"], **options), lambda _: None)
-    assert (result.exit, result.advice) == (2, "options")
+    assert (result.exit, result.advice, result.field) == (2, "options", *options)
     assert result.reason.startswith(reason)
 
 

@@ -12,8 +12,19 @@ def test_the_prediction_is_written_once_and_needs_the_key(client, data):
     assert page.headers["Content-Security-Policy"].startswith("sandbox")
     stored.write_text("first")
     text = client.get(case["prediction_text"], params={"download": ""})
-    assert (text.text, text.headers["Content-Disposition"]) == ("first", 'attachment; filename="whatif.md"')
+    assert text.text == "first"
+    assert text.headers["Content-Disposition"] == 'attachment; filename="lab-1-2026-03-14-whatif.md"'
     assert client.get(case["prediction"], headers={"Authorization": ""}).status_code == 401
+
+
+def test_the_redacted_download_is_the_file_of_the_link_and_names_no_cluster(client, data):
+    case = client.put("/a", content=b"x").json()
+    name = 'filename="2026-03-14-redacted-report.html"'
+    assert client.get(f"{case['redacted']}?download").headers["Content-Disposition"] == f"attachment; {name}"
+    assert client.get(case["page"]).json()["link"] is None
+    (data / "cases" / case["id"] / "redacted.html").write_text("reviewed")
+    shared = client.get(client.post(case["page"], data={"do": "link"}).json()["link"]["address"])
+    assert (shared.text, shared.headers["Content-Disposition"]) == ("reviewed", f"inline; {name}")
 
 
 def test_a_prediction_that_fails_gives_its_reason_and_leaves_the_case(client):

@@ -2,6 +2,7 @@
 
 import errno
 import json
+import re
 import shutil
 from pathlib import Path
 
@@ -80,10 +81,34 @@ def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
             answer = upload(client, options)
             assert answer.status_code == 400
             assert answer.json()["reason"].startswith(reason)
+            assert answer.json()["field"] == ("logs_since" if "logs_since" in options else [*options][-1])
     too_long = UPLOADS["form"](client, {"accept": "#" * 32_001})
     assert too_long.json()["reason"] == "The accept file is longer than 32,000 characters."
     assert UPLOADS["json"](client, {"guest": ["105"]}).status_code == 400
     assert stored_files(data) == []
+
+
+def test_a_mistake_in_a_form_keeps_all_that_was_typed(client):
+    page = client.put("/a?guest=105", content=b"x").json()["page"]
+    typed = {"outage": "<shop>", "at": "soon", "guest": "", "notes": "Called the owner"}
+    answers = {
+        "again": client.post(page, data={"do": "analyze", **typed}, headers=BROWSER),
+        "upload": client.post("/cases", data=typed, files={"bundle": ("a", b"x")}, headers=BROWSER),
+    }
+    for form, answer in answers.items():
+        assert answer.status_code == 400
+        values = dict(re.findall(f'id="{form}-\\w+" name="(\\w+)" value="(.*?)"', answer.text))
+        assert (values["outage"], values["at"], values["guest"]) == ("&lt;shop&gt;", "soon", "")
+        assert "Called the owner</textarea>" in answer.text
+        assert re.findall(r'<input[^>]* id="([\w-]+)"[^>]* aria-invalid', answer.text) == [f"{form}-at"]
+    assert client.get("/").json()["total"] == 1
+
+
+def test_the_search_finds_a_date_as_the_list_shows_it_and_a_stated_guest(client):
+    client.put("/a?outage=node:beta", content=b"x")
+    found = ("14 Mar", "14 march 2026", "lab 14. Mar", "2026-03-14", "shop", "beta")
+    for query in (*found, "4 Mar", "14 Apr", "14 Mar gamma", "(" * 2):
+        assert client.get("/", params={"q": query}).json()["total"] == (query in found), query
 
 
 def test_time_zones_are_separated_by_commas():

@@ -30,6 +30,12 @@
     }
   }
 
+  // The error for a refused request. The server's own reason for a missing key is written for scripts.
+  function refusal({ status, body }) {
+    const error = new Error(status === 401 ? "Your sign-in has expired." : body.reason);
+    return Object.assign(error, { status, field: body.field });
+  }
+
   function showUploadStatus(text, isError = false) {
     setText(get("upload-status"), text);
     get("upload-status").classList.toggle("bad", isError);
@@ -45,7 +51,7 @@
     for (let failures = 0; ; failures++) {
       const response = await request(path, options);
       if (response?.ok) return response.body;
-      if (response) throw new Error(response.body.reason);
+      if (response) throw refusal(response);
       await waitToRetry(failures);
     }
   }
@@ -84,7 +90,7 @@
         state = response.body;
         failures = 0;
       } else if (response && response.status !== 409) {
-        throw new Error(response.body.reason);
+        throw refusal(response);
       } else {
         await waitToRetry(failures++);
         state = await requestUntilAnswered(path);
@@ -106,39 +112,136 @@
     return path;
   }
 
-  async function upload(files) {
-    const input = get("bundle");
-    if (input.disabled || !files.length) return;
-    input.disabled = true;
-    window.onbeforeunload = event => event.preventDefault();
+  function clearMistake() {
+    get("mistake")?.remove();
+    get("upload-sign-in").hidden = true;
+    for (const field of get("upload").querySelectorAll("[aria-invalid]")) {
+      field.removeAttribute("aria-invalid");
+      field.removeAttribute("aria-describedby");
+    }
+    showUploadStatus("");
+  }
+
+  function showMistake(error) {
+    const field = get(`upload-${error.field}`);
+    get("upload-sign-in").hidden = error.status !== 401;
+    showUploadStatus(field ? "Nothing was uploaded. Correct the marked field." : error.message, true);
+    if (!field) return;
+    const message = Object.assign(document.createElement("p"), { id: "mistake", className: "mistake", role: "alert" });
+    message.textContent = error.message;
+    field.parentElement.after(message);
+    field.setAttribute("aria-invalid", "true");
+    field.setAttribute("aria-describedby", message.id);
+    field.closest("details")?.setAttribute("open", "");
+    field.focus();
+  }
+
+  // A file input has only its latest choice, so the files of several directories are collected here.
+  const chosenFiles = new Set();
+
+  function chooseFile(file) {
+    const isSame = other => ["name", "size", "lastModified"].every(key => other[key] === file[key]);
+    if ([...chosenFiles].some(isSame)) return;
+    const row = document.createElement("li");
+    const remove = Object.assign(document.createElement("button"), { type: "button", className: "secondary" });
+    remove.textContent = "Remove";
+    remove.setAttribute("aria-label", `Remove ${file.name}`);
+    remove.addEventListener("click", () => {
+      chosenFiles.delete(file);
+      row.remove();
+      get("upload-files").hidden = !chosenFiles.size;
+      get("bundle").focus();
+    });
+    const size = file.size < 1e5 ? `${file.size.toLocaleString("en-US")} bytes` : `${megabytes(file.size)} MB`;
+    row.append(`${file.name} (${size})`, remove);
+    chosenFiles.add(file);
+    get("upload-files").append(row);
+    get("upload-files").hidden = false;
+  }
+
+  function chooseFiles(files) {
+    if (get("bundle").disabled) return;
+    [...files].forEach(chooseFile);
+    get("bundle").value = "";
+    showUploadStatus(`${chosenFiles.size} ${chosenFiles.size === 1 ? "file is" : "files are"} ready to upload.`);
+    get("upload-start").scrollIntoView({ block: "nearest" });
+  }
+
+  function setUploading(isUploading) {
+    for (const control of get("upload").querySelectorAll("#bundle, button")) control.disabled = isUploading;
+    window.onbeforeunload = isUploading ? event => event.preventDefault() : null;
+    get("upload-link").hidden = get("upload-progress").hidden = true;
+  }
+
+  async function upload() {
+    clearMistake();
+    if (!chosenFiles.size) {
+      get("bundle").focus();
+      return showUploadStatus("Choose at least one file.", true);
+    }
+    setUploading(true);
     try {
-      const path = await uploadCase(files);
-      window.onbeforeunload = null;
+      const path = await uploadCase([...chosenFiles]);
+      // The Back button can restore this page as it is.
+      setUploading(false);
+      chosenFiles.clear();
+      get("upload-files").replaceChildren();
+      get("upload-files").hidden = true;
       showUploadStatus("The upload is complete.");
       location.assign(path);
     } catch (error) {
-      window.onbeforeunload = null;
-      showUploadStatus(error.message, true);
+      setUploading(false);
+      showMistake(error);
     }
-    // The form is also reset after a success, because the Back button can restore this page as it is.
-    get("upload-link").hidden = get("upload-progress").hidden = true;
-    input.disabled = false;
-    input.value = "";
   }
 
   function enableUpload(form) {
-    get("bundle").addEventListener("change", event => upload([...event.target.files]));
+    get("bundle").required = false;
+    get("bundle").addEventListener("change", event => chooseFiles(event.target.files));
+    form.addEventListener("submit", event => {
+      event.preventDefault();
+      upload();
+    });
     for (const type of ["dragover", "dragleave", "drop"]) {
       addEventListener(type, event => {
         if (!event.dataTransfer.types.includes("Files")) return;
         event.preventDefault();
         form.classList.toggle("dragging", type === "dragover");
-        if (type === "drop") upload([...event.dataTransfer.files]);
+        if (type === "drop") chooseFiles(event.dataTransfer.files);
       });
     }
   }
 
+  // The redacted report is written on first use. This waits for it visibly, and then repeats the click.
+  function enablePreparation(control) {
+    const line = get(control.dataset.status);
+    let state = "idle";
+    control.addEventListener("click", async event => {
+      if (state === "ready") return;
+      event.preventDefault();
+      if (state === "waiting") return;
+      state = "waiting";
+      setText(line, "The report is being redacted. This can take as long as the analysis did.");
+      line.classList.remove("mistake");
+      const failure = await waitForOutput(control.dataset.prepare);
+      setText(line, failure ?? "");
+      line.classList.toggle("mistake", Boolean(failure));
+      state = failure ? "idle" : "ready";
+      if (!failure) control.click();
+    });
+  }
+
+  // Resolves to the reason why the output was not written, or to null. The click deals with an expired sign-in.
+  async function waitForOutput(path) {
+    for (;;) {
+      const response = await request(path, { headers: { Range: "bytes=0-0" } });
+      if (!response) return "The server is not responding. Try again.";
+      if (response.status !== 202) return response.ok || response.status === 401 ? null : response.body.reason;
+    }
+  }
+
   function describeProgress(state) {
+    if (["done", "failed"].includes(state.state)) return "The analysis has ended.";
     if (state.state === "receiving") return `${megabytes(sum(state.files, "received"))} MB received.`;
     if (state.state === "waiting") return "Waiting in the queue.";
     return state.reading ? `Reading ${state.reading}` : "The analysis is running.";
@@ -147,18 +250,24 @@
   // The server renders a different page after the upload, after the analysis, and for a deleted case.
   async function followProgress(line) {
     const pageOf = state => (state === "waiting" ? "reading" : state);
+    const number = get("ticket-number");
     for (;;) {
       const response = await request(`${location.pathname}?wait=1`);
+      const isTyping = number.value !== number.defaultValue || number === document.activeElement;
+      const hasEnded = ["done", "failed"].includes(response?.body.state);
       if (!response) {
         setText(line, "The server is not responding. This page will keep trying.");
+      } else if (response.status === 401) {
+        return location.reload();
       } else if (!response.ok) {
         return setText(line, response.body.reason);
-      } else if (pageOf(response.body.state) !== pageOf(line.dataset.state)) {
+      } else if (pageOf(response.body.state) !== pageOf(line.dataset.state) && !isTyping) {
         return location.reload();
       } else {
         setText(line, describeProgress(response.body));
+        get("result-link").hidden = !hasEnded;
       }
-      await sleep(response ? 0.2 : 3);
+      await sleep(response && !hasEnded ? 0.2 : 3);
     }
   }
 
@@ -189,6 +298,7 @@
 
   document.documentElement.classList.add("script");
   document.querySelectorAll("[data-copy]").forEach(enableCopy);
+  document.querySelectorAll("[data-prepare]").forEach(enablePreparation);
   document.querySelectorAll("input[name=timezone]").forEach(suggestTimeZones);
   if (get("server-address")) get("server-address").textContent = location.origin;
   if (get("upload")) enableUpload(get("upload"));

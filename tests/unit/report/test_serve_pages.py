@@ -1,6 +1,7 @@
 """The pages of the server, rendered from hand-made API values."""
 
 import html
+import re
 
 import pytest
 
@@ -18,6 +19,9 @@ def make_case(state, text="text", **changes):
         "id": "abc",
         "state": state,
         "status": "recovered",
+        "outcome": None,
+        "alerts": [text],
+        "node": None,
         "severity": "high",
         "impact_level": "major",
         "impact_reason": text,
@@ -79,6 +83,21 @@ def pages_of(case):
 def test_the_status_of_an_incomplete_analysis_is_always_marked(is_complete):
     for page in pages_of(make_case("done", complete=is_complete)):
         assert ('Recovered</b> <b class="state incomplete">Incomplete</b>' in page) != is_complete
+
+
+def test_the_badge_is_that_of_the_shown_outage_and_hides_no_other():
+    outcome = {"status": "recovered", "name": "Running again"}
+    for page in pages_of(make_case("done", status="ongoing", outcome=outcome, alerts=["VM 103 is down."])):
+        assert re.findall('<b class="state (.*?)">(.*?)</b>', page) == [("recovered", "Running again")]
+        assert "VM 103 is down." in page
+
+
+def test_a_failed_case_keeps_its_options_and_marks_the_wrong_one():
+    wrong_file = case_page(make_case("failed", advice="empty", at="22:00"), SETTINGS, None)
+    assert 'id="upload-at" name="at" value="22:00"' in wrong_file
+    assert 'aria-invalid="true"' not in wrong_file.partition("<script>")[0]
+    wrong_subject = case_page(make_case("failed", advice="options", field="outage", reason="No such."), SETTINGS, None)
+    assert re.search(r'id="again-outage"[^>]* aria-invalid[^>]*></div><p class="mistake"[^>]*>No such', wrong_subject)
 
 
 @pytest.mark.parametrize(
