@@ -8,13 +8,13 @@ from typing import NamedTuple
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failure
+from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failure, is_only_ticket
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Finding, Status
-from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.service_table import unit_of_process
 from pveforensics.timebase import FOREVER_US, SECOND
@@ -141,14 +141,16 @@ def _unexplained_failures(incidents: Sequence[AssessedIncident]) -> Iterator[Fin
             continue
         root = incident.cause.finding
         is_explained = root.headline.because or root.rule == REQUIREMENT_RULE
-        if not is_explained and is_failure(root):
+        # A ticket does not say that its subject is stuck.
+        if not is_explained and is_failure(root) and not is_only_ticket(root):
             yield root
 
 
 def is_unfinished_task(action: Action) -> bool:
     """Return whether an action is a task without a logged end. An edit is done at once, and logs no result."""
     is_task = action.trace is ActionTrace.TASK and action.change is None and action.verb not in (Verb.CHANGE, Verb.SET)
-    return is_task and action.has_succeeded is None and action.end is None
+    # The starts of a boot never log their end.
+    return is_task and action.has_succeeded is None and action.end is None and action.actor != START_AT_BOOT
 
 
 def _last_backup_us(index: CaseIndex, failed: FailedObject) -> int:

@@ -8,7 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import KINDS, SubjectTotal
 from pveforensics.model import OutageRow
-from pveforensics.model.incidents import SKIPPED_AT_BOOT, STILL_STOPPED
+from pveforensics.model.incidents import LITTLE_TRAFFIC, SKIPPED_AT_BOOT, STILL_STOPPED
 from pveforensics.model.wording import count_words
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
@@ -133,12 +133,14 @@ def _fits(total: SubjectTotal, members: Mapping[str, SubjectTotal]) -> bool:
 def _write_row(group: _Group) -> UnavailableCells:
     first = min((total.first for total in group), key=lambda row: row.start_us or FOREVER_US)
     last = max((total.last for total in group), key=lambda row: row.end_us)
+    # A ticket without an end does not say that the outage lasts. Only the traffic of its guest can show that.
+    is_open_ticket = last.is_reported and last.ongoing and last.condition != LITTLE_TRAFFIC
     return UnavailableCells(
         what=name_subjects(first.kind, [total.first for total in group]),
         effect=_describe_effect(group[0]),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
-        until=_describe_end(last),
-        duration=_describe_duration(group, first, last),
+        until=UNKNOWN if is_open_ticket else _describe_end(last),
+        duration=UNKNOWN if is_open_ticket else _describe_duration(group, first, last),
         subjects=tuple(total.first.subject for total in group),
         times=tuple(edge.us for edge in (first.start, last.end) if edge),
         totals=group,

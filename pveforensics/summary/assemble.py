@@ -88,7 +88,7 @@ from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
 from pveforensics.summary.status_line import write_status
 from pveforensics.summary.stories.teller import Storyteller
-from pveforensics.summary.tickets.headline import describe_answers
+from pveforensics.summary.tickets.headline import describe_tickets
 from pveforensics.summary.tickets.nearest import describe_nearest_outages
 from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -409,7 +409,7 @@ def _finish_opening(index: CaseIndex, opening: Opening, described: Mapping[str, 
 
 def _describe_selection(index: CaseIndex, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:
     if lead and lead.tickets:
-        return describe_answers(index, list_answers(index, incidents))
+        return describe_tickets(index, list_answers(index, incidents))
     return describe_selection(index.case.options.at, lead)
 
 

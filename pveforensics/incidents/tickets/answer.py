@@ -23,6 +23,7 @@ from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, 
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
 from pveforensics.model.incidents import AFTERWARD
+from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.tickets import LATE_US, Ticket, TicketOutcome
 from pveforensics.timebase import FOREVER_US
 
@@ -96,13 +97,12 @@ class _Answers:
         if match.measured:
             return match, self._find_owner(match)
         related = list(find_related_incidents(self._index, match, list(self._incidents.values()), self._table.rows))
-        if news := [each for each in related if not each.incident.is_old]:
+        shutdown = self._find_meant_shutdown(match, own)
+        # Daemons often time out while a node shuts down, and nobody reports the node for that.
+        if news := [each for each in related if not each.incident.is_old and (each.incident.is_outage or not shutdown)]:
             return _answer_with(match, news[0])
-        if stops := self._find_meant_shutdown(match, own):
+        if stops := shutdown or self._find_stop_just_before(match):
             match = replace(match, verdict=TicketVerdict.CONFIRMED, measured=stops, reported=())
-            return match, self._find_owner(match)
-        if _is_late(match) and self._was_just_skipped(match):
-            match = replace(match, verdict=TicketVerdict.CONFIRMED, measured=match.earlier, reported=())
             return match, self._find_owner(match)
         if _is_late(match):
             later = [replace(row, condition=AFTERWARD) for row in match.reported]
@@ -119,16 +119,20 @@ class _Answers:
             # A guest that the boot left out says nothing about its node.
             returned = (row for row in self._table.rows if row.kind == "guest" and row.end and not row.condition)
             guests = [row for row in returned if shutdown and _find_shutdown(index, row) is shutdown]
-            if match_ticket(match.ticket, guests, index.end).verdict is TicketVerdict.CONFIRMED:
+            fit = match_ticket(match.ticket, guests, index.end)
+            if fit.verdict is TicketVerdict.CONFIRMED or fit.recent_stops:
                 return [stop]
         return []
 
-    def _was_just_skipped(self, match: TicketMatch) -> bool:
-        """Return whether a boot had just left its guest out. Nobody asked for that, so it is reported like a failure."""
+    def _find_stop_just_before(self, match: TicketMatch) -> Sequence[OutageRow]:
+        """Return the stop for which a ticket is only a little late. One that a boot prolonged counts as a failure."""
+        if not _is_late(match):
+            return ()
         last = match.earlier[-1]
         incident = self._incidents.get(last.incident or "")
-        is_recent = match.start_us - last.end_us <= LATE_US
-        return is_recent and incident is not None and is_skipped_at_boot(incident.view.head)
+        was_skipped = incident is not None and is_skipped_at_boot(incident.view.head)
+        is_meant = match.recent_stops or (was_skipped and match.start_us - last.end_us <= LATE_US)
+        return match.earlier if is_meant else ()
 
     def _find_owner(self, match: TicketMatch) -> str:
         """Return the ID of the incident of the measured rows of a ticket, and add one if they have none."""
@@ -216,6 +220,9 @@ class _Answers:
             incident = assess_incident(index, shutdown, self._table, tickets=tickets)
         else:
             incident = assess_incident(index, self.own_views[key], self._table, impact=(), tickets=tickets)
+        if incident.late_ticket and incident.status is Status.RECOVERED:
+            # That recovery preceded the ticket, so it says nothing about the reported outage.
+            incident = replace(incident, outcome=replace(incident.outcome, status=OutcomeStatus.REPORTED_OPEN))
         return replace(incident, long_standing=False, is_news=True)
 
 

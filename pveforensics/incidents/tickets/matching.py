@@ -15,7 +15,7 @@ from pveforensics.model.outages import Effect
 from pveforensics.model.tickets import EARLY_US, LATE_US, OVERNIGHT_US, Ticket
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
-_SHORTEST_STOP_US = 5 * MINUTE
+SHORTEST_STOP_US = 5 * MINUTE
 """A shorter requested stop, such as a reboot, is rather an attempt to repair an outage without a stated end."""
 _SHORTEST_EARLIER_STOP_US = 15 * MINUTE
 """Nobody reports a shorter requested stop hours later."""
@@ -35,7 +35,7 @@ class TicketVerdict(enum.IntEnum):
     RELATED_FAILURE = enum.auto()
     """Something else failed at that time, which the subject needs or contains, or which can affect it."""
     EARLIER_OUTAGE = enum.auto()
-    """Nothing failed at that time, but the subject had been out before."""
+    """Nothing failed at that time, but the subject had been out well before."""
     UNCONFIRMED = enum.auto()
 
 
@@ -113,13 +113,19 @@ def _match_times(
     near = [row for row in own if bears_on(row, match, now_us)]
     if confirming := _find_confirming(match, near, now_us):
         return replace(match, verdict=TicketVerdict.CONFIRMED, measured=_select_nearest(match, confirming, now_us, old))
-    match = replace(match, stops=[row for row in near if row.planned])
+    match = replace(match, stops=_find_stops(match, own, near))
     if failures := [row for row in near if not row.planned]:
         nearest = _select_nearest(match, failures, now_us, old)
         match = replace(match, verdict=TicketVerdict.SHORTER_FAILURE, measured=nearest)
     else:
         match = _with_earlier(match, own, old, now_us)
     return _with_reported_rows(match, near, end_of_logs)
+
+
+def _find_stops(match: TicketMatch, own: Sequence[OutageRow], near: Sequence[OutageRow]) -> list[OutageRow]:
+    """Return the requested stops in the time of a ticket. The restart that ended it can be in its last stated minute."""
+    last_minute = [row for row in own if 0 <= row.start_us - match.end_us < MINUTE]
+    return [row for row in own if row.planned and (row in near or row in last_minute)]
 
 
 def _with_earlier(match: TicketMatch, own: Sequence[OutageRow], old: Container[str | None], now_us: int) -> TicketMatch:
@@ -140,7 +146,9 @@ def as_missed(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
 
 
 def is_outside_logs(logs: LogContext, match: TicketMatch) -> bool:
-    """Return whether no log has a line from the time of a ticket."""
+    """Return whether no log has a line from the time of a ticket. One that is a little late means the end of the logs."""
+    if logs.end and 0 <= match.start_us - logs.end.us <= LATE_US:
+        return False
     spans = (span for node in logs.nodes.values() for span in node.coverage)
     return not any(first.us <= match.end_us and match.start_us <= last.us for first, last in spans)
 
@@ -199,10 +207,11 @@ def _is_recent_stop(row: OutageRow, match: TicketMatch) -> bool:
     if not row.planned or row.during_repair or row.step_of or match.ticket.day_end:
         return False
     has_just_ended = match.start_us - _JUST_BEFORE_US <= row.end_us < match.first_minute_us
-    if not has_just_ended or row.start_us < match.start_us - LATE_US:
-        return False
-    shortest_us = (match.end_us - match.start_us) / 2 if match.ticket.has_length else MINUTE
-    return row.end_us - row.start_us >= shortest_us
+    if not match.ticket.has_length:
+        return has_just_ended and row.end_us - row.start_us >= MINUTE
+    # Both stated times must be about equally late.
+    has_just_begun = row.start_us >= match.start_us - LATE_US
+    return has_just_ended and has_just_begun and 2 * (row.end_us - row.start_us) >= match.end_us - match.start_us
 
 
 def _find_earlier(match: TicketMatch, rows: Sequence[OutageRow], now_us: int) -> Sequence[OutageRow]:
@@ -249,7 +258,7 @@ def _select_nearest(
 
 
 def _is_short_stop(row: OutageRow, now_us: int) -> bool:
-    return row.planned and not row.ongoing and _total_length_us([row], now_us) < _SHORTEST_STOP_US
+    return row.planned and not row.ongoing and _total_length_us([row], now_us) < SHORTEST_STOP_US
 
 
 def _begins_ticket(stop: OutageRow, match: TicketMatch, now_us: int) -> bool:
@@ -301,6 +310,8 @@ def _outside(whole: OutageRow, measured: Sequence[OutageRow], now_us: int) -> It
     rest = whole
     for row in measured:
         first_us, last_us = known_span_us(row, now_us)
+        if row.end_bound == "earliest" and not row.end_close:
+            last_us = FOREVER_US  # Only its last error is known, so the stated time may be a part of it.
         if last_us <= rest.start_us or first_us >= rest.end_us:
             continue
         if first_us - rest.start_us >= _least_rest_us(row):

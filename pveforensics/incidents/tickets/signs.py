@@ -1,4 +1,4 @@
-"""What was measured of the subject of a ticket that nothing confirms. No such sign shows that it worked for its users."""
+"""What was measured of the subject of a ticket for which no outage was found."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -12,20 +12,12 @@ from pveforensics.incidents.tickets.needs import nodes_of_subject
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
-from pveforensics.model import Boot, Event, Evidence, Finding, GoodBackup, Interval, OutageRow
+from pveforensics.model import Event, Evidence, Finding, GoodBackup, Interval, OutageRow
 from pveforensics.model.guest_logs import GUEST_SERVICE
-from pveforensics.model.outages import PROOFS, Aspect, Capability, Observation
 from pveforensics.model.tickets import LATE_US
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _COARSEST_S = 300
-_ASPECTS = {
-    "web": Aspect.WEB,
-    "quorum": Aspect.QUORUM,
-    "qdevice": Aspect.QDEVICE,
-    "storage": Aspect.STORAGE,
-    "service": Aspect.SERVICE,
-}
 _LONGEST_GAP_US = 2 * MINUTE
 _OF_OWN_LOG = ("rebooted_itself", "service_ignored")
 
@@ -73,21 +65,6 @@ def _has_gap(samples: Sequence[MetricSample], start: Instant, end: Instant) -> b
     return any(
         following_us - last_us > _LONGEST_GAP_US for last_us, following_us in zip(ends_us, starts_us, strict=True)
     )
-
-
-def find_unbroken_run(index: CaseIndex, match: TicketMatch) -> tuple[Evidence, ...]:
-    """Return a line that shows the guest of a ticket running, if the log of its node has that period without a stop."""
-    start, end = searched_period(index, match)
-    record = index.record_of(match.ticket.guest)
-    has_stopped = bool(index.downtimes_of(record.guest).touching(start.us, end.us))
-    if has_stopped or not record.was_running_at(start) or not _is_logged(index, record.node_at(start), start, end):
-        return ()
-    earlier = [run.evidence for run in (*record.stays, *record.runs) if run.start and run.start <= start]
-    return next(filter(None, reversed(earlier)), ())
-
-
-def _is_logged(index: CaseIndex, node: str, start: Instant, end: Instant) -> bool:
-    return any(first <= start and end <= last for first, last in index.node_series(node).coverage.around(start))
 
 
 def find_metric_server_error(index: CaseIndex, match: TicketMatch) -> Event | None:
@@ -167,27 +144,3 @@ def find_failed_operations(index: CaseIndex, match: TicketMatch) -> list[Finding
     last_us = end.us if match.ticket.end else start.us + LATE_US
     own = (failure for failure in index.failures_naming(match.ticket.guest) if are_operations([failure]))
     return [each for each in own if (at := failure_time(each)) and start.us - LATE_US <= at.us <= last_us]
-
-
-def find_unbroken_boot(index: CaseIndex, match: TicketMatch) -> Boot | None:
-    """Return the boot in which the node of a ticket kept logging through all of its period."""
-    start, end = searched_period(index, match)
-    if not _is_logged(index, match.ticket.node, start, end):
-        return None
-    boots = index.nodes[match.ticket.node].boots
-    return next((boot for boot in boots if (boot.start or start) <= start and end <= (boot.end or end)), None)
-
-
-def find_sign_of_work(index: CaseIndex, match: TicketMatch) -> Observation | None:
-    """Return the first sign since the start of a ticket that its subject responded."""
-    ticket = match.ticket
-    if ticket.kind == "replication":
-        capabilities = [Capability(Aspect.JOB, ticket.name)]
-    elif ticket.kind in _ASPECTS:
-        name = ticket.name if ticket.kind in ("storage", "service") else ""
-        capabilities = [Capability(_ASPECTS[ticket.kind], name, node) for node in nodes_of_subject(index, match)]
-    else:
-        return None
-    since_us = searched_period(index, match)[0].us
-    signs = (index.outages.first_success(capability, since_us, PROOFS) for capability in capabilities)
-    return min((sign for sign in signs if sign and sign.evidence), key=lambda sign: sign.at.us, default=None)

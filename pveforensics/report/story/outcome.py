@@ -62,6 +62,8 @@ def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     name = name_outcome(outcome)
     if outcome.status in _WITHOUT_TIME:
         return schema.StoryOutcome(status=view.status, name=name)
+    if outcome.status == OutcomeStatus.REPORTED_OPEN and view.status == Status.RECOVERED:
+        return replace(_without_end(view, name), status=Status.UNKNOWN.value)  # Only an earlier outage has recovered.
     # The owner of a guest also sees what another incident still costs them.
     if not view.has_status_of_incident and outcome.basis != OutcomeBasis.REPORTED:
         return _of_whole_report(view, outcome)

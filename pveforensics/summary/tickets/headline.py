@@ -1,19 +1,20 @@
-"""The headline of an incident that rests on a ticket, and the sentence that says how the report relates to each ticket."""
+"""The headline of an incident that rests on a ticket, and the sentence that states each other ticket."""
 
 from collections.abc import Sequence
 
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
+from pveforensics.incidents.tickets.matching import SHORTEST_STOP_US, TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.totals import SubjectTotal, join_restarts, sum_by_subject
-from pveforensics.model import Phrase, SentenceBasis, join_names
+from pveforensics.model import OutageRow, Phrase, SentenceBasis, join_names
 from pveforensics.model.hedges import hedge
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import date_words
 from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts, remark
 from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.timebase import MINUTE
 
 _MOST_NAMED = 3
 
@@ -25,7 +26,7 @@ def label_ticket(logs: LogContext, ticket: Ticket) -> str:
 
 
 def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePhrases, because: str) -> HeadlinePart:
-    """Return the headline of tickets that the bundle does not confirm. They all have the same stated times."""
+    """Return the headline of tickets for whose time no outage was found. They all have the same stated times."""
     first = matches[0]
     labels = join_names([label_ticket(logs, match.ticket) for match in matches], _MOST_NAMED)
     statement = f"{start_with_label(labels)} {'was' if len(matches) == 1 else 'were'} reported unavailable"
@@ -33,28 +34,26 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     report = (Phrase(statement, strong=True), *_date_ticket(first, times))
     if len(matches) == 1 and because:
         return HeadlinePart((*report, Phrase(f", {hedge(SentenceBasis.LIKELY)}because {because}.")))
-    opening = HeadlinePart((*report, Phrase(".")))
-    if is_outside_logs(logs, first):
-        return opening + remark("The logs do not cover that time." if logs.end else "The bundle has no dated log.")
-    if len(matches) == 1 and first.stops and (length := describe_length(sum_by_subject(first.stops)[:1])):
-        then = " at that time" if first.earlier else ""
-        whose = " of the node itself" if first.ticket.kind == "node" else ""
-        return opening + remark(f"The only logged downtime{whose}{then} is a requested stop of {length}.", strong=False)
-    return opening + remark("The logs neither confirm nor rule out this outage.", strong=False)
+    return HeadlinePart((*report, Phrase("."))) + remark(_describe_search(logs, matches), strong=False)
+
+
+def _describe_search(logs: LogContext, matches: Sequence[TicketMatch]) -> str:
+    """Return that no outage was found, or that no log is from that time. Neither says whether there was one."""
+    if is_outside_logs(logs, matches[0]):
+        return "The bundle has no log from that time." if logs.end else "The bundle has no dated log."
+    if logs.end and logs.end.us < matches[0].start_us:
+        return "The logs end shortly before that time."
+    if any(match.stops for match in matches):
+        return "Apart from a requested stop, no outage was found in the logs for that time."
+    return "No outage was found in the logs for that time."
 
 
 def state_late_report(logs: LogContext, match: TicketMatch, times: TimePhrases) -> HeadlinePart:
-    """Return the headline of a ticket after the last outage of its subject. It has no cause, which would be the ticket's."""
-    label = start_with_label(label_ticket(logs, match.ticket))
-    has_logs = not is_outside_logs(logs, match)
-    finding = "no outage was found at that time" if has_logs else "the logs do not cover that time"
-    when = _date_ticket(match, times, "at")
-    opening = HeadlinePart(
-        (Phrase(f"{label} was reported unavailable", strong=True), *when, Phrase(f", but {finding}."))
-    )
-    statement = " It had an outage" if match.since_earlier else " Its last outage was"
+    """Return the headline of a ticket long after the last outage of its subject. That outage may not be its cause."""
+    statement = " It had an earlier outage" if match.since_earlier else " Its last logged outage was"
     earlier = (Phrase(statement), *_date_total(_longest_total(match), times), Phrase("."))
-    return opening + HeadlinePart(earlier, StatedFacts(guests=frozenset({match.ticket.guest})))
+    stated = StatedFacts(guests=frozenset({match.ticket.guest}))
+    return state_report(logs, [match], times, "") + HeadlinePart(earlier, stated)
 
 
 def _date_total(total: SubjectTotal, times: TimePhrases) -> Sentence:
@@ -89,26 +88,39 @@ def remark_on_downtime(logs: LogContext, match: TicketMatch) -> HeadlinePart:
     return remark(f"{label} {verb} {state} for {length}." if length else f"{label} was {state}.")
 
 
-def describe_answers(logs: LogContext, answering: Sequence[AssessedIncident]) -> str:
-    """Return a sentence on what the bundle says to each ticket, except those that the headline answers."""
+def describe_tickets(logs: LogContext, answering: Sequence[AssessedIncident]) -> str:
+    """Return what was reported, except the tickets that the headline states."""
     matches = [match for incident in answering for match in incident.tickets]
     stated = answering[0].tickets if answering[0].is_only_reported else ()
     in_headline = (*stated, answering[0].late_ticket)
-    sentences = [_describe_answer(logs, match) for match in matches if match not in in_headline]
+    sentences = [_describe_ticket(logs, match) for match in matches if match not in in_headline]
     if stated and stated[0].ticket.start is None and logs.end:
-        sentences.insert(0, "No time was given, and the last day shows no such outage, so the end of the logs is used.")
+        sentences.insert(0, "No time was given, so the end of the logs is used.")
     return " ".join(sentences)
 
 
-def _describe_answer(logs: LogContext, match: TicketMatch) -> str:
+def _describe_ticket(logs: LogContext, match: TicketMatch) -> str:
     label = label_ticket(logs, match.ticket)
-    if match.verdict is TicketVerdict.CONFIRMED and match.ticket.start is None:
-        which = "the current outage" if match.measured[-1].ongoing else "the last outage"
-        return f"No time was given, so this report is about {which} of {label}."
-    return {
-        TicketVerdict.CONFIRMED: f"The logs confirm the reported outage of {label}.",
-        TicketVerdict.SHORTER_FAILURE: f"The logs confirm only a part of the reported outage of {label}.",
-        TicketVerdict.RELATED_FAILURE: f"The reported outage of {label} is not logged, but this incident can be related.",
-        TicketVerdict.EARLIER_OUTAGE: f"No outage of {label} was found at the reported time, but an earlier one.",
-        TicketVerdict.UNCONFIRMED: f"The logs neither confirm nor rule out the reported outage of {label}.",
-    }[match.verdict]
+    report = f"{start_with_label(label)} was reported unavailable"
+    if match.ticket.start:
+        # The headline already relates local time to UTC.
+        when, *_ = _date_ticket(match, TimePhrases(logs.clock, logs.start, logs.end), "at")
+        report += f"{when.text}."
+    elif match.verdict is TicketVerdict.CONFIRMED:
+        report += f" without a time, so this report is about its {_name_choice(match.measured[-1])}."
+    else:
+        report += " without a time."
+    if match.verdict in (TicketVerdict.CONFIRMED, TicketVerdict.SHORTER_FAILURE):
+        return report
+    if match.verdict is TicketVerdict.RELATED_FAILURE:
+        return (
+            f"{report} No outage of its own was found, so this report is about an incident that can have affected it."
+        )
+    return f"{report} No outage of {label} was found in the logs for that time."
+
+
+def _name_choice(row: OutageRow) -> str:
+    """Return which outage a ticket without a time has selected. A requested stop can have followed it."""
+    if row.ongoing:
+        return "current outage"
+    return f"last stop of {SHORTEST_STOP_US // MINUTE} min or more" if row.planned else "last failure"

@@ -1,4 +1,4 @@
-"""Tells what the bundle has on a ticket that it does not confirm: what was changed, what was measured and what is open."""
+"""Words what was measured at the time of a ticket for which no outage was found, and what is unknown."""
 
 from collections.abc import Iterator, Sequence
 
@@ -54,20 +54,15 @@ def tell_report(
     changes = sorted({action for match in matches for action in find_earlier_changes(index, match)}, key=_order)
     sentences = [*_tell_last_outage(index, matches[0]), *_tell_planned_losses(index, matches[0])]
     sentences += _tell_changes(changes[-_MOST_CHANGES:])
-    of_guests = []
-    for match in matches:
-        if match.ticket.guest:
-            inside = finder.signs_from_inside(index, match)
-            of_guests.append((match, inside))
-            sentences += _tell_guest(index, match, inside)
-        else:
-            sentences += _tell_other(index, match)
+    of_guests = [(match, finder.signs_from_inside(index, match)) for match in matches if match.ticket.guest]
+    for match, inside in of_guests:
+        sentences += _tell_guest(index, match, inside)
     if defect := matches[0].ticket.defect:
         sentences.insert(0, _fact(incident.view.head.headline.lead, defect.evidence))
     else:
         sentences += _tell_open_questions(changes)
         sentences += _tell_unlogged_link(index, matches[0])
-        sentences += _tell_inside(index, of_guests)
+        sentences += _tell_inside(index, of_guests) if of_guests else [_unknown("What caused the reported outage.")]
     return tuple(dict.fromkeys(sentences))
 
 
@@ -146,23 +141,29 @@ def _without_login(action: Action) -> Action:
 def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -> Iterator[NarrativeSentence]:
     guest = guest_label(match.ticket.guest)
     activity = signs.find_guest_activity(index, match)
+    start, end = signs.searched_period(index, match)
+    # A short stop fits between two samples.
+    stops = index.downtimes_of(match.ticket.guest).touching(start.us, end.us + MINUTE)
     yield from _tell_operations(index, match)
     yield from _tell_fall(match.ticket)
     if inside.unanswered_command:
         # The metrics also count a process that hangs as running.
-        at, error = inside.unanswered_command
-        yield _fact(f"At {at.utc_words()}, the QEMU process of {guest} did not respond to a command.", error.evidence)
+        at, timeout = inside.unanswered_command
+        yield _fact(f"At {at.utc_words()}, the QEMU process of {guest} did not respond to a command.", timeout.evidence)
         yield _unknown(f"Whether {guest} was hung or only busy.")
-    elif activity and activity.kept_running:
+    elif activity and activity.kept_running and not stops:
         receiving = " and receiving traffic" if activity.kept_receiving else ""
-        yield _fact(f"{guest} kept running{receiving}.", [cite_sample(activity.sample, Quantity.NET_IN)])
+        text = f"The metrics show {guest} running{receiving} from {start.utc_words()} to {end.utc_words()}."
+        yield _fact(text, [cite_sample(activity.sample, Quantity.NET_IN)])
     elif activity is None:
-        if start := signs.find_unbroken_run(index, match):
-            yield _fact(f"No stop of {guest} is logged in that time.", start)
-        if match.ticket.fall is None:
-            yield _tell_missing_metrics(index, match)
-    elif not activity.sample.is_running and not index.downtimes_of(match.ticket.guest).around(activity.sample.at):
-        yield _fact(f"{guest} was not running, and no stop is logged.", [cite_sample(activity.sample)])
+        if error := signs.find_metric_server_error(index, match):
+            reason = "stored no metrics of guests, because it could not reach its metric server"
+            yield _unknown(f"Whether {guest} had traffic. pvestatd on {error.node} {reason}.", error.evidence)
+    elif not activity.sample.is_running and not stops:
+        yield _fact(
+            f"The metrics show {guest} as not running at {activity.sample.at.utc_words()}.",
+            [cite_sample(activity.sample)],
+        )
     yield from _tell_own_log(index, match)
     for process in inside.started_processes[-_MOST_PROCESSES:]:
         yield _fact(f"The process {process.name} in {guest} was started at {process.at.utc_words()}.", process.evidence)
@@ -195,29 +196,6 @@ def _tell_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSen
         yield _fact(f"The service {service} had already been down{since}.", row.evidence)
 
 
-def _tell_missing_metrics(index: CaseIndex, match: TicketMatch) -> NarrativeSentence:
-    guest = guest_label(match.ticket.guest)
-    question = f"Whether {guest} sent and received traffic."
-    if error := signs.find_metric_server_error(index, match):
-        reason = f"pvestatd on {error.node} stored no metrics of guests, because it could not reach its metric server."
-        return _unknown(f"{question} {reason}", error.evidence)
-    return _unknown(f"{question} The bundle has no detailed metrics of {guest} for all of that time.")
-
-
-def _tell_other(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
-    label = label_ticket(index, match.ticket)
-    is_node = match.ticket.kind == "node"
-    if is_node and (boot := signs.find_unbroken_boot(index, match)) and boot.evidence:
-        yield _fact(f"{start_with_label(label)} kept running and logging in the reported period.", boot.evidence)
-    elif not is_node and (sign := signs.find_sign_of_work(index, match)):
-        is_web = match.ticket.kind == "web"
-        verb = "responded to a request" if is_web else "was seen working"
-        limit = " That does not show that it worked in a browser." if is_web else ""
-        yield _fact(f"{start_with_label(label)} {verb} at {sign.at.utc_words()}.{limit}", sign.evidence)
-    else:
-        yield _unknown(f"Whether {label} worked at that time.")
-
-
 def _tell_open_questions(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
     if changes:
         yield _unknown(f"Whether {'this change is' if len(changes) == 1 else 'these changes are'} related.")
@@ -229,8 +207,6 @@ def _tell_inside(
     index: CaseIndex, of_guests: Sequence[tuple[TicketMatch, SignsFromInside]]
 ) -> Iterator[NarrativeSentence]:
     """Yield what is unknown inside the guests. A log shows failed units, but not an application that misbehaves."""
-    if not of_guests:
-        return
     first, _ = of_guests[0]
     inside = guest_label(first.ticket.guest) if len(of_guests) == 1 else "the guests"
     limits = (_limit_of(index, match, log) for match, found in of_guests for log in found.logs)

@@ -4,7 +4,7 @@ import functools
 
 import pytest
 from support.bundles.pve import case_on_disk, excerpt, words_of
-from support.bundles.storage_logs import END, FILES, stamp, task
+from support.bundles.storage_logs import END, FILES, stamp, task, task_of_boot
 from support.checks.brief_text import brief_text
 from support.checks.case_facts import leading_incident, leading_rows, missing_from
 from support.checks.invariants import find_contradictions, find_false_statements
@@ -96,7 +96,7 @@ def test_a_ticket_that_nothing_confirms_leads_as_a_report_and_not_as_a_measureme
     assert (outcome.subject, outcome.confirmed, outcome.incident) == ("ct:502", False, incident.incident)
     assert [(row.subject, row.basis, row.duration_s) for row in leading_rows(case)] == [("ct:502", "reported", 600)]
     assert (incident.status, incident.impact_level) == (Status.UNKNOWN, ImpactLevel.UNKNOWN)
-    assert missing_from(brief_of(case), "reported", "kept running", "dnsmasq", "17:23") == []
+    assert missing_from(brief_of(case), "reported", "CT 502 running", "dnsmasq", "17:23") == []
     assert "old-nas" not in brief_of(case)
     assert any("old-nas" in problem.text for problem in case.summary.other_problems)
     assert find_contradictions(case) == []
@@ -167,6 +167,12 @@ def test_a_ticket_tells_a_single_command_that_its_vm_left_unanswered(tmp_path, s
     error = f"qm[417]: VM {vmid} qmp command failed - VM {vmid} qmp command '{command}' failed - got timeout"
     case = quiet_night(tmp_path, (second, error), outages=("100",), at="02:30", ended="02:40")
     assert ("did not respond to a command" in brief_of(case)) == is_told
+
+
+def test_a_start_at_boot_without_a_logged_end_is_no_evidence_about_a_ticket(tmp_path):
+    start, *_ = task_of_boot(-2000, "qmstart", 100)
+    case = quiet_night(tmp_path, start, outages=("100",), at="02:30")
+    assert [fact.answer for fact in case.summary.facts if fact.topic == "latest_evidence"] == []
 
 
 def test_a_guest_without_downtime_at_a_time_gets_the_command_for_a_ticket(tmp_path):

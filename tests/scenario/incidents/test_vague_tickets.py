@@ -15,6 +15,7 @@ from pveforensics.incidents.tickets.matching import match_ticket
 from pveforensics.incidents.tickets.needs import RELATED_FAILURES, find_planned_losses
 from pveforensics.model import ImpactLevel, OutageRow, Status
 from pveforensics.report.brief.html import brief_html
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 
@@ -79,8 +80,42 @@ def test_the_last_outage_leads_a_late_ticket_without_confirming_it(tmp_path, wit
     case = answer(with_outage(quiet_node(), 30, 50), tmp_path, "erp", at=5 * HOUR)
     assert (measured_subjects(case), case.reported[0].confirmed) == ({VM}, False)
     assert leading_incident(case).status is Status.RECOVERED
+    outcome = ToldReport(make_document(case)).story.outcome
+    assert (outcome.status, outcome.is_over, outcome.end) == (Status.UNKNOWN, False, None)
     assert missing_from(case.summary.headline, "07:00", "02:30", "02:50", "because") == ["because"]
     assert missing_from(brief_of(case), "memory" if with_outage is with_kill else "stopped") == []
+
+
+@pytest.mark.parametrize("with_outage", [with_kill, with_stop])
+@pytest.mark.parametrize(("first", "hours"), [(55, 2), (55, 1), (20, 2)], ids=["short", "after the logs", "long"])
+def test_a_ticket_that_is_a_minute_late_gets_the_page_of_that_outage(tmp_path, with_outage, first, hours):
+    node = with_outage(quiet_node(hours), first, 59)
+    plain, answered = node.analyze(tmp_path), answer(node, tmp_path, "erp", at=61)
+    assert (answered.reported[0].confirmed, answered.summary.headline) == (True, plain.summary.headline)
+    with_ticket, without = (ToldReport(make_document(case)).story.outcome for case in (answered, plain))
+    assert (with_ticket.name, with_ticket.end) == (without.name, without.end)
+    assert "03:01" in answered.summary.selection
+
+
+@pytest.mark.parametrize(("ended", "until"), [(None, "Unknown"), (45, "02:45")])
+def test_a_ticket_without_an_end_does_not_say_that_the_outage_lasts(tmp_path, ended, until):
+    (row,) = ToldReport(make_document(answer(quiet_node(2), tmp_path, "erp", at=30, ended=ended))).story.impact
+    assert until in row.until
+
+
+@pytest.mark.parametrize(
+    ("node", "choice", "start"),
+    [
+        (with_stop(with_stop(quiet_node(2), 30, 50), 60, 61), "last stop of 5 min or more", 30),
+        (with_stop(with_kill(quiet_node(2), 30, 50), 60, 80), "last failure", 30),
+        (with_kill(quiet_node(2), 30, 50).task(60, VM, "qmstop"), "current outage", 60),
+    ],
+    ids=["stop", "failure", "lasting"],
+)
+def test_a_ticket_without_a_time_says_which_outage_it_selected(tmp_path, node, choice, start):
+    case = node.analyze(tmp_path, outages=("erp",))
+    assert choice in case.summary.selection
+    assert round((leading_rows(case)[0].start_us - instant(start).us) / (60 * SECOND)) == 0
 
 
 @pytest.mark.parametrize(
@@ -271,7 +306,7 @@ def test_a_nic_explains_no_ticket_for_what_is_known_to_use_another(tmp_path, sub
 @pytest.mark.parametrize(("stop", "is_last"), [((200, 200.5), False), ((10, 10.5), True)], ids=["after", "before"])
 def test_an_outage_is_not_called_the_last_if_a_short_stop_followed(tmp_path, stop, is_last):
     brief = brief_of(answer(with_stop(with_kill(quiet_node(), 30, 50), *stop), tmp_path, "erp", at=5 * HOUR))
-    assert ("Its last outage" in brief, "stopped on request for" in brief) == (is_last, not is_last)
+    assert ("Its last logged outage" in brief, "stopped on request for" in brief) == (is_last, not is_last)
 
 
 @pytest.mark.parametrize(("ended", "is_reported"), [(45, True), (33, False)])
@@ -308,7 +343,9 @@ def with_quick_reboot(node):
 
 
 @pytest.mark.parametrize(
-    ("at", "ended", "is_meant"), [(32, 33, True), (30, None, True), (10, 60, False), (40, 41, False)], ids=str
+    ("at", "ended", "is_meant"),
+    [(32, 33, True), (30, None, True), (34, None, True), (10, 60, False), (40, 41, False)],
+    ids=str,
 )
 def test_the_reboot_of_a_node_lasts_as_long_as_its_guests_are_down(tmp_path, at, ended, is_meant):
     node = with_quick_reboot(quiet_node(2)).task(32.5, VM, "qmstart")

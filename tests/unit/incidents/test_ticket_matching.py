@@ -54,6 +54,18 @@ def test_the_time_beside_a_shorter_failure_is_only_reported():
     assert {each.basis for each in result.reported} == {"reported"}
 
 
+@pytest.mark.parametrize(("end_bound", "rest"), [("exact", [(at(101), at(160))]), ("earliest", [])])
+def test_a_failure_without_a_known_end_leaves_no_time_to_a_ticket(end_bound, rest):
+    assert periods(match(100, 160, row(100, 101, end_bound=end_bound)).reported) == rest
+
+
+@pytest.mark.parametrize(("seconds", "is_step"), [(20, True), (70, False)])
+def test_a_restart_in_the_last_stated_minute_is_a_step_but_confirms_nothing(seconds, is_step):
+    restart = OutageRow("vm:100", "down", "logged", at(101).plus(seconds), at(103), planned=True)
+    result = match(100, 101, restart)
+    assert (result.verdict, result.stops) == (TicketVerdict.UNCONFIRMED, [restart] * is_step)
+
+
 @pytest.mark.parametrize("end", [130, None])
 def test_a_reboot_during_a_ticket_is_only_a_step(end):
     reboot = row(110, 111, planned=True)
