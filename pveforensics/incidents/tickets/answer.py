@@ -96,6 +96,10 @@ class _Answers:
         match = match_ticket(ticket, own, self._index.end, old)
         if match.measured:
             return match, self._find_owner(match)
+        return self._find_nearest_incident(match, own)
+
+    def _find_nearest_incident(self, match: TicketMatch, own: Sequence[OutageRow]) -> tuple[TicketMatch, str]:
+        """Return the same for a ticket whose subject has no outage of its `own` at that time."""
         related = list(find_related_incidents(self._index, match, list(self._incidents.values()), self._table.rows))
         shutdown = self._find_meant_shutdown(match, own)
         # Daemons often time out while a node shuts down, and nobody reports the node for that.
