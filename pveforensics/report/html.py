@@ -58,5 +58,7 @@ def _origins(report: ToldReport) -> list[object]:
         sorted(source.sha256 for source in document.sources),
         *((name, options[name]) for name in _TICKET_OPTIONS if options.get(name)),
         *((ticket.subject, ticket.start, ticket.end) for ticket in document.reported),
+        # The report on a ticket is about something else, and its command may have been copied from this one.
+        *(() if document.reported else ("no ticket",)),
         *((typed.kind, typed.at, typed.text) for typed in (*document.annotations, *statements)),
     ]

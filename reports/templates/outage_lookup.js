@@ -37,8 +37,14 @@
     // An end needs a start, so the command asks for one.
     if (start || end) words.push("--at", start || "TIME");
     if (end) words.push("--ended", end);
-    code.textContent = [code.dataset.start, ...words.map(quote), "--brief brief.html"].join(" ");
+    code.textContent = [code.dataset.start, ...words.map(quote)].join(" ");
     code.dispatchEvent(new Event("change"));
+  };
+
+  // Typed times belong to the ticket and stay, whereas those of a listed period belong to its subject.
+  const dropForeignTimes = () => {
+    const taken = [...lookup.querySelectorAll("[data-at]")].filter(button => button.dataset.at === at.value);
+    if (taken.length && !taken.some(button => lists.get(subject.value)?.contains(button))) at.value = ended.value = "";
   };
 
   // Safari shows hidden options, so those that do not match are taken out of the list.
@@ -58,7 +64,10 @@
 
   lookup.addEventListener("input", ({ target }) => {
     if (target === search) filterSubjects();
-    if (target === search || target === subject) showPeriods();
+    if (target === search || target === subject) {
+      showPeriods();
+      dropForeignTimes();
+    }
     writeCommand();
   });
   lookup.addEventListener("click", ({ target }) => {

@@ -59,12 +59,7 @@ def test_one_of_400_guests_is_found_on_a_phone_and_typed_text_stays_text(open_re
 
     typed = "<img src=x onerror=window.hit=1> '; reboot $(id)"
     lookup.get_by_label("Until when").fill(typed)
-    assert options_in_command(lookup) == {
-        "--outage": "vm:1031",
-        "--at": "TIME",
-        "--ended": typed,
-        "--brief": "brief.html",
-    }
+    assert options_in_command(lookup) == {"--outage": "vm:1031", "--at": "TIME", "--ended": typed}
     page.evaluate("navigator.clipboard.writeText = async text => { window.copied = text; }; 0")
     lookup.get_by_role("button", name="Copy command: pveforensics analyze").click()
     assert page.evaluate("window.copied") == lookup.locator(".cmd code").text_content()
@@ -74,6 +69,18 @@ def test_one_of_400_guests_is_found_on_a_phone_and_typed_text_stays_text(open_re
     assert (lookup.locator("li:visible").count(), options_in_command(lookup)["--outage"]) == (0, "GUEST_OR_NODE")
     lookup.get_by_label("Find a guest or node").fill("")
     assert lookup.get_by_label("What was out").locator("option").count() > 400
+
+
+def test_another_subject_keeps_typed_times_but_not_those_of_a_listed_period(open_report):
+    lookup = open_lookup(open_report(make_document(shared_case(demo_bundle()))))
+    subject = lookup.get_by_label("What was out")
+    subject.select_option("node:gamma")
+    lookup.get_by_role("button", name="Use these times").first.press("Enter")
+    subject.select_option("web:alpha")
+    assert options_in_command(lookup) == {"--outage": "web:alpha"}
+    lookup.get_by_label("Since when").fill("02:10")
+    subject.select_option("node:gamma")
+    assert options_in_command(lookup) == {"--outage": "node:gamma", "--at": "02:10"}
 
 
 def test_without_script_the_fold_has_only_the_command(open_report):

@@ -78,7 +78,8 @@ def test_the_page_of_another_input_is_kept_and_that_of_the_same_input_is_replace
         ("--outage heron1 --at 03:00 --ended 03:10", "--outage heron1 --at 03:00", True),
         ("--since 04:00", "", True),
         ("--cause UPS", "--cause UPS --fix Battery", False),
-        ("", "--outage heron1 --at 03:00", False),
+        ("", "--outage heron1 --at 03:00", True),
+        ("", "--cause UPS", False),
     ],
 )
 def test_a_report_is_kept_if_the_new_one_lacks_something_that_was_typed(desk, earlier, later, is_kept):

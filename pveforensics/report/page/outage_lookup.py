@@ -8,6 +8,7 @@ from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.totals import sum_periods
 from pveforensics.model import OutageRow
+from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.rerun_commands import analyze_command
 from pveforensics.report.subject_choices import SubjectChoice, list_choices, name_guests_of, rows_by_choice
@@ -43,6 +44,8 @@ class OutageLookup(NamedTuple):
     groups: Mapping[str, Sequence[SubjectChoice]]
     periods: Mapping[str, SubjectPeriods]
     command: str
+    clock: ReportClock
+    """It dates every time, because a list can span many days."""
 
     @property
     def needs_search(self) -> bool:
@@ -63,6 +66,7 @@ def prepare_lookup(report: ReportContent) -> OutageLookup | None:
         periods={subject: _list_periods(report, rows, most) for subject, rows in by_subject.items()},
         # The bundle does not have the names that replaced its own.
         command="" if doc.redaction else analyze_command(doc),
+        clock=report.clock.with_dates(),
     )
 
 

@@ -1,12 +1,14 @@
 """What "Not the outage on your ticket?" offers."""
 
 import functools
+import re
 
 from msgspec.structs import replace
 from small_cases import several_outages
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
 from pveforensics.report.page.outage_lookup import prepare_lookup
 from pveforensics.report.story.compose import ToldReport
 
@@ -42,6 +44,12 @@ def test_a_subject_lists_its_latest_periods_and_counts_the_others():
     periods = lookup_with(outages=[outage("vm:100", day) for day in range(1, 14)]).periods["vm:100"]
     assert [period.at[8:10] for period in periods.latest[:2]] == ["13", "12"]
     assert (len(periods.latest), periods.left_out) == (10, 3)
+
+
+def test_every_time_in_a_list_has_its_date():
+    page = report_html(replace(document(), outages=[outage("vm:100", 12), outage("vm:100", 14)]))
+    periods = page.partition('<ul data-subject="vm:100"')[2].partition("</ul>")[0]
+    assert re.findall(r"(?:From|Until): (\d+ \w+)", re.sub(r"<[^>]+>", "", periods)) == ["14 Mar"] * 2 + ["12 Mar"] * 2
 
 
 def test_a_report_on_one_guest_offers_no_other():
