@@ -18,8 +18,12 @@ if TYPE_CHECKING:
     from pveforensics.report.story.compose import ToldReport
 
 _Written = TypeVar("_Written")
-_TICKET_HINT = "Not the outage on your ticket? Add --outage GUEST_OR_NODE --at TIME."
-_ATTACHMENT = "Attach the report to the ticket."
+_OUTAGE_HINT = (
+    "Not the outage on your ticket? Add --outage GUEST --at TIME --ended TIME.",
+    "--outage also takes NODE or web:NODE. Omit --ended if the outage is not over.",
+)
+_ATTACHMENT = "Review the report, finish it in the browser with Edit, and attach it."
+_DESCRIPTION = "To describe an outage yourself, open the report in a browser and press Edit."
 
 
 class TextPaths(NamedTuple):
@@ -71,9 +75,10 @@ def print_summary(
     width = shutil.get_terminal_size().columns
     is_terminal = sys.stdout.isatty()
     colour = outputs.wants_colour()
-    hint = _TICKET_HINT if offers_ticket and not (content.doc.reported or content.suggests_ticket) else ""
-    next_run = f"After the repair, run: {show_whole_name(after_repair)}" if after_repair else ""
-    closing = [*wrap_lines(hint, width), *filter(None, [next_run]), *wrap_lines(_ATTACHMENT, width)]
+    hint = _OUTAGE_HINT if offers_ticket and not (content.doc.reported or content.suggests_ticket) else ()
+    next_run = [f"After the repair, run: {show_whole_name(after_repair)}"] if after_repair else []
+    closing = [line for sentence in hint for line in wrap_lines(sentence, width)]
+    closing += (*next_run, *wrap_lines(_choose_last_step(content), width))
     if verbose or not is_terminal:
         summary = terminal_summary(content, width, colour=colour, wraps_logs=is_terminal)
     else:
@@ -82,6 +87,14 @@ def print_summary(
     for line in closing:
         outputs.print_text(line)
     print_file_names(report, redaction)
+
+
+def _choose_last_step(content: "ToldReport") -> str:
+    """Return what to do with the report. One that found no outage does not answer a ticket."""
+    story = content.story
+    is_stated = bool(content.quote_statements(content.lead_id))
+    is_new_failure = content.is_failure(content.lead_id) and content.summary.status != "no_failure"
+    return _ATTACHMENT if is_new_failure or story.impact or is_stated else _DESCRIPTION
 
 
 def print_file_names(report: str | None, redaction: Redaction) -> None:

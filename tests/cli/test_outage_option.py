@@ -15,6 +15,7 @@ from pveforensics.model import Options, WallClock
 from pveforensics.timebase import parse_moment
 
 BUNDLE = recording_path("typo-inside-container")
+HEALTHY = "ordinary-night-plain"
 TICKET = ("--outage", "dns", "--at", "17:16", "--ended", "17:26")
 OUTPUTS = ("-o", "report.html", "--json", "report.json", "--markdown", "report.md", "--jira", "report.jira")
 HEADLINE = "CT 502 (dns) was reported unavailable"
@@ -59,6 +60,19 @@ def test_the_name_in_a_ticket_is_redacted(tmp_path):
 def test_the_terminal_mentions_the_option_only_without_a_ticket(directory):
     assert "--outage" in analyze("--json", "plain.json", cwd=directory).stdout
     assert "--outage" not in (directory / "terminal.txt").read_text().partition("--guest-log")[0]
+
+
+def test_the_hint_below_an_all_clear_works_as_printed(tmp_path):
+    healthy = ("analyze", recording_path(HEALTHY), "--no-logs", "--json", "report.json")
+    printed = run(*healthy, cwd=tmp_path).stdout
+    assert missing_from(printed, "attach", "Edit", "web:NODE") == ["attach"]
+    document = json.loads((tmp_path / "report.json").read_text())
+    subject = f"web:{document['nodes'][0]['name']}"
+    hint = re.search(r"Add (--outage .*)\.", printed)[1]
+    typed = hint.replace("GUEST", subject).replace("TIME", "-10m", 1).replace("TIME", "-5m")
+    assert "attach" in run(*healthy, *typed.split(), cwd=tmp_path).stdout
+    document = json.loads((tmp_path / "report.json").read_text())
+    assert (document["reported"][0]["subject"], document["stories"][0]["outcome"]["is_over"]) == (subject, True)
 
 
 def test_a_mistyped_name_gets_the_nearest_one(tmp_path):

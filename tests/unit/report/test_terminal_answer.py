@@ -87,7 +87,7 @@ def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypat
     with pytest.raises(SystemExit):
         main()
     printed = capsys.readouterr().out
-    assert printed.endswith("\nAttach the report to the ticket.\nreport: out.html\n")
+    assert printed.endswith(" with Edit, and attach it.\nreport: out.html\n")
     assert "\nWHAT HAPPENED\n" in printed
     assert ("Status: " in printed) == (mode != "terminal")
     for section in ("TIMELINE", "EVIDENCE"):
