@@ -145,7 +145,8 @@ class KeyFact(Struct, frozen=True):
 
     `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
     `not_checked`, `collect`, `latest_evidence`, `new_messages`, `later_work`, `later_shutdown`, `requested_time`,
-    `nearest_outages`, `routine_work`, `ticket`, `findings`, `missing_logs`, `unexplained_boot` or `internal_error`.
+    `nearest_outages`, `routine_work`, `ticket`, `findings`, `missing_logs`, `unexplained_boot`,
+    `analysis_result` or `internal_error`.
     """
 
     topic: str

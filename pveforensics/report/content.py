@@ -45,7 +45,7 @@ from pveforensics.report.repairs import (
 )
 from pveforensics.report.response import quote_note, with_notes
 from pveforensics.report.simultaneous import SimultaneousOutages
-from pveforensics.report.statements import close_questions, close_repairs, find_statements
+from pveforensics.report.statements import close_questions, close_repairs, find_statements, head_with_statement
 from pveforensics.report.subject_names import is_relevant_to_guest
 from pveforensics.report.what_to_do import (
     SAVES_DATA,
@@ -81,7 +81,7 @@ class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
-        stored = describe_unnamed_nodes(parse_document(document))
+        stored = head_with_statement(describe_unnamed_nodes(parse_document(document)))
         self.statements = find_statements(stored)
         self.stated_causes = self.statements[CAUSE]
         self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self.statements[FIX])

@@ -30,6 +30,7 @@ TOPICS = {
     "confidence": "Confidence",
     "missing_evidence": "Missing evidence",
     "scope": "Scope",
+    "analysis_result": "Result of the log analysis",
     "working": "Found working",
     "not_checked": "Not checked",
     "collect": "What to collect",

@@ -5,10 +5,15 @@ from collections.abc import Collection, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import NarrativeRole, Purpose
+from pveforensics.model import IncidentCategory, NarrativeRole, Phrase, Purpose, Status
 from pveforensics.model.case import STATEMENT_KINDS
 from pveforensics.report.response import quote_note
 from pveforensics.summary.response import UNKNOWN_FIX
+from pveforensics.timebase import MINUTE, SECOND
+
+ANALYSIS_RESULT = "analysis_result"
+"""The topic of the key fact that keeps the headline which a statement has replaced."""
+_FAILURES = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
 
 
 def find_statements(doc: schema.Document) -> dict[str, dict[str, schema.Annotation]]:
@@ -16,6 +21,34 @@ def find_statements(doc: schema.Document) -> dict[str, dict[str, schema.Annotati
     return {
         kind: {note.incident or "": note for note in doc.annotations if note.kind == kind} for kind in STATEMENT_KINDS
     }
+
+
+def head_with_statement(doc: schema.Document) -> schema.Document:
+    """Return a report that opens with the administrator's statement, unless the analysis found what that can be about.
+
+    The quotation stays out of the headline, because `--redact` treats typed text differently.
+    """
+    summary = doc.summary
+    kinds = [kind for kind, stated in find_statements(doc).items() if (summary.incident or "") in stated]
+    if not kinds or _find_outages_of_lead(doc):
+        return doc
+    title = f"The administrator reported an outage and stated its {' and its '.join(kinds)}."
+    facts = summary.facts
+    if not any(fact.topic == ANALYSIS_RESULT for fact in facts):
+        facts = [schema.KeyFact(topic=ANALYSIS_RESULT, answer=summary.headline), *facts]
+    parts = [Phrase(title, strong=True)]
+    return replace(doc, summary=replace(summary, headline=title, headline_parts=parts, facts=facts))
+
+
+def _find_outages_of_lead(doc: schema.Document) -> list[schema.IncidentSummary | schema.OutageRow]:
+    """Return the leading incident if it is a new failure, and else its stops that people can have noticed."""
+    lead = next((each for each in doc.summary.incidents if each.incident == doc.summary.incident), None)
+    if lead is None or (lead.long_standing and doc.summary.news_status == Status.NO_FAILURE):
+        return []
+    if lead.category in _FAILURES:
+        return [lead]
+    own = (row for row in doc.outages if row.incident == lead.incident)
+    return [row for row in own if row.end is None or (row.duration_s or 0) * SECOND >= MINUTE]
 
 
 def close_questions(doc: schema.Document, explained: Mapping[str, schema.Annotation]) -> schema.Document:

@@ -34,6 +34,29 @@ def test_statements_are_stored_for_the_leading_incident_and_change_nothing_else(
     assert document | {"annotations": [], "stories": []} == json.loads(plain.to_json()) | {"stories": []}
 
 
+@pytest.mark.parametrize(("kind", "is_over"), [("cause", False), ("fix", True)])
+@pytest.mark.parametrize("name", ["healthy-node", "ordinary-night-plain"], ids=["healthy", "known problem"])
+def test_a_statement_replaces_an_all_clear_at_the_top_and_changes_no_result(name, kind, is_over, tmp_path):
+    healthy = recording_path(name)
+    before, after = (json.loads(pveforensics.analyze(healthy, **each).to_json()) for each in ({}, {kind: CAUSE}))
+    assert after["summary"]["status"] == before["summary"]["status"]
+    assert after["findings"] == before["findings"]
+    outcome = after["stories"][0]["outcome"]
+    assert (outcome["status"], outcome["is_over"]) == ("unknown", is_over)
+
+    (tmp_path / "case.json").write_text(json.dumps(after))
+    printed = " ".join(run("render", "case.json", cwd=tmp_path).stdout.split())
+    above, _, below = printed.partition(CAUSE)
+    assert above.startswith(after["summary"]["headline"])
+    assert ("was found" in above, below.count(before["summary"]["headline"])) == (False, 1)
+
+
+def test_a_statement_keeps_the_headline_of_a_requested_stop():
+    bundle = recording_path("wrong-guest-stopped")
+    before, after = (json.loads(pveforensics.analyze(bundle, **each).to_json()) for each in ({}, {"cause": CAUSE}))
+    assert (after["summary"], after["stories"][0]["outcome"]) == (before["summary"], before["stories"][0]["outcome"])
+
+
 def test_the_cause_is_in_every_output_as_a_statement(stated):
     outputs = (stated.to_html, stated.to_markdown, stated.to_jira, stated.to_postmortem, stated.to_downtime_csv)
     for output in (*outputs, stated.to_brief):

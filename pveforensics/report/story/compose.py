@@ -11,6 +11,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent
 from pveforensics.report.incidents import incidents_in_full
 from pveforensics.report.phrases import time_us
+from pveforensics.report.statements import head_with_statement
 from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
 from pveforensics.report.story.hazard import tell_hazard
 from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
@@ -64,7 +65,8 @@ class ToldReport(ReportContent):
         """Return the document of this report with its headline as shown, and with the stories that the page has."""
         title, *remarks = headline_of(self.story)
         parts = [Phrase(title, strong=True), *(Phrase(f" {remark}") for remark in remarks)]
-        summary = replace(document.summary, headline=" ".join((title, *remarks)), headline_parts=parts)
+        stored = head_with_statement(document).summary
+        summary = replace(stored, headline=" ".join((title, *remarks)), headline_parts=parts)
         stories = list(map(self.story_of, (self.lead_id, *incidents_in_full(self))))
         return replace(document, summary=summary, stories=stories)
 

@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import Status
+from pveforensics.model.case import FIX
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.report.clock import ReportClock, date_recovery
@@ -17,6 +18,7 @@ from pveforensics.report.completeness import (
 )
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
+from pveforensics.report.statements import ANALYSIS_RESULT
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.timebase import Instant, Meaning
@@ -58,7 +60,7 @@ def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name. Without a failure, the lead has the report's status."""
     outcome = view.incident.outcome
     if view.is_lead and not view.is_failure:
-        return _of_whole_report(view, outcome)
+        return _with_statement(view, _of_whole_report(view, outcome))
     name = name_outcome(outcome)
     if outcome.status in _WITHOUT_TIME:
         return schema.StoryOutcome(status=view.status, name=name)
@@ -68,6 +70,18 @@ def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     if not view.has_status_of_incident and outcome.basis != OutcomeBasis.REPORTED:
         return _of_whole_report(view, outcome)
     return _ended(view, name, outcome) if outcome.status in _ENDED else _without_end(view, name)
+
+
+def _with_statement(view: Viewpoint, found: schema.StoryOutcome) -> schema.StoryOutcome:
+    """Return an outcome that does not deny the outage whose cause or fix the administrator has stated."""
+    stated = view.report.quote_statements(view.id)
+    if not stated or found.status == Status.ONGOING:
+        return found
+    if any(fact.topic == ANALYSIS_RESULT for fact in view.report.summary.facts):
+        name = "Reported as fixed" if FIX in stated else _NAMES[OutcomeStatus.REPORTED_OPEN]
+        return replace(_without_end(view, name), status=Status.UNKNOWN.value, is_over=FIX in stated)
+    is_denial = view.status == Status.NO_FAILURE and not view.is_requested_stop
+    return replace(found, name=name_outcome(view.incident.outcome)) if is_denial else found
 
 
 def _of_whole_report(view: Viewpoint, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:

@@ -14,7 +14,7 @@ from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
 
 _ALWAYS = frozenset(
-    {"findings", "internal_error", "latest_evidence", "later_shutdown"}
+    {"analysis_result", "findings", "internal_error", "latest_evidence", "later_shutdown"}
     | {"nearest_outages", "requested_time", "ticket"}
 )
 _WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "new_messages", "not_checked", "routine_work", "working"}
