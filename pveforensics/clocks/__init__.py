@@ -49,28 +49,17 @@ def _add_routine_lines(
 ) -> Sequence[ScannedLog]:
     """Return the logs with those routine messages added as records that matter for this analysis.
 
-    Routine messages are too frequent to keep them all. They are added only if they are near an event or a ticket, or
-    concern a guest whose configuration has a lock. Without signatures, the logs are returned unchanged.
+    Routine messages are too frequent to keep them all. They are added only if they matter, as
+    `sources/logs/routine/` defines it. Without signatures, the logs are returned unchanged.
     """
     # Without stored routine messages, numpy is not imported, because the CPU has not been checked for it.
     if sources.signatures is None or all(log.routine is None for log in logs):
         return logs
-    dumps = [dump for document in sources.documents for dump in document.snapshots if dump.kind == "guest_config"]
-    locked = {dump.fields.get("vmid", "") for dump in dumps if dump.fields.get("lock")}
-    from pveforensics.clocks.ticket_periods import find_ticket_periods  # noqa: PLC0415 - loaded where it is needed
+    from pveforensics.clocks.known_facts import find_known_facts  # noqa: PLC0415 - loaded where it is needed
     from pveforensics.sources.logs.routine.select_lines import select_routine_lines  # noqa: PLC0415 - loaded where it is needed
 
-    reported = find_ticket_periods(options, logs, clocks)
-    peers = _addresses_after_failover(sources, logs)
-    return select_routine_lines(logs, sources.signatures, clocks, names.node_of_path, locked, reported, peers)
-
-
-def _addresses_after_failover(sources: Sources, logs: Sequence[ScannedLog]) -> set[str]:
-    """Return the addresses of the nodes if HA has recovered a guest, whose replication may then have run back."""
-    if not any(record.kind == "ha_service_recovered" for log in logs for record in log.records):
-        return set()
-    dumps = (dump for document in sources.documents for dump in document.snapshots if dump.kind == "members")
-    return {row["ip"] for dump in dumps for row in dump.rows if row.get("ip")}
+    known = find_known_facts(sources.documents, options, logs, clocks)
+    return select_routine_lines(logs, sources.signatures, clocks, names.node_of_path, known)
 
 
 def _date_alarming_line(log: ScannedLog, line: MatchedLine, clock: FileClock, names: NodeNames) -> Event:

@@ -11,6 +11,7 @@ from pveforensics.clocks.offsets import NO_ERROR, NOTICED_S, ClockError, CommonC
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import PveForensicsWarning
 from pveforensics.model import ClockOffset, ClosedBy, Coverage, Event, Interval, NodeClock, Options, Snapshot, Timeline
+from pveforensics.model.actions import OmittedActivity
 from pveforensics.model.wording import full_time_words
 from pveforensics.timebase import (
     HOUR,
@@ -108,7 +109,15 @@ def _timeline_on_common_clock(timeline: Timeline, shifts: Shifts) -> Timeline:
     coverage = [_coverage_on_common_clock(span, shifts) for span in timeline.coverage]
     coverage.sort(key=lambda span: (span.start, span.node, span.path))
     snapshots = [_snapshot_on_common_clock(dump, shifts) for dump in timeline.snapshots]
+    omitted = [_omission_on_common_clock(each, shifts) for each in timeline.omitted_activity]
+    omitted.sort(key=lambda each: each.first.us)
+    timeline = replace(timeline, omitted_activity=tuple(omitted))
     return replace(timeline, events=tuple(events), coverage=tuple(coverage), snapshots=tuple(snapshots))
+
+
+def _omission_on_common_clock(omitted: OmittedActivity, shifts: Shifts) -> OmittedActivity:
+    first, last = sorted(on_common_clock(at, omitted.node, shifts) or at for at in (omitted.first, omitted.last))
+    return replace(omitted, first=first, last=last)
 
 
 def _snapshot_on_common_clock(dump: Snapshot, shifts: Shifts) -> Snapshot:

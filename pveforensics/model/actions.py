@@ -96,6 +96,15 @@ class Login(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
+class OmittedActivity(Struct, frozen=True):
+    """How many tasks, updates of guests, sudo commands and logins of a large log were not read, within one hour."""
+
+    node: str
+    first: Instant
+    last: Instant
+    count: int
+
+
 class Action(Struct, frozen=True):
     """One thing that was done. `node` is empty if it can have been done on any node."""
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping, Sequence
 from msgspec import Struct, field
 
 from pveforensics.metrics.store import MetricStore
-from pveforensics.model.actions import Action, Login, Notification
+from pveforensics.model.actions import Action, Login, Notification, OmittedActivity
 from pveforensics.model.backups import GuestBackup
 from pveforensics.model.basics import (
     NO_FIELDS,
@@ -305,6 +305,7 @@ class Timeline(Struct, frozen=True):
     ambiguous_hours: tuple[tuple[int, int], ...] = ()
     """The start and end of each hour that a log of an unknown time zone may have repeated or skipped."""
     guest_logs: tuple[GuestLog, ...] = ()
+    omitted_activity: tuple[OmittedActivity, ...] = ()
 
 
 class Placement(Struct, frozen=True):
@@ -358,6 +359,8 @@ class History(Struct, frozen=True):
     actions: tuple[Action, ...] = ()
     """What was done, in order of time. A restored or redacted case has neither actions nor logins."""
     logins: tuple[Login, ...] = ()
+    omitted_activity: tuple[OmittedActivity, ...] = ()
+    """What `actions` and `logins` lack because a log was large, in order of time."""
     notifications: tuple[Notification, ...] = ()
     backups: tuple[GoodBackup, ...] = ()
     guest_names: Mapping[str, str] = NO_FIELDS

@@ -120,6 +120,14 @@ class RoutineLines(Struct, frozen=True):
     length: int
 
 
+class OmittedLines(Struct, frozen=True, gc=False):
+    """The tasks, updates, sudo commands and logins of one hour of a long log that did not become records."""
+
+    first_us: int
+    last_us: int
+    count: int
+
+
 class LineBlock(Struct, frozen=True, gc=False):
     """Consecutive lines of a log from the number `first` on.
 
@@ -170,6 +178,7 @@ class ScannedLog(Struct, frozen=True):
     """True if a limit made the scan skip events, so that the file is never `whole`."""
     has_thinned_backups: bool = False
     """True if only one successful backup per guest and day was kept."""
+    omitted: tuple[OmittedLines, ...] = ()
     has_most_hints: bool = False
     """True if the limit of time hints was reached."""
     prompt_lines: tuple[int, ...] = ()

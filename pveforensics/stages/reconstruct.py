@@ -107,6 +107,7 @@ def _add_activity(view: TimelineIndex, tracked: Sequence[Interval], history: His
         actions=attempt(notes, history.actions, find_actions, view, every_change, loss="the actions are missing"),
         notifications=attempt(notes, history.notifications, find_notifications, view),
         logins=attempt(notes, history.logins, find_logins, view, loss="the logins are missing"),
+        omitted_activity=view.timeline.omitted_activity,
         collections=attempt(notes, history.collections, find_collections, view),
         guest_starts_us=attempt(notes, history.guest_starts_us, find_guest_starts_us, view),
     )

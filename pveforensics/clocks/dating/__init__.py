@@ -53,6 +53,7 @@ from pveforensics.model import (
     Timeline,
     join_names,
 )
+from pveforensics.model.actions import OmittedActivity
 from pveforensics.sources.host_names import find_machines
 from pveforensics.sources.identity import name_said
 from pveforensics.sources.logs.coverage import HOLE_US, comparable_time, time_between
@@ -120,6 +121,7 @@ def date_stamps(
         ambiguous_hours=zoned.ambiguous_hours,
         window=(selected.since, selected.until),
         notes=(*selected.notes, *_notes(scans, naming, years_by_path, zoned), *_notes_on_samples(scans)),
+        omitted_activity=_omitted_activity(scans, naming, selected.until),
     )
     return timeline, clocks_with_start
 
@@ -409,6 +411,21 @@ def _sources(
             recognized=document.lines,
             converted=document.is_converted,
         )
+
+
+def _omitted_activity(
+    scans: Sequence[ScannedLog], naming: NodeNames, until: Instant | None
+) -> tuple[OmittedActivity, ...]:
+    """Return what the selection of routine lines has left out before `--until`, in order of time."""
+    omitted = (
+        OmittedActivity(
+            naming.node_of_path.get(scan.path, "unknown"), Instant(lines.first_us), Instant(lines.last_us), lines.count
+        )
+        for scan in scans
+        for lines in scan.omitted
+        if until is None or lines.first_us <= until.us
+    )
+    return tuple(sorted(omitted, key=lambda each: each.first.us))
 
 
 def _notes_on_samples(scans: Sequence[ScannedLog]) -> Iterable[str]:

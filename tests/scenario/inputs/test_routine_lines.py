@@ -1,6 +1,7 @@
 """A long log gives the same result as a short one, because the routine lines that a verdict needs are kept."""
 
 import datetime
+import shutil
 import zoneinfo
 from collections import Counter
 from unittest import mock
@@ -12,9 +13,10 @@ from support.variations import rounds
 
 from pveforensics.history.jobs import unfinished_tasks
 from pveforensics.model import Options
+from pveforensics.model.actions import Verb
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from pveforensics.sources.logs.routine import select_lines
+from pveforensics.sources.logs.routine import activity, select_lines
 from pveforensics.timebase import SECOND, merge_spans
 
 ALL, CHOSEN = 1 << 40, 0
@@ -73,7 +75,12 @@ class Simulation:
 
 def told(folder, pack, few):
     # Both analyses treat the log as a long one, in which a task without an end proves little.
-    with mock.patch.multiple(select_lines, FEW=few, LIVED=few), mock.patch.object(unfinished_tasks, "FEW", CHOSEN):
+    # The activity of the last day is cut short, because it would otherwise bring most of the lines that matter.
+    with (
+        mock.patch.multiple(select_lines, FEW=few, LIVED=few),
+        mock.patch.object(unfinished_tasks, "FEW", CHOSEN),
+        mock.patch.object(activity, "MOST_ACTIVITIES", 3),
+    ):
         case = analyze([str(folder)], pack, Options(logs=False))
     findings = {
         (f.rule, f.title, f.summary, f.nodes, f.guests, f.start, f.end, f.criticality, f.confidence)
@@ -314,7 +321,7 @@ def test_routine_lines_near_other_events_are_counted_per_minute_and_add_no_tasks
         event.count for event in case.events if event.program == "pvestatd" and 0 < lost.seconds_since(event.at) <= 600
     ]
     assert before == [6] * 10
-    assert sum(event.kind == "task.start" for event in case.events) < 30
+    assert sum(event.kind == "task.start" for event in case.events) < activity.MOST_ACTIVITIES + 30
 
 
 def test_a_window_within_an_hour_of_routine_lines_shows_them(tmp_path, pack):
@@ -390,7 +397,7 @@ def test_logins_from_changing_addresses_and_stray_logouts_do_not_all_become_even
 
     of_root = sorted(event.kind for event in events if event.fields.get("user") == "root")
     assert of_root == ["session.closed", "session.closed", "session.opened", "ssh_password_login"]
-    assert sum(event.count for event in events if event.fields.get("user") == "build") == 200
+    assert sum(event.count for event in events if event.fields.get("user") == "build") == activity.MOST_ACTIVITIES + 200
 
 
 def test_of_thousands_of_mails_the_one_that_follows_a_failure_is_kept(tmp_path, pack):
@@ -419,3 +426,108 @@ def test_of_thousands_of_guest_ports_those_near_a_network_event_are_kept(tmp_pat
 
     seconds = [event.at.us / SECOND - BEGIN.timestamp() for event in events if event.kind == "bridge_port_state"]
     assert seconds == [12 * HOUR - 50, 12 * HOUR, 12 * HOUR + 50]
+
+
+def work(simulation, seconds):
+    """Log a task, an update, a login and a sudo command at each of these times, all by origins that are frequent."""
+    for second in seconds:
+        guest, sshd = 200 + second % 7, f"sshd[{second}]"
+        simulation.task("alpha", second, "qmsnapshot", guest)
+        simulation.say("alpha", second + 60, "pvedaemon[900]", f"<root@pam> update VM {guest}: -memory {second}")
+        simulation.say("alpha", second, sshd, "Accepted publickey for deploy from 192.0.2.9 port 40022 ssh2")
+        sudo(simulation, second + 1, f"/usr/bin/systemctl reload app{guest}.service")
+        simulation.say("alpha", second + 2, sshd, "pam_unix(sshd:session): session closed for user deploy")
+
+
+def sudo(simulation, second, command):
+    simulation.say("alpha", second, "sudo[77]", f"  deploy : PWD=/home/deploy ; USER=root ; COMMAND={command}")
+
+
+def activity_between(case, first, last):
+    """Return the number of actions and logins in a period, and the number of those that are stated as omitted."""
+    begin_us = int(BEGIN.timestamp()) * SECOND
+    period = range(begin_us + first * SECOND, begin_us + last * SECOND)
+    times = [action.at for action in case.history.actions if action.verb is not Verb.BOOT]
+    times += (login.start for login in case.history.logins)
+    omitted = (each.count for each in case.history.omitted_activity if each.first.us in period)
+    return sum(at.us in period for at in times), sum(omitted)
+
+
+def four_weeks_of_work():
+    simulation = Simulation(28 * DAY)
+    work(simulation, range(600, 28 * DAY, HOUR + 1))
+    return simulation
+
+
+def count_work(simulation, first, last):
+    marks = ("starting task", "update VM", "Accepted", "COMMAND=")
+    lines = (line for second, line in simulation.lines["alpha"] if first <= second < last)
+    return sum(any(mark in line for mark in marks) for line in lines)
+
+
+def test_all_activity_of_the_last_day_and_of_an_earlier_outage_is_read_and_the_rest_is_counted(tmp_path, pack):
+    simulation = four_weeks_of_work()
+    outage = (20 * DAY - HOUR // 2, 20 * DAY + 6 * HOUR)
+    complain(simulation, [20 * DAY])
+    case = analyzed(simulation, tmp_path, pack)
+    for period in (outage, (27 * DAY, 28 * DAY)):
+        assert activity_between(case, *period) == (count_work(simulation, *period), 0)
+    assert activity_between(case, 5 * DAY, 6 * DAY) == (0, count_work(simulation, 5 * DAY, 6 * DAY))
+    assert sum(activity_between(case, 0, 28 * DAY)) == count_work(simulation, 0, 28 * DAY)
+    assert {each.node for each in case.history.omitted_activity} == {"alpha"}
+
+
+def test_the_last_day_is_that_before_until(tmp_path, pack):
+    simulation = four_weeks_of_work()
+    case = analyzed(simulation, tmp_path, pack, until="2026-03-12 00:00")
+    assert activity_between(case, 9 * DAY, 28 * DAY) == (count_work(simulation, 9 * DAY, 10 * DAY), 0)
+
+
+def test_at_the_limit_a_script_does_not_displace_a_rare_command_and_copies_of_a_log_count_once(tmp_path, pack):
+    simulation = Simulation(DAY)
+    work(simulation, range(2 * HOUR, DAY - HOUR, 120))
+    sudo(simulation, HOUR, "/usr/sbin/qm set 104 --onboot 0")
+    simulation.save(tmp_path)
+    shutil.copy(tmp_path / "alpha/var/log/syslog", tmp_path / "alpha/var/log/messages")
+    with (tmp_path / "alpha/var/log/messages").open("a") as other:  # An equal file would not be read twice.
+        other.write("Mar  2 23:59:00 alpha systemd[1]: Reloading.\n")
+    with mock.patch.object(activity, "MOST_ACTIVITIES", 200):
+        case = analyzed(simulation, tmp_path, pack)
+    assert [action.guest for action in case.history.actions if "onboot" in action.command] == ["vm:104"]
+    read, omitted = activity_between(case, 0, DAY)
+    assert omitted > read > 200
+    assert read + omitted == count_work(simulation, 0, DAY)
+
+
+def test_a_stop_near_an_old_error_is_not_read_without_the_start_of_days_later(tmp_path, pack):
+    simulation = Simulation(9 * DAY)
+    simulation.ordinary(700)
+    simulation.task("alpha", 2 * HOUR + DAY, "qmstart", 101)
+    simulation.task("alpha", 3 * DAY - 600, "qmstop", 101)
+    complain(simulation, [3 * DAY])
+    for day, kind in ((5, "qmstart"), (6, "qmstop"), (7, "qmstart")):
+        simulation.task("alpha", day * DAY, kind, 101)
+    with mock.patch.object(select_lines, "LIVED", CHOSEN):
+        case = analyzed(simulation, tmp_path, pack)
+    states = {(state.subject, state.state, state.start, state.end) for state in case.history.intervals}
+    assert [round(end.seconds_since(start) / DAY) for _, _, start, end in down(states, "vm:101")] == [2]
+
+
+def test_listed_tasks_and_the_logins_of_nodes_are_not_stated_as_omitted(tmp_path, pack):
+    simulation = Simulation(5 * DAY)
+    seconds = range(600, 5 * DAY - HOUR, 600)
+    for second in seconds:
+        simulation.task("alpha", second, "qmsnapshot", 101)
+        simulation.say("alpha", second, f"sshd[{second}]", "Accepted publickey for root from 192.0.2.2 port 22 ssh2")
+    upids = (line.split()[-1] for _, line in simulation.lines["alpha"] if "starting task" in line)
+    (tmp_path / "alpha/var/log/pve/tasks").mkdir(parents=True)
+    (tmp_path / "alpha/var/log/pve/tasks/index").write_text("".join(f"{u} {u.split(':')[4]} OK\n" for u in upids))
+    (tmp_path / "alpha/etc/pve").mkdir(parents=True)
+    nodes = (
+        f"node {{\nname: {name}\nnodeid: {n}\nring0_addr: 192.0.2.{n}\n}}\n"
+        for n, name in enumerate(simulation.lines, 1)
+    )
+    (tmp_path / "alpha/etc/pve/corosync.conf").write_text(
+        f"nodelist {{\n{''.join(nodes)}}}\ntotem {{\ncluster_name: c\n}}\n"
+    )
+    assert activity_between(analyzed(simulation, tmp_path, pack), 0, 5 * DAY) == (len(seconds), 0)

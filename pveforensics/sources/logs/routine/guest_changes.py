@@ -84,11 +84,14 @@ class GuestChanges:
                 change = LoggedGuestChange(times.item(position), log, position, _WHAT[edge, kind], node)
                 self._of_guests[guest].append(change)
 
-    def at(self, cuts: Iterable[TimeSpan], lived: int) -> Iterator[LoggedGuestChange]:
+    def at(
+        self, cuts: Iterable[TimeSpan], lived: int, listed: Container[tuple[int, int]]
+    ) -> Iterator[LoggedGuestChange]:
         """Yield the guest starts, stops and migrations that are needed to explain the node outages in `cuts`.
 
         They show each guest's state at each outage, what happened to it afterward, and which node had it at any time.
         `lived` is a number of changes: if there are no more than that in total, all are yielded without selection.
+        The lines in `listed`, by log and position, are kept anyway, and get the changes that they must not lack.
         """
         if sum(map(len, self._of_guests.values())) <= lived:
             yield from chain.from_iterable(self._of_guests.values())
@@ -98,6 +101,7 @@ class GuestChanges:
         edges = [edge.us for stretch in stretches for edge in stretch]
         histories = [sorted(changes) for changes in self._of_guests.values()]
         relocations = set(heapq.nlargest(MOST_RELOCATIONS, chain.from_iterable(map(_relocations, histories))))
+        relocations.update(row for rows in histories for row in rows if (row.log, row.position) in listed)
         for rows in histories:
             yield from _changes_of_guest(rows, edges, relocations)
 

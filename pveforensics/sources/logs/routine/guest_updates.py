@@ -22,17 +22,18 @@ class GuestUpdates:
     """The requests to change a guest, from all logs."""
 
     def __init__(self) -> None:
-        self._by_guest: dict[bytes, list[tuple[int, int, int]]] = defaultdict(list)
+        self.by_guest: dict[bytes, list[tuple[int, int, int]]] = defaultdict(list)
+        """The time, the log number and the position of each update."""
 
     def add(self, number: int, log: RoutineLog, index: SignatureIndex) -> None:
         """Note the updates in the log with this number."""
         for position, found in log.search(_VMID, find_updates(log, index)):
-            self._by_guest[found[1]].append((int(log.at[position]), number, position))
+            self.by_guest[found[1]].append((int(log.at[position]), number, position))
 
     def newest(self) -> Iterator[tuple[int, int]]:
         """Yield the log number and the position of the latest updates of each guest."""
         remaining = _MOST_UPDATES
-        rarest_first = sorted(self._by_guest.values(), key=len)
+        rarest_first = sorted(self.by_guest.values(), key=len)
         for done, updates in enumerate(rarest_first):
             share = max(_FEWEST_OF_GUEST, remaining // (len(rarest_first) - done))
             latest = sorted(updates)[-share:]

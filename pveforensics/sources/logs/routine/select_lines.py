@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 import numpy as np
@@ -14,6 +14,8 @@ from pveforensics.common.shared_rows import SharedRows
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.logs.routine import FEW
+from pveforensics.sources.logs.routine.activity import ActivityLines, identify_task
+from pveforensics.sources.logs.routine.activity_periods import ActivityPeriods, find_errors
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers, RoutineColumns
 from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
@@ -23,10 +25,11 @@ from pveforensics.sources.logs.routine.last_backups import GoodBackups
 from pveforensics.sources.logs.routine.line_times import FileTimes, StampReader, TimeSpan
 from pveforensics.sources.logs.routine.mounts import find_error_times, select_mounts
 from pveforensics.sources.logs.routine.near_events import NewsOfLog, find_storms
-from pveforensics.sources.logs.routine.sessions import find_session_lines, select_session_lines
+from pveforensics.sources.logs.routine.omissions import Omissions
+from pveforensics.sources.logs.routine.sessions import NodeAddresses, find_session_lines, sort_session_lines
 from pveforensics.sources.logs.scan.records import record_of_match
 from pveforensics.sources.readings import MatchedLine, ScannedLog, WrittenStamp
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import FOREVER_US, SECOND
 
 BOOTS = frozenset({"boot_started", "boot_separator"})
 
@@ -55,6 +58,19 @@ _GUEST_PATTERNS = (
 """The VMID of a line. A backup job for several guests has no VMID and may concern any guest."""
 
 
+class KnownFacts(NamedTuple):
+    """What the options and the other files of a bundle add to the selection."""
+
+    locked: Collection[str] = ()
+    """The VMIDs of the guests whose configuration has a lock."""
+    reported: Sequence[TimeSpan] = ()
+    """The periods of a ticket."""
+    peers: NodeAddresses = NodeAddresses()
+    listed_tasks: Iterable[Mapping[str, str]] = ()
+    """The fields of the tasks in task lists and task logs."""
+    until_us: int = FOREVER_US
+
+
 class _SelectedLines(NamedTuple):
     texts: list[bytes]
     columns: RoutineColumns
@@ -65,52 +81,60 @@ def select_routine_lines(
     index: SignatureIndex,
     clocks: Mapping[str, StampReader],
     node_of_path: Mapping[str, str],
-    locked: Collection[str] = (),
-    reported: Sequence[TimeSpan] = (),
-    peers: Collection[str] = (),
+    known: KnownFacts = KnownFacts(),
 ) -> tuple[ScannedLog, ...]:
     """Return the scans with records added for the routine lines that matter. `clocks` date the lines of each file.
 
-    A line matters if it is close to an event, concerns an affected guest or one whose VMID is in `locked`, shows the
-    last action on a guest before a node went down, or belongs to a storm. So do those of the `reported` periods.
-    The last logins from the addresses in `peers` matter too. A file with few routine lines keeps them all.
+    A line matters if it is close to an event, concerns an affected or locked guest, shows the last action on a guest
+    before a node went down, or belongs to a storm. So do those of a ticket's periods, and the activity that a report
+    can list. A file with few routine lines keeps them all.
     """
-    guests = {number.encode() for number in (*_guests_with_locks(scans), *locked)}
+    guests = {number.encode() for number in (*_guests_with_locks(scans), *known.locked)}
     moments = {scan.path: FileTimes(scan, clocks[scan.path]) for scan in scans}
     boots = list(_downtimes_before_boots(scans, moments))
-    ends = (*boots, *_ends_of_logs(scans, moments, node_of_path))
+    ends = list(_ends_of_logs(scans, moments, node_of_path))
     logs = {
         number: RoutineLog(scan.routine, moments[scan.path])
         for number, scan in enumerate(scans)
         if scan.routine is not None
     }
-    news = [NewsOfLog(find_news(scan.records, index), moments[scan.path], boots, reported) for scan in scans]
+    nodes = {number: node_of_path.get(scans[number].path, scans[number].path) for number in logs}
+    events = [(find_news(scan.records, index), moments[scan.path]) for scan in scans]
+    news = [NewsOfLog(records, times, boots, known.reported) for records, times in events]
+    errors = [*boots, *(span for records, times in events for span in find_errors(records, times, index))]
+    periods = ActivityPeriods(ends, errors, known.until_us)
+    activity = ActivityLines(periods, _known_tasks(scans, known.listed_tasks), guests)
     return_free_memory()  # Receiving the results of the workers has left large gaps.
-    places, thinned_logs = _select_across_logs(logs, index, ends, news)
-    logins = _pids_of_logins(scans)
+    across = _LinesAcrossLogs(index, activity, _pids_of_logins(scans), known.peers)
+    for number, log in logs.items():
+        across.add(number, log, nodes[number])
+        log.unload()
+    places = across.select((*boots, *ends), news)
     by_node = group_by_key((node_of_path.get(scan.path), scan) for scan in scans)
     disk_errors = {node: find_error_times(own, moments) for node, own in by_node.items()}
     return_free_memory()
-    selected = {}
+    selected, omissions = {}, Omissions(index)
     for number, log in logs.items():
-        chosen = _select_within_log(log, index, news[number], guests, logins, peers)
+        chosen = _select_within_log(log, index, news[number], guests)
         # With a gap between the updates of a guest, an outdated value would pass for the previous one.
         chosen.difference_update(find_updates(log, index).tolist())
-        chosen |= places[number]
+        chosen |= places.pop(number)
         chosen.update(_ports_after_teardowns(scans[number], log, index))
         chosen.update(_pages_around_errors(scans[number], log, index))
         chosen.update(_bulk_starts(scans[number], log))
         chosen |= select_mounts(log, index, disk_errors[node_of_path.get(scans[number].path)])
-        counted = count_by_hour(log, index, np.array(sorted(chosen), np.int64), news[number].are_near(log))
-        selected[number] = _copy_lines(log, counted)
+        positions = np.array(sorted(chosen), np.int64)
+        omissions.add(number, log, nodes[number], activity.left_out(number, log, index, positions))
+        selected[number] = _copy_lines(log, count_by_hour(log, index, positions, news[number].are_near(log)))
         log.unload()
     # Records are much larger than their lines, so they are made only once no log is unpacked any more.
     completed = list(scans)
-    for number in logs:
+    for number, omitted in omissions.by_log():
         restored = _records(selected.pop(number), index)
         records = sorted((*scans[number].records, *restored), key=lambda record: record.line)
+        is_thinned = number in across.backups.thinned_logs
         completed[number] = replace(
-            scans[number], records=tuple(records), routine=None, has_thinned_backups=number in thinned_logs
+            scans[number], records=tuple(records), routine=None, has_thinned_backups=is_thinned, omitted=omitted
         )
     return tuple(completed)
 
@@ -134,43 +158,55 @@ def _downtimes_before_boots(scans: Sequence[ScannedLog], moments: Mapping[str, F
                 yield moments[scan.path].cut(record.line, record.stamp)
 
 
-def _select_across_logs(
-    logs: Mapping[int, RoutineLog], index: SignatureIndex, ends: Sequence[TimeSpan], news: Sequence[NewsOfLog]
-) -> tuple[dict[int, set[int]], set[int]]:
-    """Select the routine lines whose relevance depends on the events of all logs together.
+class _LinesAcrossLogs:
+    """Selects the routine lines whose relevance depends on the events of all logs together."""
 
-    These are bursts of repeated messages (storms), guest starts and stops around the times at which a node may have
-    gone down (`ends`), and each guest's last good backup before any of these or an event in `news`. Return the selected
-    positions by log number, and the numbers of the logs in which backups were dropped because of the limit.
-    """
-    event_times = {at for end in ends for at in end}
-    event_times.update(*(each.moments for each in news))
-    places: dict[int, set[int]] = {}
-    changes = GuestChanges()
-    backups = GoodBackups()
-    updates = GuestUpdates()
-    for number, log in logs.items():
-        changes.add(number, log)
-        backups.add(number, log, index)
-        updates.add(number, log, index)
-        places[number] = set(find_storms(log, index))
-        event_times.update(log.at[[*places[number]]].tolist())
-        log.unload()
-    for change in changes.at(ends, LIVED):
-        places[change.log].add(change.position)
-    for number, position in (*backups.last_before(event_times), *updates.newest()):
-        places[number].add(position)
-    return places, backups.thinned_logs
+    def __init__(
+        self, index: SignatureIndex, activity: ActivityLines, logins: Collection[bytes], peers: NodeAddresses
+    ) -> None:
+        self.backups = GoodBackups()
+        self._index = index
+        self._activity = activity
+        self._logins = logins
+        self._peers = peers
+        self._changes = GuestChanges()
+        self._updates = GuestUpdates()
+        self._places: dict[int, set[int]] = {}
+        self._storm_times: set[int] = set()
+
+    def add(self, number: int, log: RoutineLog, node: str) -> None:
+        """Note what the log with this number offers. Its storms and the sessions of people are kept in any case."""
+        self._changes.add(number, log)
+        self.backups.add(number, log, self._index)
+        self._updates.add(number, log, self._index)
+        self._places[number] = places = set(find_storms(log, self._index))
+        self._storm_times.update(log.at[[*places]].tolist())
+        if len(log) <= FEW:
+            return
+        session_lines = find_session_lines(log, self._index)
+        sessions = sort_session_lines(log, session_lines, self._logins, self._peers)
+        places.update(sessions.personal)
+        self._activity.add_sessions(number, log, node, sessions)
+        if len(log) - len(session_lines) > FEW:
+            self._activity.add_tasks(number, log, node, self._index)
+
+    def select(self, ends: Sequence[TimeSpan], news: Sequence[NewsOfLog]) -> dict[int, set[int]]:
+        """Return the selected positions by log number. A node may have gone down at each of the `ends`.
+
+        They are the activity, the starts and stops of guests around the `ends`, the latest updates, and each guest's
+        last good backup before an end, a storm or an event in `news`.
+        """
+        event_times = self._storm_times.union(*ends, *(each.moments for each in news))
+        self._activity.add_updates(self._updates)
+        listed = set(self._activity.select())
+        changes = [(change.log, change.position) for change in self._changes.at(ends, LIVED, listed)]
+        for number, position in (*listed, *changes, *self.backups.last_before(event_times), *self._updates.newest()):
+            self._places[number].add(position)
+        self._changes, self._updates = GuestChanges(), GuestUpdates()  # They are large.
+        return self._places
 
 
-def _select_within_log(
-    log: RoutineLog,
-    index: SignatureIndex,
-    news: NewsOfLog,
-    guests: set[bytes],
-    logins: set[bytes],
-    peers: Collection[str],
-) -> set[int]:
+def _select_within_log(log: RoutineLog, index: SignatureIndex, news: NewsOfLog, guests: set[bytes]) -> set[int]:
     """Return the positions of the routine lines of one log that are worth keeping. A short log keeps them all.
 
     Otherwise, a line is kept if it is close to an event in `news`, concerns one of the `guests`, or is a rare service
@@ -183,7 +219,6 @@ def _select_within_log(
     chosen = set(range(len(log))) if has_few_others else news.near_lines(log, index)
     # A login that was kept without its logout would seem to stay open.
     chosen.difference_update(sessions.tolist())
-    chosen.update(select_session_lines(log, sessions, logins, peers))
     guests = guests | _deleted_guests(log)
     chosen.update(_lines_about_guests(log, guests), _rare_lines(log, index), _unfinished_backups(log, index))
     time_sources = log.places_of(index, lambda signature: signature.kind == "time.source")
@@ -191,6 +226,12 @@ def _select_within_log(
     # Storms and recurring messages that are not routine were set aside only because they have so many lines.
     chosen.update(log.places_of(index, lambda signature: signature.everyday is None).tolist())
     return chosen
+
+
+def _known_tasks(scans: Sequence[ScannedLog], listed: Iterable[Mapping[str, str]]) -> set[bytes]:
+    """Return the identities of the listed tasks, and of those that failed, whose end is no routine line."""
+    failed = (record.fields for scan in scans for record in scan.records if record.kind == "task.end")
+    return {*map(identify_task, listed), *map(identify_task, failed)}
 
 
 def _pids_of_logins(scans: Sequence[ScannedLog]) -> set[bytes]:

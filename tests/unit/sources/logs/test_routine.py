@@ -15,7 +15,7 @@ from pveforensics.clocks.dating.zones import NodeZone
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.logs.routine import last_backups, near_events, select_lines
+from pveforensics.sources.logs.routine import activity, last_backups, near_events, select_lines
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.logs.routine.select_lines import select_routine_lines
@@ -82,10 +82,10 @@ def scanned_as_is(path, *lines, index=INDEX):
 
 def recall_of(*scans, index=INDEX, few=0, lived=0, clocks=None, **how):
     clocks = {scan.path: Clock() for scan in scans} | (clocks or {})
-    with mock.patch.multiple(select_lines, FEW=few, LIVED=lived):
-        return select_routine_lines(
-            scans, index, clocks, {scan.path: scan.path.partition("/")[0] for scan in scans}, **how
-        )
+    # These logs span less than a day, so all their tasks would be kept as recent activity.
+    with mock.patch.multiple(select_lines, FEW=few, LIVED=lived), mock.patch.object(activity, "MOST_ACTIVITIES", 0):
+        nodes = {scan.path: scan.path.partition("/")[0] for scan in scans}
+        return select_routine_lines(scans, index, clocks, nodes, select_lines.KnownFacts(**how))
 
 
 def found(*lines, path="alpha/syslog", **how):
