@@ -6,7 +6,8 @@ The stages after reading are imported where they are called. They would add 15 M
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -23,9 +24,11 @@ from pveforensics.clocks.dating.typed_notes import check_notes
 from pveforensics.clocks.dating.window import check_ticket_options
 from pveforensics.clocks.manual import resolve_clock_options
 from pveforensics.common.free_memory import return_free_memory
+from pveforensics.errors import UsageError
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.findings.shared_ids import SharedIds
-from pveforensics.model import Case, Options
+from pveforensics.model import Case, NotRead, Options
+from pveforensics.model.evidence import describe_broken_archives
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.sources.guest_logs import separate_guest_logs
@@ -105,7 +108,7 @@ def make_case(
     Raises UsageError for unrelated hosts, unless the caller knows that it has one cluster.
     """
     ids = SharedIds(pack)
-    with using_errors(pack.added_errors):
+    with using_errors(pack.added_errors), _naming_broken_archives(sources.not_read):
         pack, entries = ids.prepare_pack(pack), ids.prepare_entries(entries)
         sources = separate_guest_logs(sources)
         names = name_nodes(sources.logs, sources.documents)
@@ -132,6 +135,17 @@ def make_case(
         case = add_excerpts(case, sources, names, dated, pack)
         since, _ = given.timeline.window
         return ids.publish(admit_lesser_errors(drop_earlier_records(case, since)))
+
+
+@contextmanager
+def _naming_broken_archives(not_read: Sequence[NotRead]) -> Iterator[None]:
+    """Add empty and truncated archives to an error about an option, whose guest or time may be in the missing part."""
+    try:
+        yield
+    except UsageError as error:
+        if archives := describe_broken_archives(not_read):
+            error.args = (f"{str(error).removesuffix('.')}. {archives}",)
+        raise
 
 
 def _conclude_with_placeholders(

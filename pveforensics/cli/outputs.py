@@ -70,7 +70,7 @@ def print_notices(lines: Iterable[str]) -> None:
 
 def warn_about_archives(entries: Sequence["NotRead"]) -> None:
     """Name an empty or truncated archive on standard error, for a command whose result does not."""
-    from pveforensics.report.completeness import describe_broken_archives
+    from pveforensics.model.evidence import describe_broken_archives
 
     print_notices(filter(None, [describe_broken_archives(entries)]))
 

@@ -1,7 +1,7 @@
 """What was read: files, their lines, and the events, intervals and snapshots that rest on them."""
 
 import enum
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
@@ -86,6 +86,17 @@ class NotRead(Struct, frozen=True):
         """`empty` or `truncated` if the file is such an archive, which explains the damage in it. Otherwise empty."""
         known = (each for each in (EMPTY_ARCHIVE, TRUNCATED_ARCHIVE) if self.reason.startswith(each))
         return next(known, "").rpartition(" ")[2]
+
+
+def describe_broken_archives(not_read: Sequence[NotRead]) -> str:
+    """Return the sentences on the archives that are empty or truncated, or an empty string."""
+    broken = [entry for entry in not_read if entry.archive_fault]
+    if not broken:
+        return ""
+    first = f"The archive {broken[0].path} is {broken[0].archive_fault}"
+    if len(broken) == 1:
+        return f"{first}. Copy it again from its source."
+    return f"{first}, and {len(broken)} archives in all are empty or truncated. Copy them again from their source."
 
 
 class Evidence(Struct, frozen=True, eq=False, gc=False):

@@ -38,17 +38,6 @@ def _can_answer(damaged: Sequence[NotRead], doc: schema.Document, lead: schema.I
     return any(can_show_failure(entry.path, class_) for entry in damaged for class_ in classes)
 
 
-def describe_broken_archives(not_read: Sequence[NotRead]) -> str:
-    """Return the sentences on the archives that are empty or truncated, or an empty string."""
-    broken = [entry for entry in not_read if entry.archive_fault]
-    if not broken:
-        return ""
-    first = f"The archive {broken[0].path} is {broken[0].archive_fault}"
-    if len(broken) == 1:
-        return f"{first}. Copy it again from its source."
-    return f"{first}, and {len(broken)} archives in all are empty or truncated. Copy them again from their source."
-
-
 def has_no_system_logs(doc: schema.Document) -> bool:
     """Return whether the bundle had no system log. Its status and impact level then rule out no outage."""
     return any(fact.topic == LOGS_TO_COLLECT.topic for fact in doc.summary.facts)

@@ -17,12 +17,12 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lookup import list_known_guests
 from pveforensics.migration.loading import load_document
 from pveforensics.model import Options, Summary
-from pveforensics.model.evidence import EMPTY_ARCHIVE
+from pveforensics.model.evidence import EMPTY_ARCHIVE, describe_broken_archives
 from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_option
 from pveforensics.model.wording import count_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.completeness import describe_broken_archives, has_no_system_logs
+from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary

@@ -84,3 +84,12 @@ def test_the_timeline_warns_of_an_empty_archive_in_a_directory(tmp_path):
     (tmp_path / "gamma.tgz").write_bytes(b"")
     result = run("timeline", ".", cwd=tmp_path)
     assert (result.returncode, result.stderr) == (4, "The archive gamma.tgz is empty. Copy it again from its source.\n")
+
+
+@pytest.mark.parametrize("option", ["--outage=gamma", "--guest=105", "--timezone=gamma=UTC"])
+def test_an_option_that_fits_nothing_names_the_archive_that_may_have_had_it(tmp_path, option):
+    (tmp_path / "alpha.log").write_bytes(LOG)
+    (tmp_path / "gamma.tgz").write_bytes(BROKEN["compressed"][1])
+    refused = run("analyze", "alpha.log", "gamma.tgz", option, cwd=tmp_path)
+    assert (refused.returncode, "The archive gamma.tgz is truncated." in refused.stderr) == (2, True)
+    assert "archive" not in run("analyze", "alpha.log", option, cwd=tmp_path).stderr

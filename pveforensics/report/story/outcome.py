@@ -7,11 +7,11 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.model import Status
 from pveforensics.model.case import FIX
+from pveforensics.model.evidence import describe_broken_archives
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.report.clock import ReportClock, date_recovery
 from pveforensics.report.completeness import (
-    describe_broken_archives,
     has_only_reached_limits,
     is_unjudged,
     may_lack_logs,
