@@ -48,9 +48,11 @@ class TypedForm(Struct, frozen=True):
     mistake: str = ""
 
 
-def start_page(listing: JsonObject, settings: PageSettings, form: TypedForm = TypedForm()) -> str:
-    """Return the page with the upload form and the list of cases."""
-    return _render("start", listing=listing, settings=settings, sent=form)
+def start_page(
+    listing: JsonObject, settings: PageSettings, form: TypedForm = TypedForm(), *, has_account: bool = False
+) -> str:
+    """Return the page with the upload form and the list of cases. `has_account` is for a user that a proxy named."""
+    return _render("start", listing=listing, settings=settings, sent=form, has_account=has_account)
 
 
 def case_page(

@@ -1,5 +1,6 @@
 """Reads the options of a case from a query, a form or JSON, before any work is spent on its files."""
 
+import re
 from collections.abc import Mapping
 
 from msgspec.structs import replace
@@ -58,6 +59,7 @@ _FIELD_NAMES = {
     "--timezone": "timezone",
     "--accept": "accept",
 }
+_NO_TIME = re.compile(r"^(--\w+) (.*): expected a time such as")
 _LONGEST_WITH_LINES = {"accept": LONGEST_ACCEPT_FILE, "notes": 8_000}
 
 
@@ -103,7 +105,7 @@ def field_of(error: UsageError) -> str | None:
 
 def describe_window_error(error: UsageError) -> str:
     """Return an error about one of `FIELDS_OF_OPTIONS` in the terms of the form."""
-    reason = str(error)
+    reason = _NO_TIME.sub(r'\1 "\2" is not valid. Use a time such as', str(error))
     for option, field in FIELDS_OF_OPTIONS.items():
         reason = reason.replace(option, field)
     return as_sentence(capitalize(reason))

@@ -6,7 +6,7 @@ import logging
 import secrets
 from http import HTTPStatus
 
-from pveforensics.serve.case_queue import OnDemandOutputs
+from pveforensics.serve.on_demand import OnDemandOutputs
 from pveforensics.serve.record import OUTSIDE, CaseRecord, CaseState, OutsideLink, utc_now
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.store import CaseStore

@@ -74,8 +74,11 @@ class CaseRoutes:
     async def _list(self, request: Request) -> Response:
         listing = list_cases(self._store.newest_first(), request.query_params.get("q", ""), self._settings)
         if wants_page(request):
-            return page_answer(serve_pages.start_page(listing, self._page_settings))
+            return page_answer(self._start_page(request, listing, serve_pages.TypedForm()))
         return json_answer(listing)
+
+    def _start_page(self, request: Request, listing: serve_pages.JsonObject, form: serve_pages.TypedForm) -> str:
+        return serve_pages.start_page(listing, self._page_settings, form, has_account=bool(_user_of(request)))
 
     async def _send_collect_script(self, _: Request) -> Response:
         return PlainTextResponse(collect_script(), headers={"Content-Disposition": 'attachment; filename="collect.sh"'})
@@ -170,7 +173,7 @@ class CaseRoutes:
                 raise
             listing = list_cases(self._store.newest_first(), "", self._settings)
             form = serve_pages.TypedForm("upload", typed, refusal.field, str(refusal))
-            return page_answer(serve_pages.start_page(listing, self._page_settings, form), refusal.status)
+            return page_answer(self._start_page(request, listing, form), refusal.status)
         self._queue.submit(upload.record)
         answer = self._case_answer(upload.record, HTTPStatus.SEE_OTHER)
         answer.headers["Location"] = f"/cases/{upload.record.id}"

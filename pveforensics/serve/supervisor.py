@@ -4,7 +4,7 @@ import asyncio
 import os
 import signal
 import sys
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from contextlib import suppress
 from pathlib import Path
 
@@ -58,15 +58,17 @@ async def run_child(task: ChildTask, record: CaseRecord, store: CaseStore, setti
             )
             result = await _supervise(order, show_progress)
             if result.has_report:
-                _publish(order)
+                _publish(order, _OUTPUTS[task])
+            elif (scratch / SUBJECTS).exists():
+                _publish(order, [SUBJECTS])  # The form offers these in place of the subject that was refused.
             return result
     except OSError as error:
         return out_of_space() if disk.is_disk_full(error) else failure(f"The analysis failed: {error.strerror}.")
 
 
-def _publish(order: ChildOrder) -> None:
+def _publish(order: ChildOrder, names: Iterable[str]) -> None:
     """Move the outputs of a task from its scratch directory into the case, and flush the directory to the disk."""
-    for name in _OUTPUTS[order.task]:
+    for name in names:
         Path(order.scratch, name).replace(Path(order.directory, name))
     disk.sync_path(Path(order.directory))
 

@@ -209,7 +209,7 @@ def test_a_ticket_by_keyboard_on_a_phone(site, new_page, tmp_path):
     page.locator("#upload-ended[aria-invalid]:focus").fill("02:16")
     page.keyboard.press("Enter")
     page.get_by_text("The subject <b>gamma: The bundle shows nothing").wait_for()
-    assert page.get_by_label("Until when").input_value() == "02:16"
+    assert page.locator("#again-ended").input_value() == "02:16"
     assert page.get_by_text("outage.tgz, notes.txt").is_visible()
 
     page.locator("#again-outage[aria-invalid]:focus").fill("gamma")

@@ -26,7 +26,9 @@ if work == ("predict", "slow"):
         file.write(str(os.getpid()))
     sys.stdin.read()
 if work == ("predict", "standalone") or order["options"]["guest"] == "unknown":
-    print(json.dumps({"result": {"exit": 3, "reason": "It failed."}}))
+    with open(os.path.join(order["scratch"], "subjects.json"), "w") as file:
+        json.dump([{"subject": "vm:105", "label": "VM 105", "kind": "guest"}], file)
+    print(json.dumps({"result": {"exit": 3, "reason": "It failed.", "advice": "options"}}))
     sys.exit()
 names = "case.json report.html ticket.md redacted.html jira.txt postmortem.md downtime.csv brief.html"
 for name in f"{names} whatif.html whatif.md whatif.json subjects.json".split():

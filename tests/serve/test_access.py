@@ -51,6 +51,8 @@ def test_behind_a_proxy_links_and_the_cookie_use_the_public_address(start):
     client = start(url="https://reports.example")
     case = client.put("/a", content=b"x", headers={"Host": "reports.example", "X-Remote-User": "desk1"}).json()
     assert (case["page"], case["by"]) == (f"https://reports.example/cases/{case['id']}", "desk1")
+    assert "-u USER" in client.get("/", headers={**BROWSER, "X-Remote-User": "desk1"}).text
+    assert "-u USER" not in client.get("/", headers=BROWSER).text
     assert "Secure" in client.get(f"/?key={sign_out(client)}").headers["Set-Cookie"]
 
 

@@ -66,10 +66,10 @@ def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
         ({"ticket_number": "7" * 5000}, "The ticket number is longer than 500 characters."),
         ({"guest": "a\x1bb"}, "The guest contains a control character."),
         ({"notes": "Ticket 7\n25:61 Done"}, "The note begins with an invalid time."),
-        ({"at": "soon"}, "The incident time soon: expected a time such as"),
+        ({"at": "soon"}, 'The incident time "soon" is not valid. Use a time such as'),
         ({"at": "02:15", "ended": "02:20"}, "The end of the outage needs the subject and the incident time"),
-        ({"outage": "shop", "at": "02:15", "ended": "soon"}, "The end of the outage soon: expected a time such as"),
-        ({"logs_since": "soon"}, "The start time soon: expected a time such as"),
+        ({"outage": "shop", "at": "02:15", "ended": "soon"}, 'The end of the outage "soon" is not valid.'),
+        ({"logs_since": "soon"}, 'The start time "soon" is not valid.'),
         (
             {"logs_since": "2026-03-15 10:00", "logs_until": "2026-03-14 10:00"},
             "The start time 2026-03-15 10:00 is later",
@@ -180,6 +180,7 @@ def test_an_interrupted_deletion_leaves_no_second_analysis(serving, data):
 
 def test_a_failed_case_is_corrected_in_place_and_a_running_one_is_not(client):
     failed = client.put("/a?guest=unknown", content=b"x").json()
+    assert '<option value="vm:105">' in client.get(failed["page"], headers=BROWSER).text
     corrected = finished(client, analyze_again(client, failed, guest="105"))
     assert (failed["state"], corrected["state"], corrected["id"]) == ("failed", "done", failed["id"])
     path, _ = start_hanging_case(client)

@@ -108,12 +108,13 @@
     const path = `/cases/${state.id}`;
     get("upload-link").querySelector("a").href = state.page;
     get("upload-link").hidden = get("upload-progress").hidden = false;
+    get("upload-link").scrollIntoView({ block: "nearest" });
     await sendFiles(path, files, state);
     return path;
   }
 
   function clearMistake() {
-    get("mistake")?.remove();
+    get("upload").querySelector(".mistake")?.remove();
     get("upload-sign-in").hidden = true;
     for (const field of get("upload").querySelectorAll("[aria-invalid]")) {
       field.removeAttribute("aria-invalid");
@@ -126,8 +127,9 @@
     const field = get(`upload-${error.field}`);
     get("upload-sign-in").hidden = error.status !== 401;
     showUploadStatus(field ? "Nothing was uploaded. Correct the marked field." : error.message, true);
-    if (!field) return;
-    const message = Object.assign(document.createElement("p"), { id: "mistake", className: "mistake", role: "alert" });
+    if (!field) return get("upload-status").scrollIntoView({ block: "center" });
+    const message = Object.assign(document.createElement("p"), { className: "mistake", role: "alert" });
+    message.id = "upload-mistake";
     message.textContent = error.message;
     field.parentElement.after(message);
     field.setAttribute("aria-invalid", "true");
@@ -164,6 +166,7 @@
     [...files].forEach(chooseFile);
     get("bundle").value = "";
     showUploadStatus(`${chosenFiles.size} ${chosenFiles.size === 1 ? "file is" : "files are"} ready to upload.`);
+    get("upload").closest("details")?.setAttribute("open", "");
     get("upload-start").scrollIntoView({ block: "nearest" });
   }
 
