@@ -76,12 +76,11 @@ class _Answers:
         return {match: incident or shared for match, incident in found.items()}
 
     def _keep_stop_open(self, match: TicketMatch, incident: AssessedIncident | None) -> None:
-        """Count a stop of corosync, or a guest that a boot has left off, as ongoing if somebody reports it."""
+        """Count a lasting stop of corosync or of a guest as ongoing if somebody reports it."""
         if incident is None:
             return
-        lasting = [row for row in match.measured if row.ongoing]
-        is_left_off = incident.is_requested_stop and not all(row.planned for row in lasting)
-        if is_left_off or (lasting and incident.view.head.rule == "corosync-stopped"):
+        is_stop = incident.is_requested_stop or incident.view.head.rule == "corosync-stopped"
+        if is_stop and any(row.ongoing for row in match.measured):
             self._count_as_ongoing(incident)
 
     def _count_as_ongoing(self, incident: AssessedIncident) -> None:

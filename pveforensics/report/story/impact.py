@@ -105,7 +105,10 @@ def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     others = view.impact if not view.incident.hazard else [row for row in view.impact if not _has_left_data(row)]
     if losses := list(filter(has_lost_data, others)):
         yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), losses[0].evidence)
-    elif is_critical and not (lasting or view.incident.hazard) and view.incident.impact_reason:
+    # The rating of a requested stop counts only the guests of its tickets, and the headline has them all.
+    elif (
+        is_critical and not (lasting or view.incident.hazard or view.is_requested_stop) and view.incident.impact_reason
+    ):
         lines = view.proof_of([view.incident.head])
         yield _alert("Critical", StatementKind.EFFECT, view.incident.impact_reason, lines)
 

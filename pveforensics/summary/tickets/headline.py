@@ -42,7 +42,7 @@ def _describe_search(logs: LogContext, matches: Sequence[TicketMatch]) -> str:
     if is_outside_logs(logs, matches[0]):
         return "The bundle has no log from that time." if logs.end else "The bundle has no dated log."
     if logs.end and logs.end.us < matches[0].start_us:
-        return "The logs end shortly before that time."
+        return "No outage was found for that time, which is just after the end of the logs."
     if any(match.stops for match in matches):
         return "Apart from a requested stop, no outage was found in the logs for that time."
     return "No outage was found in the logs for that time."
@@ -101,7 +101,7 @@ def describe_tickets(logs: LogContext, answering: Sequence[AssessedIncident]) ->
 
 def _describe_ticket(logs: LogContext, match: TicketMatch) -> str:
     label = label_ticket(logs, match.ticket)
-    report = f"{start_with_label(label)} was reported unavailable"
+    report = f"The ticket reports an outage of {label}"
     if match.ticket.start:
         # The headline already relates local time to UTC.
         when, *_ = _date_ticket(match, TimePhrases(logs.clock, logs.start, logs.end), "at")
@@ -113,10 +113,8 @@ def _describe_ticket(logs: LogContext, match: TicketMatch) -> str:
     if match.verdict in (TicketVerdict.CONFIRMED, TicketVerdict.SHORTER_FAILURE):
         return report
     if match.verdict is TicketVerdict.RELATED_FAILURE:
-        return (
-            f"{report} No outage of its own was found, so this report is about an incident that can have affected it."
-        )
-    return f"{report} No outage of {label} was found in the logs for that time."
+        return f"{report} No such outage was found, so this report is about another incident of that time."
+    return f"{report} No such outage was found in the logs."
 
 
 def _name_choice(row: OutageRow) -> str:

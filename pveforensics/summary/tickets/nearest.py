@@ -12,18 +12,15 @@ from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import OVERNIGHT_US
 from pveforensics.timebase import Instant
 
-_MOST_OUTAGES = 3
+_MOST_OUTAGES = 2
 
 
 def describe_nearest_outages(logs: LogContext, lead: AssessedIncident, table: Sequence[OutageRow]) -> KeyFact | None:
-    """Return the outages that are closest to an unconfirmed ticket: those of its subject first, and then any failure."""
+    """Return the outages of its subject that are closest to a ticket. Those of others have their own lines."""
     match = lead.tickets[0]
     now_us = logs.end.us if logs.end else 0
-    dated = [row for row in table if row.start and not row.is_reported]
-    own = [row for row in dated if _may_be_meant(row, match)]
-    others = [row for row in dated if not row.planned and row.kind in ("guest", "node") and row not in own]
-    own, others = (sorted(rows, key=lambda row: _distance_us(row, match, now_us)) for rows in (own, others))
-    nearest = [*own[: _MOST_OUTAGES - 1], *others][:_MOST_OUTAGES]
+    own = [row for row in table if row.start and not row.is_reported and _may_be_meant(row, match)]
+    nearest = sorted(own, key=lambda row: _distance_us(row, match, now_us))[:_MOST_OUTAGES]
     if not nearest:
         return None
     first, *rest = (_describe_row(row, row.start) for row in nearest if row.start)

@@ -101,6 +101,15 @@ def test_a_ticket_about_a_requested_stop_changes_no_statement(nodes, guest, at, 
     assert missing_from(" ".join(step.text for step in leading_incident(plain).response), "VM 100", "CT 200") == []
 
 
+def test_a_ticket_about_one_of_two_stopped_guests_adds_no_count_of_its_own(nodes):
+    plain = nodes.task(5000, "stop", 100).task(5010, "stop", 200).analyze()
+    answered = nodes.analyze(outages=("100",), at=time_at(5100))
+    with_ticket, without = (
+        [text for part, text in story_of(case)[-1] if part == StoryPart.ALERT] for case in (answered, plain)
+    )
+    assert (answered.reported[0].confirmed, with_ticket) == (True, without)
+
+
 def test_a_ticket_that_is_longer_than_the_failure_only_adds_its_row(nodes):
     plain = nodes.crash(5000, 5100).analyze()
     answered = nodes.analyze(outages=("100",), at=time_at(4980), ended=time_at(6600))
