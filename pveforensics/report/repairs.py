@@ -1,7 +1,7 @@
 """The repairs as they are displayed. An output shows a repair in its order from the first step, or only its goal."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from itertools import accumulate, takewhile
+from itertools import accumulate, dropwhile, takewhile
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -50,6 +50,7 @@ class DisplayedRepair(NamedTuple):
     protects_data: bool
     is_alternative: bool = False
     is_precaution: bool = False
+    is_leftover: bool = False
     goal: str = ""
     """The title without its label."""
     id: str = ""
@@ -111,6 +112,11 @@ class RepairSelection(NamedTuple):
     def without_alternatives(self) -> "RepairSelection":
         """Return the selection with only the goals of the alternatives."""
         return RepairSelection([repair for _, repair in self.plan], [*self.alternatives, *self.by_goal])
+
+    def without_leftovers(self) -> "RepairSelection":
+        """Return the selection with only the goals of the follow-ups at the end of the list."""
+        count = len(list(dropwhile(lambda repair: repair.is_leftover, reversed(self.whole))))
+        return RepairSelection(self.whole[:count], [*self.whole[count:], *self.by_goal])
 
     def beginning(self, count: int) -> "RepairSelection":
         """Return the first steps of the list. Each step is safe after those before it, so the list can end anywhere."""
@@ -213,6 +219,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
         protects_data=repair.stage == RepairStage.DATA,
         is_alternative=is_alternative,
         is_precaution=repair.precaution,
+        is_leftover=is_leftover,
         goal=as_sentence(repair.goal),
         id=repair.id,
     )

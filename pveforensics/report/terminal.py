@@ -1,8 +1,12 @@
 """The summary in a terminal: the story as plain text of the terminal's width, in color only on request."""
 
 import math
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from functools import cached_property
 from typing import NamedTuple
+
+from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.model import Status, join_names
@@ -15,7 +19,7 @@ from pveforensics.report.next_incidents import MOST_PROBLEMS, NextIncidents
 from pveforensics.report.page.background import describe_background
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.repairs import RepairSelection
+from pveforensics.report.repairs import DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, show_command, wrap_behind, wrap_lines
 from pveforensics.report.story.compose import ToldReport, tell_report
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading, describe_rows
@@ -25,7 +29,33 @@ ANSWER_LINES = 39  # The path of the report follows.
 _MOST_LINES, _MOST_ERRORS, _MOST_RULES = 5, 3, 8
 _MOST_NAMED_GUESTS = 24
 _NARROWEST_NAMES = 20
-_ALL, _FEW = LIST_LENGTHS[0], LIST_LENGTHS[-2]
+_ALL, _MANY, _SEVERAL, _FEW, _ = LIST_LENGTHS
+
+
+class _AnswerExtent(Struct, frozen=True):
+    """The parts of the short form that depend on the free lines, with the lengths of the list and the impact table."""
+
+    events: int = 0
+    impact_rows: int = 0
+    has_explanation: bool = False
+    has_next_incidents: bool = False
+    has_later_steps: bool = False
+    has_known_problems: bool = False
+    has_follow_up: bool = False
+
+
+_COMPLETE = _AnswerExtent(_ALL, _ALL, *[True] * 5)
+_ADDITIONS: tuple[Mapping[str, int], ...] = (
+    {"events": _FEW},
+    {"has_explanation": True},
+    {"impact_rows": _FEW},
+    {"has_next_incidents": True},
+    {"has_later_steps": True},
+    {"has_known_problems": True},
+    {"has_follow_up": True},
+    *({name: most} for most in (_SEVERAL, _MANY, _ALL) for name in ("events", "impact_rows")),
+)
+"""The parts of an `_AnswerExtent`, the most valuable first."""
 
 
 def terminal_summary(
@@ -42,8 +72,9 @@ def terminal_summary(
     `offers_others` lists the next incidents with their `--at`, which a mail about one reboot does not need.
     """
     screen = _Screen(TextReading(tell_report(document)), width, colour=colour, wraps_logs=wraps_logs)
-    story = (*screen.opening(has_status_label=True), *screen.story(_ALL))
-    work = (screen.separate_repairs(), screen.repair(screen.reading.repairs), screen.follow_up())
+    story = (*screen.opening(has_status_label=True), *screen.story(_COMPLETE))
+    repair = screen.repair(screen.reading.repairs, screen.reading.further_steps)
+    work = (screen.separate_repairs(), repair, screen.follow_up())
     return join_blocks((*story, *work, screen.other_incidents(has_options=offers_others), *screen.appendix()))
 
 
@@ -52,19 +83,24 @@ def terminal_answer(
 ) -> str:
     """Return the short form for a person at a terminal.
 
-    The lists of its story get shorter until it fits into `ANSWER_LINES`, together with the lines in `followed_by`.
-    A repair does not count, and other incidents never displace the last few rows and steps.
+    It fits into `ANSWER_LINES` together with the lines in `followed_by`. The opening, the other current problems and
+    the repairs that end the outage are never left out. The other parts are added by their value while they fit.
     """
     screen = _Screen(TextReading(tell_report(document)), width, colour=colour, wraps_logs=True)
     free_rows = ANSWER_LINES - _count_rows(followed_by, screen.width)
-    others = screen.other_incidents(has_options=True)
 
-    def fits(most: int) -> bool:
-        counted = others if most > _FEW else []
-        return _count_rows(join_blocks(screen.answer(most, [], counted)), screen.width) <= free_rows
+    def height(extent: _AnswerExtent) -> int:
+        return _count_rows(join_blocks(screen.answer(extent)), screen.width)
 
-    repair = screen.repair(screen.reading.brief_repairs)
-    return join_blocks(screen.answer(next(filter(fits, LIST_LENGTHS), 0), repair, others))
+    extent = _AnswerExtent()
+    if height(extent) > free_rows:
+        # The reader has to scroll anyway, so the repair gets rows of its own instead of displacing the story.
+        free_rows += _count_rows("\n".join(screen.brief_repair(extent)), screen.width)
+    for addition in _ADDITIONS:
+        larger = replace(extent, **addition)
+        if height(larger) <= free_rows:
+            extent = larger
+    return join_blocks(screen.answer(extent))
 
 
 def _count_rows(text: str, width: int) -> int:
@@ -84,9 +120,8 @@ def answer_sections(reading: TextReading, width: int) -> AnswerSections:
     """Return the paragraphs from the headline to the status, what happened, and the repair with all cautions."""
     screen = _Screen(reading, width, colour=False, wraps_logs=False)
     opening = ["\n".join(lines) for lines in screen.opening(has_status_label=True) if lines]
-    return AnswerSections(
-        opening, "\n".join(screen.events(_ALL)), "\n".join(screen.repair(reading.repairs.without_alternatives()))
-    )
+    repair = screen.repair(reading.repairs.without_alternatives(), reading.further_steps)
+    return AnswerSections(opening, "\n".join(screen.events(_COMPLETE)), "\n".join(repair))
 
 
 def _section(title: str, lines: Iterable[str]) -> list[str]:
@@ -103,15 +138,47 @@ class _Screen(TextScreen):
         self.report = reading.report
         self.wraps_logs = wraps_logs
 
-    def answer(self, most: int, repair: list[str], others: list[str]) -> Iterator[list[str]]:
-        """Yield the blocks of the short form, with up to `most` items in each list of the story."""
+    def answer(self, extent: _AnswerExtent) -> Iterator[list[str]]:
+        """Yield the blocks of the short form."""
         yield from self.opening(has_status_label=False)
-        yield from self.story(most)
-        yield from (repair, self.follow_up(), others)
+        yield from self.story(extent)
+        yield self.brief_repair(extent)
+        yield self.follow_up() if extent.has_follow_up else []
+        yield self.other_incidents(has_options=True, extent=extent)
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         if self.report.lead is None or self.report.lead.status == Status.NO_FAILURE:
             yield self._unrecognized_errors()
-        yield self._wrap(f"{self.reading.name_omissions(most)} Add -v for more details.")
+        omissions = self.reading.name_omissions(extent.impact_rows, extent.events, self._count_omissions(extent))
+        yield self._wrap(f"{omissions} Add -v for more details.")
+
+    def _count_omissions(self, extent: _AnswerExtent) -> dict[str, int]:
+        """Return the number of items in each section that the short form leaves out, by their noun."""
+        upcoming = self._upcoming
+        return {
+            "other effect": 0 if extent.impact_rows else len(self.reading.effects),
+            "follow-up": 0 if extent.has_follow_up else len(self.reading.goals),
+            "other incident": 0 if extent.has_next_incidents else len(upcoming.listed + upcoming.omitted_outages),
+            "known problem": 0 if extent.has_known_problems else len(self.report.known_problems),
+        }
+
+    @cached_property
+    def _upcoming(self) -> NextIncidents:
+        return NextIncidents(self.report)
+
+    def brief_repair(self, extent: _AnswerExtent) -> list[str]:
+        """Return the repair of the short form. What follows the end of the outage may be left to the report."""
+        repairs = self.reading.brief_repairs
+        if extent.has_later_steps:
+            return self.repair(repairs, self.reading.further_steps)
+        urgent = repairs.without_leftovers()
+        if not urgent.whole:
+            return self.repair(urgent, self.reading.further_steps)
+        lines = self.repair(urgent._replace(by_goal=repairs.by_goal), [])
+        for caution in urgent.other_cautions:
+            lines += [] if caution in repairs.other_cautions else self._wrap(f"Caution: {caution}")
+        if count := repairs.next_number - urgent.next_number + len(self.reading.further_steps):
+            lines += self._wrap(f"Then continue in the report, which has {count_words(count, 'more step')}.")
+        return lines
 
     def _write(self, passages: Iterable[StoryPassage]) -> list[str]:
         lines = []
@@ -140,18 +207,20 @@ class _Screen(TextScreen):
         is_named = outcome.name in (name, self.report.status_name)
         return "Status: " if is_named else f"Status: {name}. "
 
-    def story(self, most: int) -> Iterator[list[str]]:
-        """Yield the sections up to the notes, with up to `most` items in each list."""
+    def story(self, extent: _AnswerExtent) -> Iterator[list[str]]:
+        """Yield the sections up to the notes."""
         reading = self.reading
-        yield _section("Impact", (*self._impact_table(reading.table(most)), *self._write(reading.other_effects)))
-        yield self.events(most)
+        effects = self._write(reading.other_effects) if extent.impact_rows else []
+        yield _section("Impact", (*self._impact_table(reading.table(extent.impact_rows)), *effects))
+        yield self.events(extent)
         yield _section("Scope", self._write(reading.key_facts))
         yield self._write(reading.dated_notes)
 
-    def events(self, most: int) -> list[str]:
+    def events(self, extent: _AnswerExtent) -> list[str]:
         reading = self.reading
-        rows = self._dated_lines([(time, row.plain) for time, row in reading.dated_rows(most)])
-        return _section(reading.story.steps_title, (*rows, *self._write(reading.explanation)))
+        rows = self._dated_lines([(time, row.plain) for time, row in reading.dated_rows(extent.events)])
+        sentences = reading.explanation if extent.has_explanation else (*reading.quoted_cause, *reading.quoted_fix)
+        return _section(reading.story.steps_title, (*rows, *self._write(sentences)))
 
     def _impact_table(self, table: Sequence[Sequence[str]]) -> Iterator[str]:
         """Yield the rows in columns, of which the first is wrapped. If that leaves it no room, they become a list."""
@@ -173,12 +242,12 @@ class _Screen(TextScreen):
         for time, text in rows:
             yield from wrap_behind(f"{time:<{column}}  ", text, self.prose_width)
 
-    def repair(self, repairs: RepairSelection) -> list[str]:
+    def repair(self, repairs: RepairSelection, further_steps: Iterable[DisplayedStep]) -> list[str]:
         """Return what is left to do about this incident. Its cautions come first, because they hold for all steps."""
         reading = self.reading
         lines = [line for caution in reading.cautions for line in self._wrap(f"Caution: {caution.text}")]
         lines += self._plan(repairs)
-        for number, step in enumerate(reading.further_steps, repairs.next_number):
+        for number, step in enumerate(further_steps, repairs.next_number):
             lines += self._step(f"{number:<2} ", step)
         return _section("What to do", (*lines, *self._after_plan(repairs)))
 
@@ -191,17 +260,18 @@ class _Screen(TextScreen):
         goals = (line for goal in reading.goals for line in self._step(BULLET, goal, reading.clock))
         return _section("Follow-up", (*goals, *self._wrap(reading.advice_on_goals)))
 
-    def other_incidents(self, *, has_options: bool) -> list[str]:
+    def other_incidents(self, *, has_options: bool, extent: _AnswerExtent = _COMPLETE) -> list[str]:
         """Return a line for each other problem, and for each incident that the reader may be looking for instead."""
         report = self.report
-        problems = {OTHER_PROBLEMS: report.other_problems(MOST_PROBLEMS), KNOWN_PROBLEMS: report.known_problems}
+        known = report.known_problems if extent.has_known_problems else ()
+        problems = {OTHER_PROBLEMS: report.other_problems(MOST_PROBLEMS), KNOWN_PROBLEMS: known}
         lines = []
         for title, members in problems.items():
             items = ((problem.text, problem.incident, report.near(problem.findings)) for problem in members)
             lines += self._list_incidents(title, items, has_options=has_options)
-        if not has_options:
+        if not (has_options and extent.has_next_incidents):
             return lines
-        upcoming = NextIncidents(report)
+        upcoming = self._upcoming
         others = ((upcoming.describe(each), each.incident, time_us(each.start)) for each in upcoming.listed)
         how = "--at alone" if report.doc.reported else "--at"
         lines += self._list_incidents(f"Also in these logs (select one with {how})", others, has_options=True)

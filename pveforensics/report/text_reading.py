@@ -1,6 +1,6 @@
 """The story as the text outputs read it: in paragraphs, rows and steps, which each of them only has to format."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -174,12 +174,15 @@ class TextReading(TeamReading):
         saving = {repair.id for repair in others if repair.protects_data}
         return RepairSelection([repair for repair in others if repair.id in saving])
 
-    def name_omissions(self, most: int) -> str:
-        """Return what a text with lists of this length leaves to the report, or nothing."""
-        more = "more " if most else ""
-        counts = {f"{more}impact row": len(self.rows[most:]), f"{more}event": len(self.sequence[most:])}
+    def name_omissions(self, impact_rows: int, events: int, others: Mapping[str, int] | None = None) -> str:
+        """Return what a text with lists of these lengths leaves to the report, or nothing. `others` adds nouns."""
+        counts = {
+            "more impact row" if impact_rows else "impact row": len(self.rows[impact_rows:]),
+            "more event" if events else "event": len(self.sequence[events:]),
+            **(others or {}),
+        }
         omitted = [count_words(count, noun) for noun, count in counts.items() if count]
-        return f"The report lists {join_names(omitted)}." if omitted else ""
+        return f"The report lists {join_names(omitted, None)}." if omitted else ""
 
 
 def describe_rows(table: Sequence[Sequence[str]]) -> Iterator[str]:

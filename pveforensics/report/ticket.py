@@ -121,7 +121,7 @@ class _TicketText(MarkupWriter):
         rows = (f"{self.markup.escape(time)} {self._write([row])}" for time, row in reading.dated_rows(layout.most))
         yield self._section(reading.story.steps_title, self._bullets(rows), self._write(reading.explanation))
         yield self._section("Scope", self._write(reading.key_facts))
-        yield reading.name_omissions(layout.most)
+        yield reading.name_omissions(layout.most, layout.most)
         yield self._section("Notes", self._notes())
 
     def _guests_to_check(self) -> str:

@@ -33,7 +33,7 @@ OUTPUTS = {
 }
 WITH_LIMIT = ("terminal", "markdown", "jira")
 IN_UTC = re.compile(r"\([^)]*UTC\)")
-OMITTED_STEPS = re.compile(r"lists (?:\d+ (?:more )?impact rows? and )?(\d+) (?:more )?action")
+OMITTED_STEPS = re.compile(r"report lists [^.]*?(\d+) (?:more )?event")
 
 
 def report_of(name):
@@ -71,7 +71,9 @@ def test_every_output_says_what_the_story_says(name):
         saves_data = any(repair.protects_data for repair in story.repairs.whole)
         if output in ("markdown", "jira") and saves_data and "What happened" not in text:
             continue  # Only the steps that save data may displace the story.
-        assert [each for each in events if letters(each) not in shown] == [], output
+        # A terminal is one screen, on which a long repair displaces the explanation.
+        if output != "terminal" or not story.has_repair:
+            assert [each for each in events if letters(each) not in shown] == [], output
         assert output == "notebook" or is_own_output(text.encode()), output
         if output == "postmortem":
             # The draft has the same steps in their long form.

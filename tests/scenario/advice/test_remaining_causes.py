@@ -4,7 +4,7 @@ import pytest
 from support.bundles.storage_logs import BOOT, NODE, analyzed, procedures, reboot, task, task_of_boot
 
 from pveforensics.case.document import make_document
-from pveforensics.report.terminal import ANSWER_LINES, terminal_answer
+from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 
 VM = "name: c\nmemory: 512\nscsi0: thin:vm-100-disk-0,size=8G\n"
 NIC = "net0: virtio=BC:24:11:00:00:01,bridge=vmbr0\n"
@@ -86,9 +86,9 @@ def crash_that_leaves_out(count):
 def test_start_at_boot_for_many_guests_displaces_neither_the_story_nor_their_check():
     document = crash_that_leaves_out(40)
     answer = terminal_answer(document, 100)
-    assert len(answer.partition("WHAT TO DO")[0].splitlines()) <= ANSWER_LINES
+    assert len(answer.splitlines()) <= ANSWER_LINES
     assert "pvesh get /cluster/resources" in answer
-    assert "qm set 100 --onboot 1" in answer
+    assert "qm set 100 --onboot 1" in terminal_summary(document)
 
 
 def test_start_at_boot_for_one_guest_has_its_command_on_the_screen():

@@ -26,7 +26,7 @@ from pveforensics.incidents.selection import find_incident_at
 from pveforensics.report.html import report_html
 from pveforensics.report.incidents import at_option
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.terminal import terminal_answer
+from pveforensics.report.terminal import terminal_answer, terminal_summary
 from pveforensics.timebase import parse_moment
 
 TICKETS = ("killed-backup-and-reboot", "fenced-three-times", "repair-causes-fence")
@@ -341,10 +341,12 @@ def test_the_headline_names_a_removed_guest_that_had_started_at_boot(analyze, wa
 
 
 @pytest.mark.parametrize("name", TICKETS)
-def test_a_full_terminal_keeps_the_time_of_each_known_problem(name):
+def test_the_terminal_has_the_time_of_each_known_problem_or_counts_them(name):
     report = ToldReport(make_document(recording_case(name)))
     times = [at_option(report.summaries[problem.incident], report) for problem in report.known_problems]
-    assert missing_from(terminal_answer(report, 100), *times) == []
+    assert missing_from(terminal_summary(report, 100), *times) == []
+    answer = " ".join(terminal_answer(report, 100).split())
+    assert missing_from(answer, *times) == [] or f"{len(times)} known problem" in answer
 
 
 def test_planned_downtime_is_stated_without_a_level_that_denies_it():

@@ -18,7 +18,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.terminal import terminal_answer, terminal_summary
+from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.report.ticket import LIMIT
 
 Output = Callable[[schema.Document], str]
@@ -189,12 +189,29 @@ def bulk_leftover(rows: int) -> schema.Repair:
     return replace(leftover, stage="leftovers", table=table, cautions=[*leftover.cautions, FOR_EVERY_ROW])
 
 
-def test_a_leftover_keeps_its_table_and_its_numbers() -> None:
-    document = report(repair("wiki", 3, immediate=True), bulk_leftover(50))
+def plan_with_leftover(rows: int) -> schema.Document:
+    document = report(repair("wiki", 3, immediate=True), bulk_leftover(rows))
     action = schema.AdvisedStep(haste="off", remedy=schema.Remedy(text="Test"), immediate=True)
-    text = terminal_answer(replace(document, steps=[*document.steps, action]))
+    return replace(document, steps=[*document.steps, action])
+
+
+@pytest.mark.parametrize(("write", "rows"), [(terminal_answer, 2), (terminal_summary, 50)])
+def test_a_leftover_keeps_its_table_and_its_numbers(write: Output, rows: int) -> None:
+    text = write(plan_with_leftover(rows))
     assert "".join(re.findall(r"^(\d) ", text, re.MULTILINE)) == "123456"
-    assert all(part in text for part in ("Follow-up: Save options.", "Keep options.", "VM 149", "first row"))
+    assert all(part in text for part in ("Follow-up: Save options.", "Keep options.", f"VM {99 + rows}", "first row"))
+
+
+def test_a_full_terminal_leaves_the_steps_after_the_repair_to_the_report_but_not_their_cautions() -> None:
+    text = terminal_answer(plan_with_leftover(50))
+    assert "".join(re.findall(r"^(\d) ", text, re.MULTILINE)) == "123"
+    assert ("3 more steps" in text, "Keep options." in text, "first row" in text) == (True, True, False)
+    assert len(text.splitlines()) <= ANSWER_LINES
+
+
+def test_a_full_terminal_names_a_leftover_that_is_the_only_repair() -> None:
+    text = terminal_answer(report(bulk_leftover(50)))
+    assert ("Follow-up: Save options." in text, "Keep options." in text, "VM 149" in text) == (True, True, False)
 
 
 def test_an_urgent_repair_keeps_its_table_in_a_full_terminal() -> None:

@@ -21,8 +21,7 @@ from pveforensics.sources.saved_text.own_outputs import is_own_output
 def test_a_recorded_outage_fits_on_one_screen():
     document = make_document(recording_case("qemu-process-killed"))
     answer = terminal_answer(document)
-    story = answer.partition("WHAT TO DO")[0]
-    assert len(story.splitlines()) <= ANSWER_LINES
+    assert len(answer.splitlines()) <= ANSWER_LINES
     assert answer.split("\n\n")[0].split() == document.summary.headline.split()
     parts = ("Ongoing at 10:", "Times in CET", "qm start 103", "Add -v")
     assert tuple(sorted(parts, key=answer.index)) == parts
@@ -30,7 +29,12 @@ def test_a_recorded_outage_fits_on_one_screen():
     crowded = terminal_answer(document, followed_by="x" * 80 * ANSWER_LINES)
     assert ("\nIMPACT\nWhat " in answer, "\nIMPACT\nWhat " in crowded) == (True, False)
     assert "The report lists 1 impact row" in crowded
-    assert crowded.partition("WHAT TO DO")[2].split("\n\n")[0] == answer.partition("WHAT TO DO")[2].split("\n\n")[0]
+    repair, _, rest = crowded.partition("WHAT TO DO")[2].partition(
+        "Then continue in the report, which has 1 more step."
+    )
+    assert rest
+    assert "qm start 103" in repair
+    assert repair in answer
 
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
