@@ -1,6 +1,6 @@
 """The chart of the whole period, as on a status page: a lane for each thing that failed, and the gaps in the logs."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -9,7 +9,7 @@ from pveforensics.case.incident_lookup import UNRANKED
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.totals import KINDS
 from pveforensics.model import IncidentCategory, join_names
-from pveforensics.model.wording import sort_names
+from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import AxisTick, Span
 from pveforensics.report.drawing.status_axis import FULL_WIDTH, StatusAxis
@@ -128,7 +128,9 @@ def _periods_by_lane(report: ReportContent) -> Iterator[tuple[str, list[_LanePer
     drawn = {row.incident: report.summaries[row.incident] for row in rows if row.incident}
     work = group_by_key((row.subject, row) for row in _routine_work(report, drawn))
     for own in _share_lanes(rows):
-        own_work = (row for subject in dict.fromkeys(row.subject for row in own) for row in work[subject])
+        subjects = {row.subject for row in own}
+        # In a shared lane, the routine work on one subject would read as work on all.
+        own_work = work[own[0].subject] if len(subjects) == 1 else []
         yield _name_lane(own), list(_periods_of_rows([*own, *own_work], drawn))
     without_rows = (incident for incident in report.happened if incident.incident not in drawn)
     if others := list(_periods_of_incidents(without_rows, report.ongoing)):
@@ -180,9 +182,7 @@ def _share_lanes(rows: _Rows) -> list[_Rows]:
     """
     lanes = list(group_by_key((row.subject, row) for row in rows).values())
     if len(lanes) > MOST_LANES:
-        fates = {
-            own[0].subject: (kind_of(own[0]), frozenset((row.incident, row.ongoing) for row in own)) for own in lanes
-        }
+        fates = _find_fates(rows)
         lanes = list(group_by_key((fates[row.subject], row) for row in rows).values())
     by_kind = group_by_key((kind_of(own[0]), own) for own in lanes)
     for _ in lanes[MOST_LANES:]:
@@ -192,9 +192,21 @@ def _share_lanes(rows: _Rows) -> list[_Rows]:
     return [own for kind in KINDS for own in by_kind[kind]]
 
 
+def _find_fates(rows: _Rows) -> dict[str, Hashable]:
+    """Return a value for each subject that is equal for those of one kind that were out in the same incidents."""
+    by_subject = group_by_key((row.subject, row) for row in rows)
+    return {
+        subject: (kind_of(own[0]), frozenset((row.incident, row.ongoing, row.planned) for row in own))
+        for subject, own in by_subject.items()
+    }
+
+
 def _name_lane(rows: _Rows) -> str:
+    """Return the name of a lane. It joins subjects with `and` only if each of its marks is about all of them."""
     kind = kind_of(rows[0])
     subjects = list({row.subject: row for row in rows}.values())
+    if len(set(_find_fates(rows).values())) > 1:
+        return f"{name_subjects(kind, subjects[:1])} or {count_words(len(subjects) - 1, 'other')}"
     has_one_label = kind != "guest" and len(list(with_same_nodes(subjects))) == 1
     if len(subjects) == 1 or (has_one_label and len(subjects) <= _MOST_NAMES):
         return name_subjects(kind, subjects)

@@ -116,6 +116,20 @@ def test_hundreds_of_guests_share_lanes_but_not_with_those_still_down(report):
     assert [lane.name for lane in chart.lanes if lane.marks[-1].end_x > 900] == ["VM 900 and 1 more"]
 
 
+def test_a_lane_of_subjects_that_fared_differently_does_not_claim_each_outage_for_all(report):
+    incidents = list(report.happened)
+    rows = (
+        row(incident, f"node:pve{number}", bit * DAY_S + 1, bit * DAY_S + 60)
+        for number in range(1, 2 ** len(incidents))
+        for bit, incident in enumerate(incidents)
+        if number >> bit & 1
+    )
+    chart = draw_status(with_rows(report, *rows))
+    shared = [lane.name for lane in chart.lanes if not re.fullmatch(r"Node pve\d+|Logs of .*", lane.name)]
+    assert len(shared) == 1
+    assert re.fullmatch(r"Node pve\d+ or \d+ others", shared[0])
+
+
 @pytest.mark.parametrize("is_main_failure", [True, False])
 def test_a_lasting_side_effect_does_not_extend_a_mark(report, is_main_failure):
     at_end = replace(report.doc.at_end, ongoing=[report.lead.head if is_main_failure else "f-side-effect"])
