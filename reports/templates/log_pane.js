@@ -12,7 +12,8 @@
     let current = null;
 
     const switchOf = row => switches.get(row.cells[1].textContent);
-    const isFolded = row => routine !== null && !routine.checked && row.classList.contains("r");
+    // Whoever searches wants every match, so a text in the filter also shows routine lines.
+    const isFolded = row => routine?.checked === false && row.classList.contains("r") && !search.value.trim();
     const hasText = row => {
       const wanted = search.value.trim().toLowerCase().replace(/\s+/g, " ");
       if (!wanted) return true;
@@ -28,15 +29,9 @@
     };
 
     const update = () => {
-      let shown = 0, folded = 0;
-      for (const row of rows) {
-        const matches = switchOf(row)?.checked !== false && hasText(row);
-        row.hidden = !matches || isFolded(row);
-        if (!row.hidden) shown += 1;
-        else if (matches) folded += 1;
-      }
+      for (const row of rows) row.hidden = switchOf(row)?.checked === false || !hasText(row) || isFolded(row);
+      const shown = rows.filter(row => !row.hidden).length;
       const parts = [`Showing ${shown.toLocaleString("en-US")} of ${count(rows.length, "line")}.`];
-      if (folded && search.value.trim()) parts.push(`The filter also matches ${count(folded, "routine line")}.`);
       parts.push(current && !current.hidden ? `Selected: ${locationOf(current)}.` : "Select a line to see its file.");
       find(".shown").textContent = parts.join(" ");
     };

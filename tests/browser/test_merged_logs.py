@@ -32,8 +32,9 @@ def test_the_filter_and_the_switches_select_lines(open_report):
     page.get_by_label("beta", exact=True).check()
     page.get_by_label("Routine lines").uncheck()
     search.fill("pmxcfs")
-    assert rows.count() == 0
-    assert "The filter also matches 30 routine lines." in page.get_by_role("status").inner_text()
+    assert rows.count() == 30
+    search.fill("")
+    assert rows.count() == 64
 
 
 def test_the_pane_starts_at_the_cited_line_and_can_be_paged(open_report):
