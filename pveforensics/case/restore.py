@@ -112,7 +112,7 @@ def restore_events(document: schema.Document) -> tuple[model.Event, ...]:
 def restore_rows(rows: Iterable[schema.OutageRow]) -> list[model.OutageRow]:
     """Return rows of the table of outages without their evidence."""
     restorer = _Restorer({})
-    return [restorer.twin(model.OutageRow, row, evidence=()) for row in rows]
+    return [restorer.twin(model.OutageRow, row, evidence=(), proof=()) for row in rows]
 
 
 def restore_time(time: str | None) -> Instant | None:

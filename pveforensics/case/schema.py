@@ -511,6 +511,10 @@ class GuestAtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
+class Citation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    evidence: list[str] = []
+
+
 class AtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at: Time = None
     ongoing: list[str] = []
@@ -519,6 +523,7 @@ class AtEnd(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     brief: str = ""
     nodes: list[NodeAtEnd] = []
     guests: list[GuestAtEnd] = []
+    citations: list[Citation] = []
 
 
 class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -711,6 +716,16 @@ class IncidentOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     basis: str = "unknown"
 
 
+class IncidentLines(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    headline: list[Citation] = []
+    change: list[str] = []
+    fix: list[str] = []
+    outcome: list[str] = []
+    hazard: list[str] = []
+    data_loss: list[str] = []
+    exposure: list[str] = []
+
+
 class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     incident: str
     title: str = ""
@@ -741,6 +756,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     fix: str = ""
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome = IncidentOutcome()
+    lines: IncidentLines = IncidentLines()
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
@@ -791,6 +807,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     selection: str = ""
     news_status: str | None = None
     since_then: str = ""
+    citations: list[Citation] = []
 
 
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):
@@ -822,6 +839,7 @@ class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     presumed_running: bool = False
     stopped_at: Time = None
     step_of: list[str] = []
+    proof: list[str] = []
 
 
 class TicketOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -893,6 +911,8 @@ class StoryOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     end: Time = None
     end_bound: str = "exact"
     checked_at: Time = None
+    evidence: list[str] = []
+    is_anything_down: bool = False
 
 
 class StoryPeriod(Span, frozen=True, kw_only=True, gc=False):

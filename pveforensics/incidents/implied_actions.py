@@ -11,6 +11,7 @@ from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.action_results import STOPS, JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.state_lines import lines_of_result
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.model import Event, Finding, Interval, OutageRow
 from pveforensics.model.action_wording import name_resource
@@ -60,7 +61,9 @@ def _find_unlock(index: CaseIndex, failures: Sequence[Finding], success: JudgedA
     refusal = next((task for task in refusals if task.start and task.start < success.action.at), None)
     if refusal is None or any(index.intervals(f"lock:{guest}@{node}", "set") for node in index.nodes):
         return None
-    unlock = replace(_before(success.action, Verb.UNLOCK), evidence=refusal.proof[:1])
+    # The task that was no longer refused shows the unlock. The refusal only shows that there was a lock.
+    lines = (*lines_of_result(index, success.action)[:1], *refusal.proof[:1])
+    unlock = replace(_before(success.action, Verb.UNLOCK), evidence=lines)
     return _as_indispensable(unlock, success.disruption)
 
 
@@ -91,7 +94,7 @@ def _find_move(index: CaseIndex, ending: JudgedAction) -> JudgedAction | None:
     ):
         return None
     move = replace(_before(start, Verb.MOVE), part=CONFIGURATION, detail=f"from {tasks[-1].node} to {start.node}")
-    lines = (*tasks[-1].evidence[:1], *start.evidence[-1:])
+    lines = (*lines_of_result(index, ending.action)[:1], *tasks[-1].evidence[:1])
     return JudgedAction(replace(move, evidence=lines), ending.disruption, is_final_change=True)
 
 

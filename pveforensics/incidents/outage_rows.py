@@ -10,6 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.state_lines import prove_row
 from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span, bound_so_far
 from pveforensics.incidents.failures import interrupts_web_interface, is_skipped_at_boot
 from pveforensics.incidents.impact.downtime import has_dated_stop
@@ -117,6 +118,7 @@ def list_outages(
     by_subject = group_by_key((row.subject, row) for row in rows)
     rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
     rows += (row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
+    rows = [replace(row, proof=prove_row(index, row)) for row in rows]
     return tuple(sorted(_mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
 
 

@@ -17,6 +17,7 @@ from pveforensics.case.withdrawals import update_unchecked_repairs, withdraw_uns
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
+from pveforensics.migration.citations import add_citations
 from pveforensics.migration.older_keys import OlderKeys, add_missing_keys, without_nulls
 from pveforensics.migration.periods import add_periods
 from pveforensics.migration.sentences import keep_original_summary, update_narratives, with_one_headline
@@ -97,7 +98,8 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
         document = add_outcomes(document, lacking)
     if older.stories is None:
         document = update_narratives(document, older)
-    return with_one_headline(document)
+    document = with_one_headline(document)
+    return add_citations(document) if older.summary.citations is None else document
 
 
 def _one_line(error: Exception | str) -> str:

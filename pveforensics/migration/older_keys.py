@@ -50,6 +50,7 @@ class OlderIncidentSummary(Struct, frozen=True):
 
 class _OlderSummary(Struct, frozen=True):
     worse_outage: str = ""
+    citations: Any = None
     incidents: list[OlderIncidentSummary] = []
 
 

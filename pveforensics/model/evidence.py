@@ -130,6 +130,12 @@ class Evidence(Struct, frozen=True, eq=False, gc=False):
         return content_id("e", self.path, self.line, shown_line(self.text))
 
 
+class Citation(Struct, frozen=True, gc=False):
+    """The lines that show one sentence of a text, the best first. A text has one for each sentence, in their order."""
+
+    evidence: tuple[Evidence, ...] = ()
+
+
 def cite_sample(sample: MetricSample, *quantities: Quantity) -> Evidence:
     """Return a sample as evidence, with the given values and its resolution."""
     # The time is part of the text, because nothing else distinguishes the rows of an RRD file.

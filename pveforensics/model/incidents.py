@@ -8,7 +8,7 @@ from msgspec import Struct, field
 
 from pveforensics.model.actions import HA
 from pveforensics.model.basics import NO_FIELDS, content_id
-from pveforensics.model.evidence import Evidence, Interval
+from pveforensics.model.evidence import Citation, Evidence, Interval
 from pveforensics.model.history import NodeState
 from pveforensics.timebase import FOREVER_US, Instant
 
@@ -266,6 +266,8 @@ class AtEnd(Struct, frozen=True):
     """The status for use below the headline. It leaves out what the headline states."""
     unconfirmed: tuple[str, ...] = ()
     """The ids of the failures that can have ended without a line, so that one command has to decide."""
+    citations: tuple[Citation, ...] = ()
+    """The lines of each sentence of `brief`, or of the full status in a report without that."""
 
 
 class ImpactRow(Struct, frozen=True):
@@ -412,6 +414,8 @@ class OutageRow(Struct, frozen=True):
     """The other incidents whose steps have the planned reboot behind this row."""
     includes_stop: bool = False
     """Whether `start` has been moved back to `stopped_at`, so that the guest was first off."""
+    proof: tuple[Evidence, ...] = ()
+    """The line that shows the outage of this subject. A row that only follows from another one has none."""
 
     @property
     def start_us(self) -> int:

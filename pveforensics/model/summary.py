@@ -8,6 +8,7 @@ from pveforensics.model.basics import (
     Criticality,
 )
 from pveforensics.model.evidence import (
+    Citation,
     Evidence,
 )
 from pveforensics.model.incidents import (
@@ -138,6 +139,18 @@ class Phrase(Struct, frozen=True):
     text: str
     strong: bool = False
     quiet: bool = False
+
+
+class IncidentLines(Struct, frozen=True, gc=False):
+    """The lines that show the statements about an incident. Each field is named after the statement."""
+
+    headline: tuple[Citation, ...] = ()
+    change: tuple[Evidence, ...] = ()
+    fix: tuple[Evidence, ...] = ()
+    outcome: tuple[Evidence, ...] = ()
+    hazard: tuple[Evidence, ...] = ()
+    data_loss: tuple[Evidence, ...] = ()
+    exposure: tuple[Evidence, ...] = ()
 
 
 class KeyFact(Struct, frozen=True):
@@ -293,6 +306,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome = IncidentOutcome(OutcomeStatus.UNCONFIRMED)
     hazard: str = ""
+    lines: IncidentLines = IncidentLines()
 
 
 class OtherProblem(Struct, frozen=True):
@@ -361,6 +375,8 @@ class Summary(Struct, frozen=True):
     news_status: Status | None = None
     """The status that people read below the headline, if known problems or other incidents decide `status`."""
     since_then: str = ""
+    citations: tuple[Citation, ...] = ()
+    """The lines of each sentence of the headline."""
 
 
 class DowntimeRow(ImpactRow, frozen=True):

@@ -37,7 +37,7 @@ def head_with_statement(doc: schema.Document) -> schema.Document:
     if not any(fact.topic == ANALYSIS_RESULT for fact in facts):
         facts = [schema.KeyFact(topic=ANALYSIS_RESULT, answer=summary.headline), *facts]
     parts = [Phrase(title, strong=True)]
-    return replace(doc, summary=replace(summary, headline=title, headline_parts=parts, facts=facts))
+    return replace(doc, summary=replace(summary, headline=title, headline_parts=parts, citations=[], facts=facts))
 
 
 def _find_outages_of_lead(doc: schema.Document) -> list[schema.IncidentSummary | schema.OutageRow]:

@@ -3,7 +3,7 @@
 import math
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
-from itertools import zip_longest
+from itertools import chain, zip_longest
 
 from msgspec.structs import replace
 
@@ -38,6 +38,7 @@ from pveforensics.incidents.status import overall_status, rests_on_partial_expor
 from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import (
     AdvisedStep,
+    AtEnd,
     Case,
     CauseBasis,
     Criticality,
@@ -46,7 +47,6 @@ from pveforensics.model import (
     IncidentCategory,
     IncidentSummary,
     KeyFact,
-    Phrase,
     Status,
     StoryRow,
     Summary,
@@ -60,10 +60,12 @@ from pveforensics.summary.accepted_findings import (
     without_accepted,
 )
 from pveforensics.summary.cause import describe_root_cause
+from pveforensics.summary.citations import cite_sentences, cited_phrases, without_lines
 from pveforensics.summary.gaps import add_gaps
 from pveforensics.summary.headline import add_names
 from pveforensics.summary.headline_parts import StatedFacts, plain_text
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
+from pveforensics.summary.incident_lines import add_lines_of_state
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.interruptions import lead_with_interruption
 from pveforensics.summary.key_facts import describe_scope
@@ -158,7 +160,7 @@ def describe_incidents(
     summaries = []
     for incident in incidents:
         narrate = partial(teller.write_narrative, index, incident) if incident.id in narrated else None
-        summary = summarize_incident(index, incident, times, narrate)
+        summary = add_lines_of_state(index, incident, summarize_incident(index, incident, times, narrate))
         summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
     known = {incident.id for incident in incidents if incident.long_standing}
     return replace(
@@ -198,8 +200,8 @@ def _fill_with_missing_logs(
         and failure.cause.basis is CauseBasis.UNKNOWN
     ):
         # What came up late after a boot, such as quorum or a share, is not why the node had been down.
-        own = next(each.headline for each in case.summary.incidents if each.incident == failure.id)
-        opening, unexplained = replace(opening, headline=(*doubt, Phrase(own)), is_draft=False), ()
+        own = next(_own_headline(each) for each in case.summary.incidents if each.incident == failure.id)
+        opening, unexplained = replace(opening, headline=(*doubt, *own), is_draft=False), ()
     case = _fill_first_screen(case, index, incidents, opening)
     facts = (*unexplained, *describe_missing_logs(index, missing), *case.summary.facts)
     return replace(case, summary=replace(case.summary, facts=facts))
@@ -224,19 +226,29 @@ def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     stated = _stated_above_status(opening, summary, incidents)
     accepted = describe_ongoing_accepted(case)
     of_lead = Status.RECOVERED if news_status is Status.RECOVERED else status
-    statement, *details = write_status(index, of_lead, leading, case.impact)
-    detail = " ".join((*details, accepted)).strip()
+    full = write_status(index, of_lead, leading, case.impact)
     dated_news = news.without_ongoing(_findings_of_idle_guests(incidents, lead))
     below_status = _write_below_status(dated_news, news_status or status, lead, leading, case.impact, stated)
-    brief = " ".join((*below_status, accepted)).strip()
     lead_status = lead.shown_status if lead else opening.status
     steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
     steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))
     return replace(
         case,
         summary=replace(summary, facts=(*summary.facts, *describe_accepted(case)), news_status=news_status),
-        at_end=replace(index.case.at_end, statement=statement, detail=detail, brief=brief),
+        at_end=_with_status(index.case, full, below_status, accepted),
         steps=defer_steps(steps, old) if old else steps,
+    )
+
+
+def _with_status(case: Case, full: Sequence[Sentence], brief: Sequence[Sentence], accepted: str) -> AtEnd:
+    """Return the state at the end with both forms of the status. The story of one guest shows the full one."""
+    first, *others = full
+    return replace(
+        case.at_end,
+        statement=plain_text(first).strip(),
+        detail=f"{plain_text(chain(*others))} {accepted}".strip(),
+        brief=f"{plain_text(chain(*brief))} {accepted}".strip(),
+        citations=cite_sentences(list(chain(*(full if case.guest_story else brief)))),
     )
 
 
@@ -247,7 +259,7 @@ def _write_below_status(
     leading: Sequence[Finding],
     impact: Sequence[ImpactRow],
     stated: StatedFacts | None,
-) -> list[str]:
+) -> list[Sentence]:
     """Return what follows the displayed status. It leaves the data on an old node to the box about that hazard."""
     of_data = {finding.id for finding in find_left_data(leading)} if lead else set()
     others = [finding for finding in leading if finding.id not in of_data]
@@ -369,7 +381,8 @@ def _summarize(
     scope = describe_scope(index.case.history.scope) if is_all_clear else ()
     summary = Summary(
         headline=plain_text(headline),
-        headline_parts=headline,
+        headline_parts=without_lines(headline),
+        citations=cite_sentences(headline),
         severity=worst.criticality if worst else Criticality.INFO,
         severity_reason=name_guests(worst.severity_reason) if worst else "",
         impact_level=rating.level,
@@ -404,7 +417,11 @@ def _finish_opening(index: CaseIndex, opening: Opening, described: Mapping[str, 
         return opening.headline
     if not opening.is_draft:
         return add_names(index, opening.incident, opening.headline)
-    return (Phrase(described[opening.incident.id].headline),)
+    return _own_headline(described[opening.incident.id])
+
+
+def _own_headline(incident: IncidentSummary) -> Sentence:
+    return cited_phrases(incident.headline, incident.lines.headline)
 
 
 def _describe_selection(index: CaseIndex, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> str:

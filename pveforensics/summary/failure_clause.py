@@ -4,11 +4,13 @@ from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failure_rows import list_periods_of
+from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, sum_periods
 from pveforensics.model import Finding, Phrase
+from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart, stated_by_failures
 from pveforensics.summary.times import TimePhrases
@@ -45,8 +47,9 @@ def _select_counted(logs: LogContext, incident: AssessedIncident) -> Sequence[Fi
 def _state(
     logs: LogContext, group: Sequence[Finding], total: SubjectTotal, times: TimePhrases, *, with_duration: bool
 ) -> HeadlinePart:
+    lines = lines_of(group)
     if total.last.ongoing and (clause := write_clause(group, "perfect" if total.has_onset else "present", logs)):
-        sentence = (Phrase(clause, strong=True), *date_lasting_failure(total, times))
+        sentence = (cited(clause, lines, strong=True), *date_lasting_failure(total, times))
         return HeadlinePart(sentence, stated_by_failures(group))
     when = date_past_failure(total, times, with_duration=with_duration)
     if with_duration and _is_exit_of_daemon(group, total):
@@ -56,7 +59,7 @@ def _state(
     if is_one_moment and all(map(logs.has_rejoined_at_once, group)):
         when += (Phrase(" and rejoined within a second", strong=True),)
     facts = HeadlineFact.DURATION if with_duration and has_stated_duration(total) else HeadlineFact.NOTHING
-    return HeadlinePart((Phrase(describe(group, logs), strong=True), *when), facts=facts)
+    return HeadlinePart((cited(describe(group, logs), lines, strong=True), *when), facts=facts)
 
 
 def _is_exit_of_daemon(group: Sequence[Finding], total: SubjectTotal) -> bool:

@@ -7,21 +7,23 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.fix.conclusion import FixKind, IncidentFix
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import join_names
+from pveforensics.model import Evidence, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_guests
+from pveforensics.summary.citations import first_lines
 from pveforensics.summary.response import in_brief, key_of_deed
 
 _MOST_DEEDS = 3
 
 
 class FixWords(NamedTuple):
-    """The sentence, and the actions that it calls the fix of the fault."""
+    """The sentence, the actions that it calls the fix of the fault, and the line of each deed that it names."""
 
     text: str = ""
     actions: Sequence[Action] = ()
+    lines: tuple[Evidence, ...] = ()
 
 
 def word_fix(incident: AssessedIncident) -> FixWords:
@@ -29,20 +31,24 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     fix = incident.response.fix if incident.response else IncidentFix()
     if fix.kind not in (FixKind.CHANGE, FixKind.AFTERMATH):
         return FixWords()
-    deeds = _describe_changes(fix.changes)
+    groups = _group_by_deed(fix.changes)[-_MOST_DEEDS:]
+    lines = first_lines(line for group in groups for line in group[0].evidence[:1])
+    deeds = _describe_changes(fix.changes, groups)
     if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
         deeds += " again"
     if fix.kind is FixKind.AFTERMATH:
-        return FixWords(_describe_return(fix.changes, deeds))
+        return FixWords(_describe_return(fix.changes, deeds), lines=lines)
     likely = hedge(likely_if(fix.is_likely))
     result = "worked around" if fix.is_workaround else "fixed"
-    return FixWords(f"The fault was {likely}{result} when {deeds}.", [change.action for change in fix.changes])
+    return FixWords(f"The fault was {likely}{result} when {deeds}.", [change.action for change in fix.changes], lines)
 
 
-def _describe_changes(changes: Sequence[JudgedAction]) -> str:
+def _group_by_deed(changes: Sequence[JudgedAction]) -> list[list[Action]]:
+    return list(group_by_key((key_of_deed(action), action) for action in map(in_brief, changes)).values())
+
+
+def _describe_changes(changes: Sequence[JudgedAction], shown: Sequence[Sequence[Action]]) -> str:
     """Return one clause for each kind of work. Somebody who did several things in a row is named once."""
-    groups = list(group_by_key((key_of_deed(action), action) for action in map(in_brief, changes)).values())
-    shown = groups[-_MOST_DEEDS:]
     has_one_node = len({change.action.node for change in changes}) == 1
     clauses = []
     previous_actor = ""

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
-from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failed_start
+from pveforensics.incidents.failures import REQUIREMENT_RULE, is_failed_start, lines_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -31,6 +31,7 @@ from pveforensics.model.wording import (
     zone_words,
 )
 from pveforensics.summary.cause import name_change
+from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.headline_parts import (
@@ -44,7 +45,8 @@ from pveforensics.summary.headline_parts import (
     remark,
 )
 from pveforensics.summary.impact import is_grave
-from pveforensics.summary.recent_changes import headline_sentences
+from pveforensics.summary.incident_lines import lines_of_guests
+from pveforensics.summary.recent_changes import headline_sentences, lines_of_change
 from pveforensics.summary.remarks import (
     describe_downtime,
     downtime_in_brief,
@@ -104,7 +106,7 @@ def write_headline(
 def _remarks_on_change(logs: LogContext, incident: AssessedIncident, times: TimePhrases) -> Iterator[HeadlinePart]:
     """Yield the short forms of the sentence on the change behind an incident. Only a failure's story has the full one."""
     for sentence in headline_sentences(incident, times):
-        part = HeadlinePart(sentence)
+        part = HeadlinePart(sentence).shown_by(lines_of_change(incident))
         yield part.as_abridgment() if name_change(logs, incident) else part
 
 
@@ -128,9 +130,10 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
     since = repaired[0].start if repaired else None
     if since is None or incident.lasting_failures or incident.has_relapsed or doubt_about(view.head):
         return None
-    first = Phrase(without_parentheses(describe(repaired, logs)), strong=True)
+    first = cited(without_parentheses(describe(repaired, logs)), lines_of(repaired), strong=True)
     second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
-    both = HeadlinePart((first, *times.when(since), Phrase(f". During the outage, {second}.", strong=True)))
+    later = cited(f". During the outage, {second}.", lines_of(view.group), strong=True)
+    both = HeadlinePart((first, *times.when(since), later))
     remarks = [*urgent_remarks(logs, incident), *remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
     options = [both + ending for ending in remarks]
     if view.depth is Depth.DATA or not any(map(is_grave, incident.impact)):
@@ -149,7 +152,7 @@ def _after_interrupted_fault(logs: LogContext, incident: AssessedIncident, times
     node_end = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
     second = HeadlinePart(
         (Phrase(f" Then {node_end}", strong=True), *date_past_failure(incident.main, times), Phrase("."))
-    )
+    ).shown_by(lines_of(view.group))
     on_guests = [*remarks_on_guests(logs, incident), *downtime_in_brief(incident)]
     endings = [second + ending for ending in on_guests] or [second]
     options = (beginning + ending for beginning in beginnings for ending in endings)
@@ -162,8 +165,12 @@ def _with_graver_effect(logs: LogContext, incident: AssessedIncident, forms: Seq
     if second is None:
         return (), ()
     in_one_zone = replace(forms[-1], sentence=_with_local_zone(logs, incident, forms[-1].sentence))
-    undated = HeadlinePart((Phrase(describe(incident.view.group, logs), strong=True), Phrase(".")))
-    return (*forms, in_one_zone, undated), (second,)
+    return (*forms, in_one_zone, _state_undated(logs, incident).followed_by(".")), (second,)
+
+
+def _state_undated(logs: LogContext, incident: AssessedIncident) -> HeadlinePart:
+    group = incident.view.group
+    return HeadlinePart((cited(describe(group, logs), lines_of(group), strong=True),))
 
 
 def _forms_of_failure(
@@ -181,7 +188,7 @@ def _forms_of_failure(
     forms = [failure + ending for ending in endings]
     if incident.obstacles and is_failed_start(incident.view.head):
         # What keeps a guest down matters more than the time of the attempt.
-        undated = HeadlinePart((Phrase(describe(incident.view.group, logs), strong=True),))
+        undated = _state_undated(logs, incident)
         forms += [undated + ending for ending in endings]
     return [*forms, failure.followed_by(".")]
 
@@ -248,7 +255,8 @@ def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart, clo
     for alike in news:
         if not _repeats_failure(incident, alike, headline):
             ending = _earlier_start(incident, alike, clock) + _doubt_about_end(incident, alike)
-            yield Phrase(f" {describe_downtime(incident, alike)}{ending}.")
+            lines = lines_of_guests(incident, {guest.first.subject for guest in alike})
+            yield cited(f" {describe_downtime(incident, alike)}{ending}.", lines)
 
 
 def _lasting_guests(guests: Sequence[SubjectTotal], headline: HeadlinePart) -> list[SubjectTotal]:
@@ -277,7 +285,8 @@ def _remarks_on_forced_shutdown(incident: AssessedIncident, headline: HeadlinePa
         return
     guests = sum_by_subject(as_estimate(row) for row in incident.rows if row.kind == "guest")
     if guests and all(guest.last.end for guest in guests):
-        yield Phrase(f" {describe_guests(guests, 3)}.")
+        lines = lines_of_guests(incident, {guest.first.subject for guest in guests})
+        yield cited(f" {describe_guests(guests, 3)}.", lines)
 
 
 def _has_downtime(incident: AssessedIncident, headline: HeadlinePart) -> bool:

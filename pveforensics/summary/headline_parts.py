@@ -6,7 +6,8 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.model import Finding, ImpactRow, Phrase
+from pveforensics.model import Evidence, Finding, ImpactRow, Phrase
+from pveforensics.summary.citations import with_lines
 from pveforensics.summary.times import Sentence
 
 MOST_WORDS = 30
@@ -67,6 +68,10 @@ class HeadlinePart(Struct, frozen=True):
     def followed_by(self, text: str) -> "HeadlinePart":
         """Return the statement with more words that state no further fact."""
         return replace(self, sentence=(*self.sentence, Phrase(text)))
+
+    def shown_by(self, lines: Iterable[Evidence]) -> "HeadlinePart":
+        """Return the same words with the lines that show their first sentence."""
+        return replace(self, sentence=with_lines(self.sentence, lines))
 
     def saying(self, facts: HeadlineFact) -> "HeadlinePart":
         """Return the same words with the note that they say this."""

@@ -18,14 +18,17 @@ from pveforensics.model import (
     IncidentSummary,
     NarrativeSentence,
 )
+from pveforensics.model.summary import IncidentLines
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
+from pveforensics.summary.citations import cite_sentences, first_lines
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.fix import word_fix
 from pveforensics.summary.headline import finish_headline
 from pveforensics.summary.headline_parts import HeadlinePart, plain_text
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.newer_data import describe_left_data
+from pveforensics.summary.recent_changes import lines_of_change
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
 
@@ -44,7 +47,8 @@ def summarize_incident(
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
     draft = write_own_headline(logs, incident, times)
     narrative = narrate(draft) if narrate else ()
-    headline = plain_text(finish_headline(logs, incident, draft, narrative))
+    phrases = finish_headline(logs, incident, draft, narrative)
+    headline = plain_text(phrases)
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -69,11 +73,12 @@ def summarize_incident(
         is_of_unknown_age=incident.is_of_unknown_age,
         outcome=incident.outcome,
         hazard=describe_left_data(view.findings),
+        lines=IncidentLines(cite_sentences(phrases), change=first_lines(lines_of_change(incident))),
     )
     if incident.response is None:
         return summary
     fix = word_fix(incident)
-    summary = replace(summary, fix=fix.text)
+    summary = replace(summary, fix=fix.text, lines=replace(summary.lines, fix=fix.lines))
     summary = add_response(summary, incident.response, incident.totals, fix.actions)
     # Without a logged failure, there is no first sign to detect and no fault to remove.
     has_fault = is_failure(view.head) and not is_only_ticket(view.head)

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
 from pveforensics.incidents.interruptions import find_interruptions
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.notable import last_round
@@ -16,6 +16,7 @@ from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.incidents.totals import sum_periods
 from pveforensics.model import Finding, OutageRow, Phrase, Status, StoryRow
 from pveforensics.model.subject_labels import label_subject, start_with_label
+from pveforensics.summary.citations import cited
 from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_that_fits
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.planned_rounds import (
@@ -124,7 +125,9 @@ def _tell_shutdowns(
 ) -> _ToldWork:
     statement = state_planned_work(index, times, shutdowns)
     forms = [*((*statement, downtime) for downtime in describe_downtime_of_work(work)), statement]
-    return _ToldWork(forms, (Phrase(name_planned_work(index, shutdowns), strong=True),), shutdowns, work)
+    return _ToldWork(
+        forms, (cited(name_planned_work(index, shutdowns), lines_of(shutdowns), strong=True),), shutdowns, work
+    )
 
 
 def _tell_row(index: CaseIndex, times: TimePhrases, row: OutageRow) -> _ToldWork:
@@ -135,7 +138,7 @@ def _tell_row(index: CaseIndex, times: TimePhrases, row: OutageRow) -> _ToldWork
     clause = f"{label} {'has been' if row.ongoing else 'was'} {state}"
     when = times.since(start) if row.ongoing else times.lasting(start, describe_length([sum_periods([row])]))
     edge = StoryRow(start, "", "", f"{label} was {state}.", (), evidence=index.lines_at(start, row.evidence)[:1])
-    return _ToldWork([(Phrase(clause), *when, Phrase("."))], timeline=(edge,) if edge.evidence else ())
+    return _ToldWork([(cited(clause, row.proof), *when, Phrase("."))], timeline=(edge,) if edge.evidence else ())
 
 
 def _as_title(sentence: Sentence) -> HeadlinePart:

@@ -4,13 +4,14 @@ from collections.abc import Collection, Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, nodes_of
+from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of, nodes_of
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import AdvisedStep, Course, Finding, IncidentCategory, Phrase, Status, join_names
 from pveforensics.model.wording import date_words, list_nodes, local_time, name_guests, time_words
 from pveforensics.outages.known_problems import is_spare_storage
+from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import as_sentence, describe, write_clause
 from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import MOST_WORDS, HeadlinePart, first_that_fits, remark
@@ -54,7 +55,7 @@ def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterato
     if elsewhere := set(nodes_of(alike)).difference(nodes_of(view.group)):
         clause += f" (also on {list_nodes(elsewhere)})"
     for ending in (_describe_harm(logs, incident), ""):
-        yield HeadlinePart((Phrase(as_sentence(clause + ending)),))
+        yield HeadlinePart((cited(as_sentence(clause + ending), lines_of(view.group)),))
 
 
 def remark_on_other_storages(problem: AssessedIncident, incidents: Sequence[AssessedIncident]) -> HeadlinePart | None:

@@ -10,6 +10,7 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Evidence, KeyFact, Phrase, Status
 from pveforensics.model.wording import count_words, list_nodes, start_with_nodes
+from pveforensics.summary.citations import cited
 from pveforensics.summary.times import Sentence, TimePhrases, sentence_time
 from pveforensics.timebase import MINUTE
 
@@ -47,7 +48,11 @@ def state_doubt(logs: LogContext, times: TimePhrases, missing: MissingLogs) -> S
     if missing.boots:
         nodes = start_with_nodes(_name_booted(logs, missing))
         when = times.between(missing.boots[0].at, missing.boots[-1].at)
-        return (Phrase(f"{nodes} booted", strong=True), *when, Phrase(" for an unknown reason. "))
+        return (
+            cited(f"{nodes} booted", _lines_of_boots(missing), strong=True),
+            *when,
+            Phrase(" for an unknown reason. "),
+        )
     if missing.members:
         doubt = f"Without logs from {_name_members(missing)}, an outage cannot be ruled out"
         return (Phrase(doubt, strong=True), Phrase(". "))

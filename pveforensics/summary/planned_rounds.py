@@ -7,7 +7,7 @@ from itertools import pairwise
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.failures import lines_of, nodes_of
 from pveforensics.incidents.incident_view import is_prompt_restart
 from pveforensics.incidents.length_words import describe_length, joint_duration
 from pveforensics.incidents.notable import last_round
@@ -22,8 +22,10 @@ from pveforensics.model.wording import (
     list_guests,
     list_nodes,
 )
+from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.failure_clause import state_failure
+from pveforensics.summary.incident_lines import lines_of_guests
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import (
     DAY,
@@ -84,7 +86,11 @@ def _state_rolling_restart(index: CaseIndex, times: TimePhrases, stops: Sequence
     edges = [edge for stop in stops for edge in (stop.start, stop.end) if edge]
     longest_s = max(end_us(stop) - start_us(stop) for stop in stops) / SECOND
     length = Phrase(f". Each restart took at most {duration_words(math.ceil(longest_s) or 1)}.")
-    return (Phrase(_name_rolling_restart(index, stops), strong=True), *times.between(min(edges), max(edges)), length)
+    return (
+        cited(_name_rolling_restart(index, stops), lines_of(stops), strong=True),
+        *times.between(min(edges), max(edges)),
+        length,
+    )
 
 
 def _powered_on_at(index: CaseIndex, stops: Sequence[Finding]) -> Instant | None:
@@ -109,7 +115,7 @@ def describe_downtime_of_work(work: AssessedIncident | None) -> Iterator[Phrase]
         yield from _word_downtime(work, duration)
     losses = [row for row in work.rows if row.kind == "quorum"] if work and not rows else []
     if losses and all(row.end for row in losses) and (length := describe_length(sum_by_subject(losses))):
-        yield Phrase(f" Quorum was lost for {length}.")
+        yield cited(f" Quorum was lost for {length}.", losses[0].proof)
 
 
 def _word_downtime(work: AssessedIncident, duration: str) -> Iterator[Phrase]:
@@ -119,5 +125,6 @@ def _word_downtime(work: AssessedIncident, duration: str) -> Iterator[Phrase]:
     guests = [row.guest for row in work.planned_downtimes]
     verb = "was" if len(guests) == 1 else "were"
     state = "down on request" if is_requested else "down"
-    yield Phrase(f" {list_guests(guests, 1)} {verb} {state} for {duration}.")
-    yield Phrase(f" {'Requested guest' if is_requested else 'Guest'} downtime was {duration}.")
+    lines = list(lines_of_guests(work, guests))
+    yield cited(f" {list_guests(guests, 1)} {verb} {state} for {duration}.", lines)
+    yield cited(f" {'Requested guest' if is_requested else 'Guest'} downtime was {duration}.", lines)

@@ -15,6 +15,7 @@ from pveforensics.model import Evidence, GuestOutage, ImpactRow, KeyFact, Phrase
 from pveforensics.model.actions import AUTOMATIC_ACTORS, HA, JOBS
 from pveforensics.model.incidents import LOSSY
 from pveforensics.model.wording import count_words, guest_label, list_guests
+from pveforensics.summary.citations import cited
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant
 
@@ -119,11 +120,16 @@ def describe_planned_stops(times: TimePhrases, stops: Sequence[PlannedStop]) -> 
     is_brief = longest.seconds < BRIEF_S
     state = "briefly down" if is_brief else "down"
     when = times.lasting(longest.start, "" if is_brief else longest.duration)
-    statement = (Phrase(f" {longest.guest} was {state}"), *when, Phrase(f" because {longest.purpose}."))
+    statement = (
+        cited(f" {longest.guest} was {state}", longest.evidence),
+        *when,
+        Phrase(f" because {longest.purpose}."),
+    )
     explained = (*statement, Phrase(" The reason is not logged.")) if longest.may_be_repair else statement
-    count = Phrase(f" The logs show {count_words(len(others), 'shorter requested stop')}.")
+    lines = [line for stop in others for line in stop.evidence]
+    count = cited(f" The logs show {count_words(len(others), 'shorter requested stop')}.", lines)
     verb = "was" if len(others) == 1 else "were"
-    short_count = Phrase(f" {count_words(len(others), 'other stop')} {verb} shorter.")
+    short_count = cited(f" {count_words(len(others), 'other stop')} {verb} shorter.", lines)
     if not others:
         return [explained, statement]
     return [(*explained, count), (*explained, short_count), (*statement, short_count), statement]

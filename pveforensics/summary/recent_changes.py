@@ -13,7 +13,7 @@ from pveforensics.incidents.causes.prerequisites import terms_in
 from pveforensics.incidents.circumstances.listed_changes import find_untried_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Change, KeyFact, Phrase, join_names
+from pveforensics.model import Change, Evidence, KeyFact, Phrase, join_names
 from pveforensics.model.action_wording import describe_setting
 from pveforensics.model.change_wording import name_subject, word_edit
 from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole, ValueSource
@@ -186,6 +186,15 @@ def name_cause_briefly(incident: AssessedIncident) -> str:
             edit = _describe_edit(replace(candidate.change, actor=None))
             return as_sentence((edit or candidate.change.what) + remark)
     return ""
+
+
+def lines_of_change(incident: AssessedIncident) -> tuple[Evidence, ...]:
+    """Return the lines of the action or change that the sentences above call the cause."""
+    if action := told_trigger(incident):
+        return action.evidence
+    causes = [candidate for candidate in incident.changes if candidate.role is ChangeRole.CAUSE]
+    causes.sort(key=lambda candidate: candidate.failure.id != incident.cause.finding.id)
+    return causes[0].change.evidence if causes else ()
 
 
 def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:

@@ -5,11 +5,13 @@ from collections.abc import Iterator, Sequence
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import Explanation
+from pveforensics.incidents.circumstances.state_lines import select_naming
 from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
     REQUIREMENT_RULE,
     is_failed_start,
     is_power_off,
+    lines_of,
     nodes_of,
     role_of_requirement,
 )
@@ -22,7 +24,7 @@ from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_rows
-from pveforensics.model import CONFIRMED, Course, Criticality, Finding, ImpactRow, join_names
+from pveforensics.model import CONFIRMED, Course, Criticality, Evidence, Finding, ImpactRow, join_names
 from pveforensics.model.wording import (
     list_guests,
     list_nodes,
@@ -48,6 +50,7 @@ from pveforensics.summary.impact import (
     is_grave,
     qualify_downtime,
 )
+from pveforensics.summary.incident_lines import lines_of_guests
 from pveforensics.summary.quotes import quote_log
 from pveforensics.summary.total_words import describe_guests
 from pveforensics.timebase import MINUTE
@@ -90,7 +93,7 @@ def remark_on_graver_effect(logs: LogContext, incident: AssessedIncident) -> Hea
     reason = f" because {worst.headline.because}" if worst.headline.because else ""
     is_state = worst.course is not Course.EVENT and worst in incident.ongoing
     sentence = as_sentence(describe(failures, logs, is_state=is_state) + reason)
-    return remark(sentence, stated_by_failures(failures if is_state else ()))
+    return remark(sentence, stated_by_failures(failures if is_state else ())).shown_by(lines_of(failures))
 
 
 def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[HeadlinePart]:
@@ -101,10 +104,17 @@ def remarks_on_guests(logs: LogContext, incident: AssessedIncident) -> list[Head
     is_in_table = all((row.end or row.ongoing) and not row.restart for row in rows if row.has_known_effect)
     write = remark_on_guests if is_in_table else remark
     forms = _forms_of_downtime(incident) if are_all_back(rows, incident.totals.guests) else describe_worst_harm(rows)
-    on_harm = [write(sentence, stated) for sentence in (*forms, *describe_lost_storage(rows))]
+    lines = _lines_of_harm(incident, worst)
+    on_harm = [write(sentence, stated).shown_by(lines) for sentence in (*forms, *describe_lost_storage(rows))]
     if any(row.effect == "data_lost" for row in worst):
         on_harm = [part.as_abridgment() for part in on_harm]
     return [*_blocked_guests(logs, incident), *_kept_down(incident), *on_harm]
+
+
+def _lines_of_harm(incident: AssessedIncident, rows: Sequence[ImpactRow]) -> list[Evidence]:
+    """Return what shows the effect on these guests. Lost data has no row among the outages."""
+    of_losses = (line for row in rows if row.effect == "data_lost" for line in select_naming(row.guest, row.evidence))
+    return [*of_losses, *lines_of_guests(incident, {row.guest for row in rows})]
 
 
 def estimate_downtimes(incident: AssessedIncident) -> Sequence[SubjectTotal]:
@@ -173,7 +183,8 @@ def downtime_in_brief(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     ):
         return
     if count > 1 and all(row.effect == "down" and row.end and not row.data_age_s for row in rows):
-        yield remark_on_guests(f"{count:,} guests were down.")
+        lines = lines_of_guests(incident, {row.guest for row in rows})
+        yield remark_on_guests(f"{count:,} guests were down.").shown_by(lines)
 
 
 def _others_without_quorum(incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -182,8 +193,9 @@ def _others_without_quorum(incident: AssessedIncident) -> Iterator[HeadlinePart]
         return
     losses = (row for row in incident.rows if row.kind == "quorum" and not row.planned)
     together = (loss for loss in losses if abs(loss.start_us - incident.main.first.start_us) <= SAME_SPAN_US)
-    if others := {loss.subject.removeprefix("quorum:") for loss in together}.difference(nodes_of(incident.view.group)):
-        yield remark(f"{list_nodes(others)} also lost quorum.")
+    by_node = {loss.subject.removeprefix("quorum:"): loss for loss in together}
+    if others := sorted(by_node.keys() - nodes_of(incident.view.group)):
+        yield remark(f"{list_nodes(others)} also lost quorum.").shown_by(by_node[others[0]].proof)
 
 
 def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -194,7 +206,7 @@ def _blocked_guests(logs: LogContext, incident: AssessedIncident) -> Iterator[He
         return
     subject = f"{list_guests(row.guest for row in down)} {'is' if len(down) == 1 else 'are'}"
     fault = in_mid_sentence(describe([later], logs), logs.nodes)
-    yield remark(f"{subject} still down because {fault}.", stated_by_rows(down))
+    yield remark(f"{subject} still down because {fault}.", stated_by_rows(down)).shown_by(lines_of([later]))
 
 
 def _kept_down(incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -210,15 +222,16 @@ def _kept_down(incident: AssessedIncident) -> Iterator[HeadlinePart]:
 
 def _remarks_on_guests_down(incident: AssessedIncident, down: set[str]) -> Iterator[HeadlinePart]:
     stated = stated_by_rows(incident.impact)
+    lines = list(lines_of_guests(incident, down))
     subject = f"{list_guests(down, 1)} {'is' if len(down) == 1 else 'are'}"
     undecided = sum(row.undecided for row in incident.impact)
     if undecided and len(down) > 1:
         subject = f"At least {subject}"
-        yield remark(f"{subject} still down, and {undecided:,} more may be.", stated)
+        yield remark(f"{subject} still down, and {undecided:,} more may be.", stated).shown_by(lines)
     if rolled_back := {row.guest for row in incident.impact if row.data_age_s}:
         others = list_guests(rolled_back) if len(rolled_back) == 1 else f"{len(rolled_back):,}"
         for ending in (f", and {others} lost recent writes", f", and {others} lost writes", ""):
-            yield remark(f"{subject} still down{ending}.", stated)
+            yield remark(f"{subject} still down{ending}.", stated).shown_by(lines)
         return
     yield from _with_reasons_to_stay_down(incident, down, subject)
 
@@ -227,13 +240,15 @@ def _with_reasons_to_stay_down(incident: AssessedIncident, down: set[str], subje
     stated = stated_by_rows(incident.impact)
     if all(row.stays_down == "no_onboot" for row in incident.impact if row.guest in down):
         singular, plural = REASONS_TO_STAY_DOWN["no_onboot"]
-        yield remark(f"{subject} still down because {singular if len(down) == 1 else plural}.", stated)
+        sentence = f"{subject} still down because {singular if len(down) == 1 else plural}."
+        yield remark(sentence, stated).shown_by(lines_of_guests(incident, down))
     findings = (*incident.obstacles, *incident.view.findings)
     for obstacle in (finding for finding in findings if down.issubset(finding.guests)):
         if role_of_requirement(obstacle) == "cause" and not doubt_about(obstacle):
-            yield remark(f"{subject} still down because {obstacle.headline.reason}.", stated).telling(obstacle)
+            part = remark(f"{subject} still down because {obstacle.headline.reason}.", stated)
+            yield part.telling(obstacle).shown_by(lines_of([obstacle]))
         elif obstacle.class_ == "stuck_lock" and obstacle in incident.ongoing:
-            yield remark(f"{subject} still down and locked.", stated)
+            yield remark(f"{subject} still down and locked.", stated).shown_by(lines_of([obstacle]))
 
 
 def _rows_that_add_news(incident: AssessedIncident) -> Sequence[ImpactRow]:
@@ -268,39 +283,40 @@ def _absent_nodes(incident: AssessedIncident) -> Iterator[HeadlinePart]:
     if incident.absent_nodes and head.is_node_end and head.course is Course.EVENT:
         verb = "has" if len(incident.absent_nodes) == 1 else "have"
         absent = StatedFacts(nodes=frozenset(incident.absent_nodes))
-        yield remark(f"{list_nodes(incident.absent_nodes)} {verb} not rejoined the cluster.", absent)
+        subjects = {f"node:{node}" for node in incident.absent_nodes}
+        lines = (line for row in incident.rows if row.ongoing and row.subject in subjects for line in row.proof)
+        yield remark(f"{list_nodes(incident.absent_nodes)} {verb} not rejoined the cluster.", absent).shown_by(lines)
 
 
 def _sibling_daemons(view: IncidentView) -> Iterator[HeadlinePart]:
     """Yield the other daemons to which the first sentence applies."""
-    if names := _name_other_instances(view) or _name_daemons_stopped_with(view):
-        yield remark(f"The same happened to {join_names(names, 3)}.")
+    if by_name := _name_other_instances(view) or _name_daemons_stopped_with(view):
+        yield remark(f"The same happened to {join_names(list(by_name), 3)}.").shown_by(lines_of(by_name.values()))
 
 
-def _name_other_instances(view: IncidentView) -> list[str]:
+def _name_other_instances(view: IncidentView) -> dict[str, Finding]:
     """Return the other OSDs, or instances of a unit, that failed like the main one."""
     head = view.head
     family = daemon_family(head)
     if not family or head.headline.about != "thing":
-        return []
+        return {}
     named = {finding.subject for finding in view.group}
     others = (finding for finding in view.problems if finding.rule == head.rule and finding.subject not in named)
-    names = {other.subject: other.headline.subject for other in others if daemon_family(other) == family}
-    return list(names.values())
+    return {other.headline.subject: other for other in others if daemon_family(other) == family}
 
 
-def _name_daemons_stopped_with(view: IncidentView) -> list[str]:
+def _name_daemons_stopped_with(view: IncidentView) -> dict[str, Finding]:
     """Return the other daemons of the same nodes that were stopped with the main one, and are back only if it is."""
     head = view.head
     if head.rule != "inactive-daemon":
-        return []
+        return {}
 
     def course_of(stop: Finding) -> tuple[object, ...]:
         return stop.nodes, stop.facts[0].first.fields["how"], stop.end is None
 
     alike = (other for other in view.problems if other.rule == head.rule and course_of(other) == course_of(head))
-    units = {other.subject_name for other in alike if abs(start_us(other) - start_us(head)) <= MINUTE}
-    return sorted(units - {head.subject_name})
+    units = {other.subject_name: other for other in alike if abs(start_us(other) - start_us(head)) <= MINUTE}
+    return {unit: units[unit] for unit in sorted(units.keys() - {head.subject_name})}
 
 
 def _sibling_jobs(view: IncidentView) -> Iterator[HeadlinePart]:
@@ -309,16 +325,17 @@ def _sibling_jobs(view: IncidentView) -> Iterator[HeadlinePart]:
     if head.class_ != "replication_failure" or not head.jobs:
         return
     named = {job for failure in view.group for job in failure.jobs}
-    others = sorted({job for failure in view.problems if failure.rule == head.rule for job in failure.jobs} - named)
-    if others:
-        yield remark(f"{'Job' if len(others) == 1 else 'Jobs'} {join_names(others, 3)} failed too.")
+    by_job = {job: failure for failure in view.problems if failure.rule == head.rule for job in failure.jobs}
+    if others := sorted(by_job.keys() - named):
+        sentence = f"{'Job' if len(others) == 1 else 'Jobs'} {join_names(others, 3)} failed too."
+        yield remark(sentence).shown_by(lines_of(by_job[job] for job in others))
 
 
 def _next_obstacle(view: IncidentView) -> Iterator[HeadlinePart]:
     """Yield what else would stop a start once the stated cause is corrected."""
     for obstacle in view.findings:
         if role_of_requirement(obstacle) == "next" and obstacle is not view.head:
-            yield remark(f"Also, {obstacle.headline.reason}.", strong=False)
+            yield remark(f"Also, {obstacle.headline.reason}.", strong=False).shown_by(lines_of([obstacle]))
 
 
 def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[HeadlinePart]:
@@ -326,7 +343,7 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[HeadlinePart
     starts = [task for task in view.problems if task.class_ == "task_failure" and is_failed_start(task)]
     if starts and view.head.class_ == "storage_failure":
         group = [task for task in starts if task.nodes == starts[0].nodes]
-        yield remark(as_sentence(describe(group, logs)))
+        yield remark(as_sentence(describe(group, logs))).shown_by(lines_of(group))
 
 
 def _worst_ha_failures(view: IncidentView) -> list[Finding]:
@@ -362,7 +379,7 @@ def _failed_operation(logs: LogContext, incident: AssessedIncident) -> Iterator[
     tasks = [problem for problem in incident.view.problems if problem.class_ == "task_failure"]
     is_explained = incident.view.head.class_ == "task_failure" or incident.cause.reason is not None
     if len(tasks) == 1 and not is_explained and tasks[0].confidence >= CONFIRMED:
-        yield remark(as_sentence(describe(tasks, logs)), strong=False)
+        yield remark(as_sentence(describe(tasks, logs)), strong=False).shown_by(lines_of(tasks))
 
 
 def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[HeadlinePart]:
@@ -373,9 +390,15 @@ def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Headli
     if cause.headline.because and explanation.clause.startswith(cause.headline.because):
         return
     if cause.headline.because:
-        yield remark(f"The service failed because {name_guests(cause.headline.because)}.", strong=False).telling(cause)
+        part = remark(f"The service failed because {name_guests(cause.headline.because)}.", strong=False)
+        yield part.telling(cause).shown_by(lines_of([cause]))
     elif cause.headline.detail and (quote := quote_log(cause.headline.detail, spare)):
-        yield remark(quote, strong=False)
+        yield remark(quote, strong=False).shown_by(_lines_of_quote(cause))
+
+
+def _lines_of_quote(finding: Finding) -> list[Evidence]:
+    """Return the lines of a finding, beginning with those from which its headline quotes."""
+    return sorted(lines_of([finding]), key=lambda line: finding.headline.detail not in line.text)
 
 
 def _ha_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
@@ -385,14 +408,15 @@ def _ha_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[Headli
         return
     persists = all(finding in incident.ongoing for finding in group)
     is_state = persists and bool(write_clause(group, "present", logs))
-    yield remark(as_sentence(describe(group, logs, is_state=persists)), stated_by_failures(group if is_state else ()))
+    sentence = as_sentence(describe(group, logs, is_state=persists))
+    yield remark(sentence, stated_by_failures(group if is_state else ())).shown_by(lines_of(group))
 
 
 def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
     group = _remaining_group(incident)
     if group and (clause := write_clause(group, "present", logs)):
-        yield remark(as_sentence(clause), stated_by_failures(group))
+        yield remark(as_sentence(clause), stated_by_failures(group)).shown_by(lines_of(group))
 
 
 def _explanations(view: IncidentView, explanation: Explanation | None, spare: int) -> Iterator[HeadlinePart]:
@@ -404,6 +428,6 @@ def _explanations(view: IncidentView, explanation: Explanation | None, spare: in
     is_named = cause is not None and cause.rule == REQUIREMENT_RULE
     may_quote = bool(headline.detail) and len(view.group) == 1 and not is_named
     if may_quote and (quote := quote_log(headline.detail, spare, has_reason=bool(headline.because))):
-        yield remark(quote, strong=False).saying(HeadlineFact.QUOTE)
+        yield remark(quote, strong=False).saying(HeadlineFact.QUOTE).shown_by(_lines_of_quote(view.head))
     if explanation is not None and not headline.detail:
         yield from _why_service_failed(explanation, spare)

@@ -20,8 +20,16 @@ from pveforensics.incidents.circumstances.final_state import (
     is_likely_down,
 )
 from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
+from pveforensics.incidents.circumstances.state_lines import lines_of_guest_state, lines_of_node_state
 from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
-from pveforensics.incidents.failures import has_left_data, is_failed_start, is_failure, is_lasting_stop, is_only_ticket
+from pveforensics.incidents.failures import (
+    has_left_data,
+    is_failed_start,
+    is_failure,
+    is_lasting_stop,
+    is_only_ticket,
+    lines_of,
+)
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest, is_left_shut_down
@@ -36,23 +44,27 @@ from pveforensics.model import (
     Course,
     Criticality,
     Ending,
+    Evidence,
     Finding,
     GuestAtEnd,
     GuestState,
     ImpactRow,
     NodeAtEnd,
     NodeState,
+    Phrase,
     SentenceBasis,
     Status,
     join_names,
 )
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import count_words, list_guests, list_nodes, sort_names, start_with_nodes
+from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
 from pveforensics.summary.newer_data import describe_left_data
+from pveforensics.summary.times import Sentence
 from pveforensics.timebase import duration_words
 
 _MOST_FAILURES = 2
@@ -118,7 +130,7 @@ def write_status(
     leading: Sequence[Finding],
     impact: Sequence[ImpactRow],
     stated: StatedFacts | None = None,
-) -> list[str]:
+) -> list[Sentence]:
     """Return a text each on what is wrong, what works and what is unknown, as far as there is any.
 
     Below a headline that has `stated` some facts, it leaves those out, and counts the guests that are running.
@@ -136,12 +148,21 @@ def write_status(
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
-    bad += _describe_guests_of_absent_nodes(index, status)
-    bad += filter(None, [describe_left_data(leading)] if status is Status.UNKNOWN else [])
-    bad += doubt if stated is None else _without_heading(doubt)
-    parts = (bad, [*good, *_describe_leftovers(index, status, known)], unknown)
+    remarks = list(_describe_guests_of_absent_nodes(index, status))
+    remarks += filter(None, [describe_left_data(leading)] if status is Status.UNKNOWN else [])
+    remarks += doubt if stated is None else _without_heading(doubt)
+    # No line shows that something is unknown.
+    parts = (
+        [*bad, *map(Phrase, remarks)],
+        [*good, *_describe_leftovers(index, status, known)],
+        [*map(Phrase, unknown)],
+    )
     otherwise = "The logs show no recovery." if status is Status.ONGOING else _NO_STATE
-    return [" ".join(part) for part in filter(None, parts)] or [otherwise]
+    return [_with_spaces(part) for part in filter(None, parts)] or [(Phrase(otherwise),)]
+
+
+def _with_spaces(sentences: Sequence[Phrase]) -> Sentence:
+    return tuple(replace(sentence, text=f" {sentence.text}") for sentence in sentences)
 
 
 def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterator[str]:
@@ -187,11 +208,11 @@ def _describe_good_news(
     stated: StatedFacts | None,
     *,
     has_undecided: bool,
-) -> Sequence[str]:
+) -> Sequence[Phrase]:
     """Return what worked at the end. A guest on a storage that only fell silent is listed as running even if it hangs."""
     unrecovered = [failure for failure in leading if _has_only_fallen_silent(index, failure)]
     if unrecovered and status is not Status.RECOVERED:
-        return [*_describe_last_sign(unrecovered), *_node_sentences(at_end, _GOOD_NODES, index.count_nodes())]
+        return [*_describe_last_sign(index, unrecovered), *_node_sentences(index, at_end, _GOOD_NODES)]
     if stated is None:
         return _describe_working(index, at_end)
     totals = _describe_totals(index, at_end, leading, stated, has_undecided=has_undecided)
@@ -216,22 +237,24 @@ def _has_only_fallen_silent(index: CaseIndex, failure: Finding) -> bool:
     return is_of_storage and failure.end is not None and not has_recovered(index, failure)
 
 
-def _describe_last_sign(failures: Sequence[Finding]) -> Iterator[str]:
+def _describe_last_sign(index: CaseIndex, failures: Sequence[Finding]) -> Iterator[Phrase]:
     last = max(failures, key=end_us)
     if last.end and last.ending is not Ending.RECOVERY:
         subject = f"Storage {last.storages[0]}" if len(last.storages) == 1 else "The storage"
-        yield f"{subject} was last seen failing at {last.end.utc_words()}."
+        yield cited(
+            f"{subject} was last seen failing at {last.end.utc_words()}.", index.lines_at(last.end, last.evidence)
+        )
 
 
-def _describe_leftovers(index: CaseIndex, status: Status, stated: StatedFacts) -> Iterator[str]:
+def _describe_leftovers(index: CaseIndex, status: Status, stated: StatedFacts) -> Iterator[Phrase]:
     """Yield the cluster functions that are still suspended. A recovery alone would read as if all of them worked."""
     for rule in _SUSPENSIONS if status is Status.RECOVERED else ():
         risks = [risk for risk in index.findings_of_rules((rule,)) if risk.id not in stated.findings]
         if risks:
-            yield as_sentence(write_clause(risks, "present", index) or title_of(risks[0]))
+            yield cited(as_sentence(write_clause(risks, "present", index) or title_of(risks[0])), lines_of(risks))
 
 
-def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: StatedFacts) -> tuple[list[str], AtEnd]:
+def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: StatedFacts) -> tuple[list[Phrase], AtEnd]:
     """Return the sentences on what is wrong and not yet stated, and the states that remain to be described."""
     members = tuple(node for node in index.case.at_end.nodes if _is_member(index, node))
     at_end = _without_unrelated_guests(index, replace(index.case.at_end, nodes=members), leading)
@@ -242,10 +265,9 @@ def _describe_problems(index: CaseIndex, leading: Sequence[Finding], stated: Sta
     described = [known, *failures[:_MOST_FAILURES]]
     at_end = _without_described_guests(at_end, described)
     news = _without_stated(at_end, stated)
-    sentences = [units] if units else []
-    sentences += _ongoing_failures(index, failures)
-    sentences += _node_sentences(news, _BAD_NODES, index.count_nodes())
-    sentences += _guest_sentences(news, _BAD_GUESTS, dict(_qualified_states(index, news)))
+    sentences = [*units, *_ongoing_failures(index, failures)]
+    sentences += _node_sentences(index, news, _BAD_NODES)
+    sentences += _guest_sentences(index, news, _BAD_GUESTS, dict(_qualified_states(index, news)))
     return sentences, _without_cut_off_nodes(at_end, described)
 
 
@@ -263,22 +285,23 @@ def _repeats_downtime(failure: Finding, stated: StatedFacts) -> bool:
     return failure.rule == "guest-not-running" and stated.guests.issuperset(failure.guests)
 
 
-def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[str]:
-    nodes = _node_sentences(at_end, _GOOD_NODES, index.count_nodes())
-    return [*nodes, *_running_guests(index, at_end), *_guest_sentences(at_end, _STOPPED_GUESTS)]
+def _describe_working(index: CaseIndex, at_end: AtEnd) -> list[Phrase]:
+    nodes = _node_sentences(index, at_end, _GOOD_NODES)
+    return [*nodes, *_running_guests(index, at_end), *_guest_sentences(index, at_end, _STOPPED_GUESTS)]
 
 
-def _describe_working_briefly(index: CaseIndex, at_end: AtEnd, status: Status) -> list[str]:
+def _describe_working_briefly(index: CaseIndex, at_end: AtEnd, status: Status) -> list[Phrase]:
     """Return what works, with one sentence for several guests if all of these are running again."""
     are_running = len(at_end.guests) > 1 and all(guest.state is GuestState.RUNNING for guest in at_end.guests)
     if status is not Status.RECOVERED or not are_running or at_end.ongoing:
         return _describe_working(index, at_end)
-    return [*_node_sentences(at_end, _GOOD_NODES, index.count_nodes()), "All affected guests are running."]
+    running = cited("All affected guests are running.", _lines_of_states(index, at_end.guests))
+    return [*_node_sentences(index, at_end, _GOOD_NODES), running]
 
 
 def _describe_totals(
     index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding], stated: StatedFacts, *, has_undecided: bool
-) -> list[str]:
+) -> list[Phrase]:
     """Return the state of the nodes with the number of running guests, or nothing if that number is unknown."""
     # Guests on a failed storage or network may be running, but their number would read as an all-clear.
     is_misleading = any(map(_may_impair_running_guests, index.look_up(at_end.ongoing)))
@@ -292,10 +315,25 @@ def _describe_totals(
     guests = "" if is_misleading else _count_running_guests(index, explained, has_undecided=has_undecided)
     if not guests:
         return []
+    lines = _lines_of_count(index)
     if has_regained_quorum(index, at_end, leading):
-        return [f"The cluster has quorum, and {guests}."]
-    nodes = list(_node_sentences(at_end, _GOOD_NODES, index.count_nodes()))
-    return [f"{nodes[0].removesuffix('.')}, and {guests}."] if len(nodes) == 1 else [*nodes, as_sentence(guests)]
+        return [cited(f"The cluster has quorum, and {guests}.", lines)]
+    nodes = list(_node_sentences(index, at_end, _GOOD_NODES))
+    if len(nodes) == 1:
+        return [cited(f"{nodes[0].text.removesuffix('.')}, and {guests}.", lines)]
+    return [*nodes, cited(as_sentence(guests), lines)]
+
+
+def _lines_of_count(index: CaseIndex) -> list[Evidence]:
+    """Return the lines of the running guests, or those of all guests if none is running."""
+    states = [find_state_of_guest(index, guest) for guest in sort_names(find_all_guests(index))]
+    return _lines_of_states(index, [state for state in states if state.state is GuestState.RUNNING] or states)
+
+
+def _lines_of_states(index: CaseIndex, states: Sequence[GuestAtEnd]) -> list[Evidence]:
+    """Return a line for each of these guests, first for those that a listing shows."""
+    by_listing = sorted(states, key=lambda state: not index.record_of(state.guest).listings)
+    return [line for state in by_listing for line in lines_of_guest_state(index, state)[:1]]
 
 
 def _may_impair_running_guests(failure: Finding) -> bool:
@@ -307,11 +345,11 @@ def _may_impair_running_guests(failure: Finding) -> bool:
 
 def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
     in_emergency = {node.name for node in at_end.nodes if is_in_emergency_mode(index, node.name)}
-    nodes = _node_sentences(_without_nodes(_without_hosts(at_end), in_emergency), _UNKNOWN_NODES, index.count_nodes())
+    nodes = _node_sentences(index, _without_nodes(_without_hosts(at_end), in_emergency), _UNKNOWN_NODES)
     hosts = _guests_out_of_reach(index.case.at_end)
     others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
     likely_down = {state.guest: "likely_down" for state in others.guests if is_likely_down(index, state.guest)}
-    sentences = [*nodes, *_guest_sentences(others, _UNKNOWN_GUESTS, likely_down)]
+    sentences = [each.text for each in (*nodes, *_guest_sentences(index, others, _UNKNOWN_GUESTS, likely_down))]
     hosts = {guest: node for guest, node in hosts.items() if not is_left_shut_down(index, node)}
     if hosts:
         # No other part of the first screen names these guests.
@@ -424,7 +462,7 @@ def _group_failures(failures: Sequence[Finding], leading: Sequence[Finding]) -> 
     return list(groups.values())
 
 
-def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> Iterator[str]:
+def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> Iterator[Phrase]:
     """Yield a sentence for each of the first two groups, and then name the one remaining finding or count them all.
 
     A group is skipped if it is the other end of a lost connection that was already described. Lost data is not counted,
@@ -441,10 +479,10 @@ def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> 
         if any(is_mirror(group[0], earlier[0]) for earlier in named[:position]):
             continue
         clause = write_clause(group, "present", index)
-        yield as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}."
-        yield from _describe_pending_retry(index, group)
+        yield cited(as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}.", lines_of(group))
+        yield from map(Phrase, _describe_pending_retry(index, group))
     if len(others) > 1:
-        yield f"{count_words(len(others), 'other problem')} are still unresolved."
+        yield Phrase(f"{count_words(len(others), 'other problem')} are still unresolved.")
 
 
 def _describe_pending_retry(index: CaseIndex, group: Sequence[Finding]) -> Iterator[str]:
@@ -542,14 +580,15 @@ def _label(node: NodeAtEnd) -> str:
     return "absent" if node.absent and node.state is NodeState.UNKNOWN else node.state.value
 
 
-def _node_sentences(at_end: AtEnd, patterns: _Patterns, cluster_size: int) -> Iterator[str]:
+def _node_sentences(index: CaseIndex, at_end: AtEnd, patterns: _Patterns) -> Iterator[Phrase]:
     """Yield a sentence for each state in `patterns` that some node is in, naming those nodes."""
-    by_state = group_by_key((_label(node), node.name) for node in at_end.nodes)
+    by_state = group_by_key((_label(node), node) for node in at_end.nodes)
     for state, (singular, plural) in patterns.items():
-        if names := by_state.get(state):
-            listed = "the node" if names == [UNKNOWN_NODE] else list_nodes(names, cluster_size)
+        if names := [node.name for node in by_state[state]]:
+            listed = "the node" if names == [UNKNOWN_NODE] else list_nodes(names, index.count_nodes())
             sentence = (singular if len(names) == 1 else plural).format(listed)
-            yield as_sentence(start_with_nodes(sentence))
+            lines = (line for node in by_state[state] for line in lines_of_node_state(index, node)[:1])
+            yield cited(as_sentence(start_with_nodes(sentence)), lines)
 
 
 def _qualified_states(index: CaseIndex, at_end: AtEnd) -> Iterator[tuple[str, str]]:
@@ -561,49 +600,60 @@ def _qualified_states(index: CaseIndex, at_end: AtEnd) -> Iterator[tuple[str, st
             yield guest.guest, "without_storage"
 
 
-def _guest_sentences(at_end: AtEnd, patterns: _Patterns, qualified: dict[str, str] | None = None) -> Iterator[str]:
+def _guest_sentences(
+    index: CaseIndex, at_end: AtEnd, patterns: _Patterns, qualified: dict[str, str] | None = None
+) -> Iterator[Phrase]:
     """Yield a sentence for each state in `patterns` that some guest is in. `qualified` overrides states by guest."""
     labels = qualified or {}
-    by_state = group_by_key((labels.get(guest.guest, guest.state.value), guest.guest) for guest in at_end.guests)
+    by_state = group_by_key((labels.get(guest.guest, guest.state.value), guest) for guest in at_end.guests)
     for state, (singular, plural) in patterns.items():
-        if names := by_state.get(state):
-            yield (singular if len(names) == 1 else plural).format(_name_guests(names))
+        if guests := by_state.get(state):
+            sentence = (singular if len(guests) == 1 else plural).format(_name_guests(guests))
+            # The listing of a guest without its storage shows only that its process exists.
+            yield cited(sentence, guests[0].evidence if state == "without_storage" else _lines_of_states(index, guests))
 
 
-def _running_guests(index: CaseIndex, at_end: AtEnd) -> Iterator[str]:
+def _running_guests(index: CaseIndex, at_end: AtEnd) -> Iterator[Phrase]:
     """Yield the sentences on running guests, first on those that have no network."""
     losses = (failure for failure in index.look_up(at_end.ongoing) if failure.impact.effect == "unreachable")
-    unreachable = {(node, guest) for loss in losses for node in loss.nodes for guest in loss.guests}
-    running = [(guest.node, guest.guest) for guest in at_end.guests if guest.state is GuestState.RUNNING]
-    if cut_off := [guest for node, guest in running if (node, guest) in unreachable]:
-        yield f"{_name_guests(cut_off)} {'is' if len(cut_off) == 1 else 'are'} running but unreachable."
-    yield from _guests_by_node(group_by_key(location for location in running if location not in unreachable))
+    unreachable = {(node, guest): loss for loss in losses for node in loss.nodes for guest in loss.guests}
+    running = [guest for guest in at_end.guests if guest.state is GuestState.RUNNING]
+    if cut_off := [guest for guest in running if (guest.node, guest.guest) in unreachable]:
+        sentence = f"{_name_guests(cut_off)} {'is' if len(cut_off) == 1 else 'are'} running but unreachable."
+        yield cited(sentence, lines_of([unreachable[cut_off[0].node, cut_off[0].guest]]))
+    reachable = (guest for guest in running if (guest.node, guest.guest) not in unreachable)
+    yield from _guests_by_node(index, group_by_key((guest.node, guest) for guest in reachable))
 
 
-def _guests_by_node(by_node: Mapping[str, Sequence[str]]) -> Iterator[str]:
+def _guests_by_node(index: CaseIndex, by_node: Mapping[str, Sequence[GuestAtEnd]]) -> Iterator[Phrase]:
     """Yield a sentence per node on its running guests, or a single one without nodes if there are more than two."""
     if len(by_node) > _MOST_NAMED_NODES:
-        yield f"{_name_guests([guest for guests in by_node.values() for guest in guests])} are running."
+        everywhere = [guest for guests in by_node.values() for guest in guests]
+        yield cited(f"{_name_guests(everywhere)} are running.", _lines_of_states(index, everywhere))
         return
     for node, guests in by_node.items():
-        yield f"{_name_guests(guests)} {'is' if len(guests) == 1 else 'are'} running on {node}."
+        sentence = f"{_name_guests(guests)} {'is' if len(guests) == 1 else 'are'} running on {node}."
+        yield cited(sentence, _lines_of_states(index, guests))
 
 
-def _name_guests(guests: Sequence[str]) -> str:
+def _name_guests(states: Sequence[GuestAtEnd]) -> str:
     """Return the names or their number. A bare number would read as the total of the cluster or the node."""
+    guests = [state.guest for state in states]
     return list_guests(guests, _MOST_NAMES) if len(guests) <= _MOST_NAMES else f"{len(guests):,} affected guests"
 
 
-def _list_failed_units(failures: Sequence[Finding]) -> tuple[str, list[Finding]]:
+def _list_failed_units(failures: Sequence[Finding]) -> tuple[list[Phrase], list[Finding]]:
     """Return a sentence on the nodes with the longest list of failed units, and the failures that it leaves out."""
     failed = (failure for failure in failures if failure.rule in _RULES_OF_FAILED_UNITS)
     by_node = group_by_key((node, _unit_of(failure)) for failure in failed for node in failure.nodes)
     units = max((sort_names(names) for names in by_node.values()), key=len, default=[])
     if len(units) < _FEWEST_LISTED_UNITS:
-        return "", list(failures)
+        return [], list(failures)
     nodes = {node for node, names in by_node.items() if sort_names(names) == units}
     others = [failure for failure in failures if _unit_of(failure) not in units or not nodes.issuperset(failure.nodes)]
-    return f"On {list_nodes(nodes)}, {join_names(units, _MOST_LISTED_UNITS)} are not running.", others
+    sentence = f"On {list_nodes(nodes)}, {join_names(units, _MOST_LISTED_UNITS)} are not running."
+    listed = (failure for failure in failures if failure.rule in _RULES_OF_FAILED_UNITS and failure not in others)
+    return [cited(sentence, lines_of(listed))], others
 
 
 def _unit_of(failure: Finding) -> str:

@@ -19,7 +19,8 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_silent_network,
     find_waits_after_start,
 )
-from pveforensics.incidents.failures import is_orderly_shutdown
+from pveforensics.incidents.circumstances.state_lines import lines_of_node_state
+from pveforensics.incidents.failures import is_orderly_shutdown, lines_of
 from pveforensics.incidents.network_restarts import (
     find_network_restart,
     find_restarted_guests,
@@ -61,6 +62,7 @@ from pveforensics.model.wording import (
     start_with_nodes,
     time_words,
 )
+from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import describe
 from pveforensics.summary.headline import write_headline
 from pveforensics.summary.headline_parts import (
@@ -266,7 +268,7 @@ def _split_first_sentence(headline: Sentence) -> tuple[Sentence, Sentence]:
         if period:
             rest = [each for each in (Phrase(following[:-1]), *headline[position + 1 :]) if each.text.strip()]
             rest[:1] = (replace(first, text=first.text.lstrip()) for first in rest[:1])
-            return (*headline[:position], Phrase(f"{last_words}.")), tuple(rest)
+            return (*headline[:position], replace(part, text=f"{last_words}.")), tuple(rest)
     return headline, ()
 
 
@@ -312,7 +314,10 @@ def _unreachable_nodes(index: CaseIndex) -> Opening | None:
     names = find_missing_nodes(index)
     if not names:
         return None
-    clause = Phrase(f"{start_with_nodes(list_nodes(names))} could not be collected", strong=True)
+    lines = (
+        line for node in index.case.at_end.nodes if node.name in names for line in lines_of_node_state(index, node)
+    )
+    clause = cited(f"{start_with_nodes(list_nodes(names))} could not be collected", lines, strong=True)
     reason = Phrase(" because the SSH login failed. The remaining logs do not show why.")
     return Opening((clause, reason), Status.UNKNOWN)
 
@@ -346,7 +351,7 @@ def _silent_network(index: CaseIndex, times: TimePhrases) -> Opening | None:
     guests, network = list_guests(silent, _MOST_NAMED_GUESTS), silence.fields["network"]
     doubt = Phrase(f"It is unknown whether {guests} {'were' if silence.end else 'have been'} reachable", strong=True)
     period = times.between(silence.start, silence.end) if silence.end else times.since(silence.start)
-    reason = Phrase(f". They received almost nothing from {network}, unlike other guests.")
+    reason = cited(f". They received almost nothing from {network}, unlike other guests.", silence.evidence)
     edges = ((silence.start, f"Traffic from {network} stopped"), (silence.end, f"The silence on {network} ended"))
     why = "The time is estimated from the metrics of the guests."
     row = StoryRow(silence.start, "", "", "", (silence.node,), basis="inferred", why=why, evidence=silence.evidence)
@@ -401,7 +406,7 @@ def _unconfirmed_web_interface(index: CaseIndex, times: TimePhrases) -> Opening 
     step = _check_now(check)
     events = [(edit.action, f"{clause}."), *((restart, "pveproxy was restarted.") for restart in edit.restarts)]
     rows = (StoryRow(action.at, "", "", text, (node,), evidence=action.evidence[:1]) for action, text in events)
-    headline = (doubt, Phrase(f" {clause}"), *times.at("at", at), restarts)
+    headline = (doubt, cited(f" {clause}", edit.action.evidence), *times.at("at", at), restarts)
     return Opening(headline, Status.UNKNOWN, timeline=tuple(rows), steps=(step,))
 
 
@@ -413,7 +418,7 @@ def _network_restart(index: CaseIndex, times: TimePhrases) -> Opening | None:
     clause = f"The network was restarted on {restart.node}"
     row = StoryRow(restart.at, "", "", f"{clause}.", (restart.node,), evidence=restart.evidence)
     effect = f", which {restart.confidence} cut off {count_words(len(restart.guests), 'running guest')}."
-    failure = HeadlinePart((Phrase(clause, strong=True), *times.at("at", restart.at), Phrase(effect)))
+    failure = HeadlinePart((cited(clause, restart.evidence, strong=True), *times.at("at", restart.at), Phrase(effect)))
     restarted, unconfirmed = find_restarted_guests(index, restart), find_unconfirmed_guests(index, restart)
     has = "has" if len(restarted) == 1 else "have"
     attached = f"{list_guests(restarted, _MOST_NAMED_GUESTS)} {has} since been restarted and attached again"
@@ -438,7 +443,7 @@ def _unanswered_command(index: CaseIndex, times: TimePhrases) -> Opening | None:
     clause = f"{guest_label(guest, index.name_of_guest(guest))} did not respond to a QMP command"
     row = StoryRow(at, "", "", f"{clause}.", (error.node,), evidence=error.evidence[-1:])
     doubt = Phrase(f". It is unknown whether {label} was only busy or is still hung.")
-    headline = (Phrase(clause, strong=True), *times.at("at", at), doubt)
+    headline = (cited(clause, row.evidence, strong=True), *times.at("at", at), doubt)
     return Opening(headline, Status.UNKNOWN, timeline=(row,), steps=tuple(map(_check_of_vm, timeouts)))
 
 
@@ -454,7 +459,7 @@ def mention_removed_guest(index: CaseIndex, times: TimePhrases, opening: Opening
     stop = find_stop_before_removal(index)
     if stop is None or stop.down_from is None:
         return opening
-    clause = Phrase(f" {guest_label(stop.guest)} was stopped", strong=True)
+    clause = cited(f" {guest_label(stop.guest)} was stopped", stop.interval.evidence, strong=True)
     removal = (clause, *times.at("at", stop.down_from), Phrase(" and then removed."))
     return replace(opening, headline=(*opening.headline, *removal), is_draft=False)
 
@@ -475,11 +480,12 @@ def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[Ass
     lines = index.lines_at(at, stop.interval.evidence)
     row = StoryRow(at, "", "", f"{clause}.", (stop.node_before,), evidence=lines[:1])
     timeline = (row,) if lines else ()
+    stopped = cited(clause, (*lines, *stop.interval.evidence), strong=True)
     if not failures:
-        return Opening((Phrase(clause, strong=True), *removal), Status.NO_FAILURE, timeline=timeline)
+        return Opening((stopped, *removal), Status.NO_FAILURE, timeline=timeline)
     # Below this headline, the recovery from those failures would read as the return of the guest.
     remark = Phrase(f" The report also lists {count_words(len(failures), 'earlier failure')}.")
-    return Opening((Phrase(clause, strong=True), *removal, remark), Status.UNKNOWN, timeline=timeline)
+    return Opening((stopped, *removal, remark), Status.UNKNOWN, timeline=timeline)
 
 
 def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[Event]) -> Opening | None:
@@ -492,13 +498,13 @@ def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[E
     when = times.at("at" if error.count == 1 else "starting at", error.at) if error.at else ()
     if error.fields.get("says"):
         clause = f"{subject} logged an error"
-        headline = _with_meaning((Phrase(clause, strong=True), *when), error)
+        headline = _with_meaning((cited(clause, error.evidence, strong=True), *when), error)
     else:
         clause = f"{subject} logged an unrecognized error"
-        begin: Sentence = (Phrase(clause, strong=True), *when)
+        begin: Sentence = (cited(clause, error.evidence, strong=True), *when)
         if (kinds := len(errors)) > 1:
             count = Phrase(f"The logs contain {kinds} kinds of unrecognized errors.", strong=True)
-            begin = (count, Phrase(f" {subject} logged one"), *when)
+            begin = (count, cited(f" {subject} logged one", error.evidence), *when)
         quote = quote_within(error.fields["text"], MOST_WORDS - count_headline_words(begin))
         headline = (*begin, Phrase(f": {quote}."))
     lines = index.lines_at(error.at, error.evidence) if error.at else ()
@@ -520,9 +526,8 @@ def _remark_on_old_error(index: CaseIndex, times: TimePhrases, error: Event, sub
     if error.at is None or index.end is None or error.at.us >= index.end.us - DAY:
         return None
     remark = f"{subject} first logged an error on {date_words(error.at, times.clock)}"
-    return [
-        (Phrase(f"{remark}{ending}"),) for ending in (f": {quote_within(error.fields['text'], _SHORTEST_QUOTE)}.", ".")
-    ]
+    endings = (f": {quote_within(error.fields['text'], _SHORTEST_QUOTE)}.", ".")
+    return [(cited(f"{remark}{ending}", error.evidence),) for ending in endings]
 
 
 def _with_meaning(begin: Sentence, error: Event) -> Sentence:
@@ -546,7 +551,7 @@ def _worst_risk(index: CaseIndex, times: TimePhrases, incidents: Sequence[Assess
     stops = find_recent_round(index)
     work = f" {name_planned_work(index, stops)}" if stops else ""
     for preface, named in ((f".{work} ", stops), (". ", [])):
-        begin = (_NOTHING_FAILED, Phrase(preface))
+        begin = (_NOTHING_FAILED, cited(preface, lines_of(named)))
         rest = write_headline(index, risk, times, most_words=MOST_WORDS - count_headline_words(begin)).sentence
         # The reason for a risk matters more than the preface.
         if alone.headline[: len(rest)] == rest and count_headline_words((*begin, *rest)) <= MOST_WORDS:
@@ -586,7 +591,7 @@ def _work_beside_known_problem(
     stops = work.view.group
     preface = NOTHING_NEW if _is_surely_nothing_new(index, incidents) else HeadlinePart()
     dated = preface + HeadlinePart(state_planned_work(index, times, stops))
-    undated = preface.followed_by(name_planned_work(index, stops))
+    undated = preface + HeadlinePart((cited(name_planned_work(index, stops), lines_of(stops)),))
     problems = list(state_known_problem(index, worst))
     options = [begin.followed_by(" ") + problem for problem in problems for begin in (dated, undated)]
     headline = first_that_fits([*options, dated, undated], MOST_WORDS)
@@ -608,7 +613,7 @@ def _uneventful_work(
         headline = _with_downtime(statement, work, _failed_units(index.case))
         return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work)
     # Only `No failure was found` is emphasized in this headline.
-    plain = (Phrase(part.text, quiet=part.quiet) for part in statement)
+    plain = (replace(part, strong=False) for part in statement)
     warning = _failed_units(index.case)
     headline = _with_downtime((_NO_FAILURE, Phrase(". "), *plain), work, warning)
     return Opening(headline, Status.NO_FAILURE, findings=stops, planned_work=work, remarks=[warning])
@@ -634,7 +639,8 @@ def _network_edit(index: CaseIndex, times: TimePhrases, stops: Sequence[Finding]
     address = f" Its address is now {moved.new} instead of {moved.old}." if moved else ""
     why = "This is when the file was last saved."
     row = StoryRow(at, "", "", f"{clause}.", (node,), basis="inferred", why=why, evidence=edit.evidence[:1])
-    remark = (Phrase(clause), *times.at("at", at), Phrase(f".{address}"))
+    of_address = cited(f".{address}", moved.evidence if moved else ())
+    remark = (cited(clause, edit.evidence), *times.at("at", at), of_address)
     return Opening((_NO_FAILURE, Phrase(". "), *remark), Status.NO_FAILURE, timeline=(row,), remarks=[remark])
 
 
@@ -655,7 +661,7 @@ def _unexplained_restart(index: CaseIndex, times: TimePhrases) -> Opening | None
         when = times.at("at or after", min(starts))
     else:
         when = times.before(max(ends)) if ends else ()
-    headline = (Phrase(describe(restarts, index), strong=True), *when, Phrase(f".{count}"))
+    headline = (cited(describe(restarts, index), lines_of(restarts), strong=True), *when, Phrase(f".{count}"))
     return Opening(headline, Status.UNKNOWN, findings=restarts)
 
 
@@ -769,7 +775,8 @@ def _logged_risk(case: Case) -> Sentence:
     """Mention the newest error that shows only a minor risk, such as undelivered mail."""
     risks = (finding for finding in case.findings if finding.class_ == "misconfiguration" and not finding.accepted)
     logged = [risk for risk in risks if risk.course is Course.EVENT and len(risk.title.split()) <= MOST_WORDS // 2]
-    return (Phrase(f" {max(logged, key=start_us).title}."),) if logged else ()
+    newest = max(logged, key=start_us, default=None)
+    return (cited(f" {newest.title}.", lines_of([newest])),) if newest else ()
 
 
 def _tasks_without_end(case: Case) -> Sentence:
@@ -803,5 +810,5 @@ def _with_rollback(index: CaseIndex, times: TimePhrases, headline: Sentence) -> 
     clause = f"{guest_label(last.guest)} was rolled back to a snapshot"
     why = "This is the start time of the task."
     row = StoryRow(last.at, "", "", f"{clause}.", (last.node,), basis="inferred", why=why, evidence=last.evidence[:1])
-    second = (Phrase(f" {clause}", strong=True), *times.at("at", last.at), Phrase("."))
+    second = (cited(f" {clause}", last.evidence, strong=True), *times.at("at", last.at), Phrase("."))
     return Opening((*headline, *second), Status.NO_FAILURE, timeline=(row,), remarks=[second])

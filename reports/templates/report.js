@@ -18,10 +18,28 @@ const copyText = async text => {
 (() => {
   const get = id => document.getElementById(id), tools = document.querySelector(".tools");
   tools.hidden = false;
+  // A fold that only a link has opened closes when the reader leaves it, because an open one is printed.
+  // The browser opens it before any event, so only a click on its heading shows that the reader wants it open.
+  const openedByLinks = new Set(), wanted = new WeakSet(document.querySelectorAll("details[open]"));
+  addEventListener("click", event => {
+    const fold = event.target.closest("summary")?.parentElement;
+    if (!fold) return;
+    openedByLinks.delete(fold);
+    if (fold.open) wanted.delete(fold);
+    else wanted.add(fold);
+  });
   const open = () => {
     const target = location.hash.length > 1 && get(decodeURIComponent(location.hash.slice(1)));
+    for (const fold of openedByLinks) {
+      if (target && fold.contains(target)) continue;
+      fold.open = false;
+      openedByLinks.delete(fold);
+    }
     if (!target) return;
-    for (let node = target; node; node = node.parentElement) if (node.tagName === "DETAILS") node.open = true;
+    for (let fold = target.closest("details"); fold; fold = fold.parentElement.closest("details")) {
+      if (!wanted.has(fold)) openedByLinks.add(fold);
+      fold.open = true;
+    }
     // A part that shows the target in its own way cancels the event.
     if (target.dispatchEvent(new Event("reveal", { bubbles: true, cancelable: true }))) target.scrollIntoView();
   };

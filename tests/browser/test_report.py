@@ -92,7 +92,7 @@ def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_i
     # The incident is in summer, so Berlin is two hours ahead.
     assert int(time.text_content()[-8:-6]) == (hour - 2) % 24
     assert "Times in UTC" in page.locator(".top .about").inner_text()
-    assert page.locator("h1").inner_text() == headline
+    assert page.locator("h1").inner_text() == headline.replace("19:11 (17:11 UTC)", "17:11 UTC")
     page.locator("#zone").click()
     assert page.locator("main").text_content() == local
     folded = page.evaluate("document.querySelector('details [id]').id")
@@ -239,3 +239,21 @@ def test_the_button_of_a_command_copies_it_and_is_not_printed(open_report, has_c
     assert page.evaluate("navigator.clipboard.readText()") == command
     page.emulate_media(media="print")
     assert page.locator(".cmd button:visible").count() == 0
+
+
+@pytest.mark.parametrize("was_open", [False, True])
+def test_back_leaves_the_appendix_as_it_was_before_a_link_opened_it(open_report, was_open):
+    page = open_report(cases.fenced(), appendix=was_open)
+    appendix = page.locator("#appendix")
+    jump = "id => new Promise(done => { addEventListener('hashchange', () => done()); %s; })"
+    page.evaluate(jump % "location.hash = id", "sources")
+    assert appendix.evaluate("fold => fold.open")
+    page.evaluate(jump % "history.back()")
+    assert appendix.evaluate("fold => fold.open") == was_open
+
+
+@pytest.mark.parametrize(("name", "is_green"), [("power-cut", True), ("healthy-node", False)])
+def test_only_a_recovery_is_green(open_report, name, is_green):
+    status = open_report(recording_case(name)).locator(".status").first
+    red, green, _ = map(int, re.findall(r"\d+", status.evaluate("box => getComputedStyle(box).borderLeftColor")))
+    assert (green > red) == is_green

@@ -16,7 +16,7 @@ from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow
 from pveforensics.report.story.hazard import tell_hazard
 from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
 from pveforensics.report.story.mentions import PrivateNames
-from pveforensics.report.story.narration import headline_of, narrate
+from pveforensics.report.story.narration import cite_headline, headline_of, narrate
 from pveforensics.report.story.other_matters import tell_other_matters
 from pveforensics.report.story.other_outages import tell_other_outages
 from pveforensics.report.story.outcome import tell_state, word_outcome
@@ -67,6 +67,7 @@ class ToldReport(ReportContent):
         parts = [Phrase(title, strong=True), *(Phrase(f" {remark}") for remark in remarks)]
         stored = head_with_statement(document).summary
         summary = replace(stored, headline=" ".join((title, *remarks)), headline_parts=parts)
+        summary = replace(summary, citations=cite_headline(self.story))
         stories = list(map(self.story_of, (self.lead_id, *incidents_in_full(self))))
         return replace(document, summary=summary, stories=stories)
 

@@ -87,8 +87,10 @@ def state_follow_up(view: Viewpoint, goal: FollowUp, repair: StoryRepair) -> sch
     origin = goal.repair.findings if goal.repair else goal.action.finding_ids if goal.action else ()
     part = StoryPart.LEAD if goal.is_next else StoryPart.FOLLOW_UP
     text = f"Next step: {goal.text}" if goal.is_next else goal.text
+    # In the lead, a link promises a line that shows the sentence, and none shows advice.
+    lines = [] if goal.is_next else view.proof_of(origin[:1])
     return replace(
-        state(part, _kind_of(goal), StoryBasis.DERIVED, text, view.proof_of(origin[:1])),
+        state(part, _kind_of(goal), StoryBasis.DERIVED, text, lines),
         repair=goal.repair.id if goal.repair else "",
         command=command_of(goal.action) if goal.action and goal.action.is_check and _is_goal(goal.action) else None,
         in_repair=goal.repair.id in repair.ids if goal.repair else goal.action in repair.steps,

@@ -18,10 +18,7 @@ def tell_hazard(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StorySt
     text = " ".join(filter(view.concerns_reader, split_sentences(view.incident.hazard)))
     if not text:
         return
-    failovers = (
-        each.id for each in view.report.look_up(sorted(view.findings)) if each.class_ == "ha_replication_mismatch"
-    )
-    hazard = state(StoryPart.ALERT, StatementKind.HAZARD, StoryBasis.DERIVED, text, view.proof_of(failovers))
+    hazard = state(StoryPart.ALERT, StatementKind.HAZARD, StoryBasis.DERIVED, text, view.incident.lines.hazard)
     yield replace(hazard, label="Data at risk")
     if view.status == Status.RECOVERED:
         yield from _tell_first_steps([each for each in view.report.doc.repairs if each.id in repair.ids])

@@ -6,18 +6,20 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.mentions import number_of
 from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.clock import timestamp
 from pveforensics.report.impact_table import UNKNOWN, duration_text, has_lost_data, impact_cells
-from pveforensics.report.phrases import known_times
+from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.story.data_loss import describe_data_loss
 from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.unavailable import UnavailableCells
 from pveforensics.summary.impact import UNPROVEN_EFFECTS
-from pveforensics.timebase import SECOND
+from pveforensics.timebase import FOREVER_US, SECOND
 
 _SHORT_OUTAGE_S = 120
 _MOST_NAMED_GUESTS = 6
@@ -55,7 +57,6 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
 
 
 def _store_row(view: Viewpoint, cells: UnavailableCells) -> schema.StoryImpact:
-    outages = (row for row in view.report.outages_of(view.id) if row.subject in cells.subjects[:1])
     return schema.StoryImpact(
         what=cells.what,
         effect=cells.effect,
@@ -68,8 +69,24 @@ def _store_row(view: Viewpoint, cells: UnavailableCells) -> schema.StoryImpact:
         planned=cells.is_planned,
         ongoing=cells.is_ongoing,
         periods=select_periods(cells, view.report.end_of_logs),
-        evidence=next((row.evidence[:1] for row in outages), []),
+        evidence=_prove_row(view, cells),
     )
+
+
+def _prove_row(view: Viewpoint, cells: UnavailableCells) -> list[str]:
+    """Return the line of one of the outages that a row sums up: of the first subject, and of a failure if there is one."""
+    by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id) if row.proof)
+    for total in cells.totals:
+        spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
+        own = (row for row in by_subject[total.first.subject] if _count_overlaps(row, spans))
+        if best := min(own, key=lambda row: (row.planned != total.first.planned, not row.ongoing), default=None):
+            return best.proof
+    return []
+
+
+def _count_overlaps(row: schema.OutageRow, spans: Sequence[tuple[int, int]]) -> int:
+    start_us, end_us = time_us(row.start) or 0, time_us(row.end) or FOREVER_US
+    return sum(start_us <= last_us and first_us <= end_us for first_us, last_us in spans)
 
 
 def _last_backup(view: Viewpoint, cells: UnavailableCells) -> str:
@@ -99,18 +116,28 @@ def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     lasting = [row for row in view.impact if row.ongoing and row.effect not in ("data_lost", "unknown")]
     if lasting:
         names = join_names(sort_names(guest_label(row.guest, row.name) for row in lasting), _MOST_NAMED_GUESTS)
-        yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", lasting[0].evidence)
+        yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", _prove_lasting(view, lasting))
     is_critical = view.incident.impact_level == ImpactLevel.CRITICAL and not view.is_old_news
     # The box about the hazard has the data that may still be on an old node.
     others = view.impact if not view.incident.hazard else [row for row in view.impact if not _has_left_data(row)]
     if losses := list(filter(has_lost_data, others)):
-        yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), losses[0].evidence)
+        yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), _prove_losses(view, losses))
     # The rating of a requested stop counts only the guests of its tickets, and the headline has them all.
     elif (
         is_critical and not (lasting or view.incident.hazard or view.is_requested_stop) and view.incident.impact_reason
     ):
         lines = view.proof_of([view.incident.head])
         yield _alert("Critical", StatementKind.EFFECT, view.incident.impact_reason, lines)
+
+
+def _prove_lasting(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> list[str]:
+    guests = {row.guest for row in rows}
+    return [key for row in view.report.doc.outages if row.ongoing and row.subject in guests for key in row.proof]
+
+
+def _prove_losses(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> list[str]:
+    incidents = filter(None, (view.report.summaries.get(row.incident) for row in rows))
+    return [key for incident in incidents for key in incident.lines.data_loss]
 
 
 def _has_left_data(row: schema.ImpactRow) -> bool:
@@ -129,9 +156,9 @@ def tell_effects(view: Viewpoint, table: ImpactTable, *, has_alert: bool) -> Ite
     if not view.has_proof:
         return
     if stopped := [row for row in view.impact if row.observed == "on_storage_before"]:
-        yield _tell_exposed_guests(stopped)
+        yield _tell_exposed_guests(view, stopped)
     if exposed := _find_exposed_guests(view, table):
-        yield _tell_exposed_guests(exposed)
+        yield _tell_exposed_guests(view, exposed)
     elif not has_alert and not any(row.is_of_guests for row in table.rows):
         yield from _tell_rating(view, table)
 
@@ -144,7 +171,9 @@ def _tell_rating(view: Viewpoint, table: ImpactTable) -> Iterator[schema.StorySt
     is_repeat = view.incident.impact_level == ImpactLevel.MINOR and (has_row or is_in_headline)
     sentences = filter(view.concerns_reader, remarks if is_repeat else [reason, *remarks])
     if text := " ".join(dict.fromkeys(sentences)):
-        lines = view.proof_of([view.incident.head])
+        # No line shows that nothing was affected, or that the effect is unknown.
+        has_effect = not is_repeat and view.incident.impact_level not in (ImpactLevel.NONE, ImpactLevel.UNKNOWN)
+        lines = view.proof_of([view.incident.head]) if has_effect else []
         yield state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
 
 
@@ -154,12 +183,15 @@ def _find_exposed_guests(view: Viewpoint, table: ImpactTable) -> list[schema.Imp
     return [row for row in on_storage if row.guest not in listed]
 
 
-def _tell_exposed_guests(rows: Sequence[schema.ImpactRow]) -> schema.StoryStatement:
+def _tell_exposed_guests(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> schema.StoryStatement:
     """Return the guests with a disk on a failed storage, for which no line shows what they noticed of that."""
     names = join_names(sort_names(guest_label(row.guest, row.name) for row in rows), _MOST_NAMED_GUESTS)
     singular, plural = UNPROVEN_EFFECTS[rows[0].observed]
     text = (singular if len(rows) == 1 else plural).format(names)
-    return state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, rows[0].evidence)
+    files = tuple(f"/{number_of(row.guest)}.conf" for row in rows)
+    cited = view.report.doc.evidence
+    lines = [key for key in view.incident.lines.exposure if key in cited and cited[key].path.endswith(files)]
+    return state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
 
 
 def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
@@ -170,7 +202,11 @@ def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
         return
     periods = join_names(list(map(_describe_downtime, reversed(others))), _MOST_OTHER_DOWNTIMES)
     text = f"Apart from this incident, {guest_label(view.guest.guest)} was unavailable {periods}."
-    statement = state(StoryPart.IMPACT, StatementKind.OTHER_OUTAGE, StoryBasis.DERIVED, text, others[-1].evidence)
+    latest = (
+        row for row in view.report.doc.outages if (row.subject, row.start) == (view.guest.guest, others[-1].start)
+    )
+    lines = [key for row in latest for key in row.proof]
+    statement = state(StoryPart.IMPACT, StatementKind.OTHER_OUTAGE, StoryBasis.DERIVED, text, lines)
     yield replace(statement, is_internal=True)
 
 

@@ -7,8 +7,7 @@ from pveforensics.incidents.causes.certainty import basis_of_failure
 from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic
 from pveforensics.model.case import FIX
 from pveforensics.report.clock import timestamp
-from pveforensics.report.response import is_credited
-from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_with_lines, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.stories import kinds
@@ -21,21 +20,21 @@ def narrate(view: Viewpoint, *, shows_seconds: bool) -> list[schema.StoryStateme
     """Return the title, the lead, the events and the open questions. The topic of a sentence says where it belongs."""
     incident = view.incident
     narrative = _select_narrative(view)
-    headline = _split_headline(view)
+    headline, (of_title, *of_remarks) = _split_headline(view)
     title, *remarks = _as_shown(headline, shows_seconds=shows_seconds)
     change = _select_change(view)
     questions = filter(view.concerns_reader, select_questions(narrative) if view.is_failure else ())
 
-    of_failure = view.proof_of([incident.head] if view.head else view.report.summary.findings[:1])
-    of_guests = [key for row in view.impact for key in row.evidence[:1]]
-    of_triggers = (sentence.evidence for sentence in narrative if sentence.topic == NarrativeTopic.CHANGE)
-    of_change = next(of_triggers, None) or view.proof_of([incident.cause.finding])
+    cited_remarks = zip(remarks, of_remarks, strict=True)
     change_kind = StatementKind.CAUSE if _is_change_concluded(incident) else StatementKind.TRIGGER
     basis_of_title = basis_of_failure(view.head) if view.head else StoryBasis.DERIVED
     return [
-        state(StoryPart.TITLE, StatementKind.FAILURE, basis_of_title, title, of_failure),
-        *(state(StoryPart.LEAD, StatementKind.REMARK, StoryBasis.DERIVED, text, of_guests) for text in remarks),
-        *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, of_change) for text in change),
+        state(StoryPart.TITLE, StatementKind.FAILURE, basis_of_title, title, of_title),
+        *(
+            state(StoryPart.LEAD, StatementKind.REMARK, StoryBasis.DERIVED, text, lines)
+            for text, lines in cited_remarks
+        ),
+        *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, incident.lines.change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
         *_tell_events(view, narrative, headline[1:], has_change=bool(change)),
         *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
@@ -44,7 +43,16 @@ def narrate(view: Viewpoint, *, shows_seconds: bool) -> list[schema.StoryStateme
 
 def headline_of(story: schema.Story) -> list[str]:
     """Return the sentences with which every output begins: the title, and the remarks that open the lead."""
-    return [each.text for each in story.statements if each.part == StoryPart.TITLE or each.kind == StatementKind.REMARK]
+    return [each.text for each in _select_headline(story)]
+
+
+def cite_headline(story: schema.Story) -> list[schema.Citation]:
+    """Return the lines of each of those sentences."""
+    return [schema.Citation(evidence=each.evidence) for each in _select_headline(story)]
+
+
+def _select_headline(story: schema.Story) -> list[schema.StoryStatement]:
+    return [each for each in story.statements if each.part == StoryPart.TITLE or each.kind == StatementKind.REMARK]
 
 
 def _tell_events(
@@ -86,11 +94,13 @@ def _select_narrative(view: Viewpoint) -> list[schema.NarrativeSentence]:
     return [*first, *(sentence for sentence in rest if view.concerns_reader(sentence.text, sentence.evidence))]
 
 
-def _split_headline(view: Viewpoint) -> list[str]:
-    """Return the title, and the sentences of the headline with which the lead begins."""
-    headline = view.report.summary.headline if view.is_lead else view.incident.headline
-    title, *remarks = split_sentences(headline) or ["The logs show no incident."]
-    return [title, *filter(view.concerns_reader, remarks)]
+def _split_headline(view: Viewpoint) -> tuple[list[str], list[list[str]]]:
+    """Return the title and the sentences of the headline with which the lead begins, and the lines of each."""
+    summary, incident = view.report.summary, view.incident
+    stored = (summary.headline, summary.citations) if view.is_lead else (incident.headline, incident.lines.headline)
+    title, *remarks = split_with_lines(*stored) or [("The logs show no incident.", [])]
+    shown = [title, *((text, lines) for text, lines in remarks if view.concerns_reader(text))]
+    return [text for text, _ in shown], [lines for _, lines in shown]
 
 
 def _as_shown(headline: list[str], *, shows_seconds: bool) -> list[str]:
@@ -121,10 +131,7 @@ def _tell_fix(view: Viewpoint) -> list[schema.StoryStatement]:
     fix = view.incident.fix
     if not (fix and view.concerns_reader(fix)):
         return []
-    lines = [
-        key for step in view.incident.response if is_credited(step) and not step.automatic for key in step.evidence
-    ]
-    return [state(StoryPart.LEAD, StatementKind.FIX, StoryBasis.DERIVED, fix, lines)]
+    return [state(StoryPart.LEAD, StatementKind.FIX, StoryBasis.DERIVED, fix, view.incident.lines.fix)]
 
 
 def select_questions(narrative: Sequence[schema.NarrativeSentence]) -> list[str]:

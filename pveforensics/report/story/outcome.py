@@ -5,12 +5,14 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import Status
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.model import GuestState, NodeState, Status
 from pveforensics.model.case import FIX
 from pveforensics.model.evidence import describe_broken_archives
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
-from pveforensics.report.clock import ReportClock, date_recovery
+from pveforensics.model.wording import list_nodes
+from pveforensics.report.clock import ReportClock, date_recovery, timestamp
 from pveforensics.report.completeness import (
     has_only_reached_limits,
     is_unjudged,
@@ -19,7 +21,14 @@ from pveforensics.report.completeness import (
 from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.statements import ANALYSIS_RESULT
-from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
+from pveforensics.report.story.statements import (
+    StatementKind,
+    StoryBasis,
+    StoryPart,
+    split_sentences,
+    split_with_lines,
+    state,
+)
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.timebase import Instant, Meaning
 
@@ -48,6 +57,7 @@ _ENDED = (
     OutcomeStatus.REPORTED_OVER,
 )
 _WITHOUT_TIME = (OutcomeStatus.FAILED_REQUEST, OutcomeStatus.PLANNED, OutcomeStatus.RISK)
+_OUT_OF_SERVICE = (GuestState.DOWN, GuestState.HUNG, NodeState.DOWN, NodeState.NO_QUORUM)
 _LATEST, _REPORTED = "latest", "reported"
 
 
@@ -57,7 +67,15 @@ def name_outcome(outcome: schema.IncidentOutcome) -> str:
 
 
 def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
-    """Return the stored outcome of an incident with its name. Without a failure, the lead has the report's status."""
+    """Return the stored outcome of an incident with its name, and whether the box that has it names anything as down."""
+    at_end = view.report.doc.at_end
+    guests = (guest for guest in at_end.guests if view.guest is None or guest.guest == view.guest.guest)
+    states = {*(guest.state for guest in guests), *(node.state for node in at_end.nodes if view.guest is None)}
+    return replace(_name_status(view), is_anything_down=view.is_lead and not states.isdisjoint(_OUT_OF_SERVICE))
+
+
+def _name_status(view: Viewpoint) -> schema.StoryOutcome:
+    """Return the outcome with its name. Without a failure, the lead has the report's status."""
     outcome = view.incident.outcome
     if view.is_lead and not view.is_failure:
         return _with_statement(view, _of_whole_report(view, outcome))
@@ -93,13 +111,18 @@ def _of_whole_report(view: Viewpoint, outcome: schema.IncidentOutcome) -> schema
 
 def _ended(view: Viewpoint, name: str, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
     ended = schema.StoryOutcome(status=view.status, name=name, is_over=True, end=outcome.end)
+    ended = replace(ended, evidence=view.incident.lines.outcome if outcome.end else [])
     if outcome.basis == OutcomeBasis.REPORTED:
         return replace(ended, end_bound=_REPORTED)
     return replace(ended, end_bound=outcome.end_bound, checked_at=view.report.doc.at_end.at)
 
 
 def _without_end(view: Viewpoint, name: str) -> schema.StoryOutcome:
-    return schema.StoryOutcome(status=_status_as_told(view), name=name, checked_at=view.report.doc.at_end.at)
+    status = _status_as_told(view)
+    lasting = view.incident.outcome.status
+    does_last = lasting == OutcomeStatus.STILL_STOPPED or (lasting, status) == (OutcomeStatus.ONGOING, Status.ONGOING)
+    lines = view.incident.lines.outcome if does_last else []
+    return schema.StoryOutcome(status=status, name=name, checked_at=view.report.doc.at_end.at, evidence=lines)
 
 
 def _status_as_told(view: Viewpoint) -> str:
@@ -127,15 +150,29 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
     """Yield what is true at the end of the logs, and what may be missing. An all-clear says what it cannot cover."""
     report = view.report
     if view.is_lead:
-        at_end = report.doc.at_end
-        lines = [key for node in at_end.nodes for key in node.evidence[:1]]
-        lines += (key for guest in at_end.guests for key in guest.evidence[:1])
-        if sentences := list(filter(view.concerns_reader, split_sentences(report.status_text))):
-            text = " ".join(dict.fromkeys(sentences))
-            yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, lines)
+        of_time_since = [schema.Citation() for _ in split_sentences(report.summary.since_then)]
+        sentences = dict(split_with_lines(report.status_text, [*of_time_since, *report.doc.at_end.citations]))
+        for text in filter(view.concerns_reader, sentences):
+            yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, sentences[text])
         if _status_as_told(view) == Status.NO_FAILURE and not has_rows and not view.guest:
-            yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, _NOT_CHECKED)
+            for text in (*_describe_search(view), _NOT_CHECKED):
+                yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, text)
     yield from _tell_unread(view)
+
+
+def _describe_search(view: Viewpoint) -> Iterator[str]:
+    """Yield what was not found and in which logs. The period is the one that the logs of all those nodes reach."""
+    report = view.report
+    logged = {node.name: node.coverage for node in report.doc.nodes if node.coverage}
+    if not logged:
+        return
+    has_problems = report.has_accepted_failure or any(map(report.is_failure, report.summaries))
+    denial = "Apart from the listed problems, no" if has_problems else "No"
+    nodes = "the node" if list(logged) == [UNKNOWN_NODE] else list_nodes(logged)
+    start = max(min(span.start or "" for span in spans) for spans in logged.values())
+    end = min(max(span.end or "" for span in spans) for spans in logged.values())
+    period = f" from {timestamp(start)} to {timestamp(end)}" if "" < start < end else ""
+    yield f"{denial} unplanned outage of a node, guest or storage was found in the logs of {nodes}{period}."
 
 
 def _tell_unread(view: Viewpoint) -> Iterator[schema.StoryStatement]:

@@ -1,15 +1,15 @@
 """The vocabulary of a story: the parts in which a statement can stand, and how it is known."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from enum import StrEnum
+from itertools import chain, repeat
 
 from pveforensics.case import schema
-from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.model import SentenceBasis
 from pveforensics.model.hedges import limit_basis, lowest_basis
 from pveforensics.summary.stories import kinds
 
-_SENTENCE = LazyPattern(r"(?=\S)(?:`[^`]+`|“[^”]*”|.)*?(?:[.!?](?=\s|$)|$)")
 _MOST_LINES = 3
 
 
@@ -80,4 +80,10 @@ def state(
 
 def split_sentences(text: str) -> list[str]:
     """Return the sentences of a text. A period in code or in a quotation ends none."""
-    return [found[0] for found in _SENTENCE.finditer(" ".join(text.split()))]
+    return [found[0] for found in find_sentences(" ".join(text.split()))]
+
+
+def split_with_lines(text: str, citations: Sequence[schema.Citation]) -> list[tuple[str, list[str]]]:
+    """Return the sentences of a text, each with the lines that show it."""
+    lines = chain((citation.evidence for citation in citations), repeat([]))
+    return list(zip(split_sentences(text), lines, strict=False))

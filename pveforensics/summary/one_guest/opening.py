@@ -5,18 +5,22 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure, is_problem
+from pveforensics.incidents.circumstances.state_lines import prove_row
+from pveforensics.incidents.failures import is_failure, is_problem, lines_of
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.impact.impact_rows import select_other_effects
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.one_guest.traces import find_node_of_guest
+from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US, distance_to_outage_us, distance_us, find_incident_at
 from pveforensics.model import Finding, GuestAtEnd, GuestOutage, GuestState, ImpactRow, Status, StoryRow
 from pveforensics.model.outages import Aspect
 from pveforensics.model.wording import guest_label
+from pveforensics.summary.citations import with_lines
 from pveforensics.summary.clauses import as_sentence, describe
+from pveforensics.summary.incident_lines import lines_of_guests
 from pveforensics.summary.one_guest.headline import GuestHeadline, name_requester
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.times import TimePhrases
@@ -55,7 +59,8 @@ class GuestOpener:
         selection = ""
         if affected is not None and (outage is None or self._outranks(affected, outage)):
             sentence = self._headline.about_effect(affected.impact[0], affected, self._own_failures(affected))
-            opening = Opening(sentence, affected.status, affected)
+            lines = (*lines_of_guests(affected, [self._guest]), *lines_of(self._own_failures(affected)))
+            opening = Opening(with_lines(sentence, lines), affected.status, affected)
         elif outage is not None and not self._is_superseded(outage, incidents):
             opening = self._open_with_downtime(outage, incidents)
             selection = self._describe_selection(outage)
@@ -123,8 +128,9 @@ class GuestOpener:
         if lead := self._choose([incident for incident in incidents if stopping[incident.id]]):
             failures = stopping[lead.id]
             is_inside = all(failure.breaks(Aspect.GUEST_SERVICE) for failure in failures)
-            sentence = headline.about_services(failures) if is_inside else headline.without_downtime(failures)
-            return Opening(sentence, lead.status, lead)
+            if is_inside:
+                return Opening(with_lines(headline.about_services(failures), lines_of(failures)), lead.status, lead)
+            return Opening(headline.without_downtime(failures), lead.status, lead)
         if lead := self._choose([incident for incident in incidents if is_problem(incident.view.head)]):
             # The recovery of a node says nothing about a guest that may have gone down with it.
             is_in_doubt = lead.status is Status.RECOVERED and bool(headline.end_of_node())
@@ -137,6 +143,7 @@ class GuestOpener:
         row = row_of_outage(self._index, main)
         lead = _incident_behind(main, incidents)
         sentence = self._headline.about_downtime(main, row, self._outages, lead)
+        sentence = with_lines(sentence, prove_row(self._index, row_of_guest(self._index, row, {})))
         if lead:
             # The end of the failure does not show that the guest is back.
             is_missing = main.down_to is None and self._state.state is not GuestState.RUNNING

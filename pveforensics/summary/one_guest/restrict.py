@@ -95,7 +95,9 @@ def restrict_to_guest(
         case,
         options=replace(case.options, guest=guest),  # Unlike a name, the ID needs no redaction.
         summary=summary,
-        at_end=replace(advised.at_end, statement=case.at_end.statement, detail=detail, brief=""),
+        at_end=replace(
+            advised.at_end, statement=case.at_end.statement, detail=detail, brief="", citations=case.at_end.citations
+        ),
         downtimes=tuple(row for row in table.downtimes if row.guest == guest),
         outages=tuple(row for row in table.rows if row.kind != "guest" or row.subject == guest),
         story=_story_of_guest(case, guest),

@@ -1,0 +1,122 @@
+"""Finds the lines that show the state of a guest or node: at the end of the logs, or in a row of the outages.
+
+The evidence of a record has all that it rests on. These functions select what a reader can check without the rest.
+"""
+
+import re
+from collections.abc import Iterable, Sequence
+
+from pveforensics.history.guests.mentions import number_of, numbers_in_text
+from pveforensics.history.nodes.last_period import SAME_TIME_US
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.model import Evidence, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
+from pveforensics.model.actions import Action, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.timebase import MINUTE, Instant
+
+_LISTED_AS = {GuestState.RUNNING: "running", GuestState.STOPPED: "stopped", GuestState.DOWN: "stopped"}
+
+
+def select_naming(guest: str, lines: Iterable[Evidence]) -> list[Evidence]:
+    """Return the lines that name a guest, or that are from its configuration. Listings have only its number."""
+    number = number_of(guest)
+    bare = re.compile(rf"(?<![\w\[.:]){re.escape(number)}(?![\w\]]|\.\d)")
+    return [
+        line
+        for line in lines
+        if bare.search(line.text) or number in numbers_in_text(line.text) or line.path.endswith(f"/{number}.conf")
+    ]
+
+
+def lines_of_guest_state(index: CaseIndex, state: GuestAtEnd) -> list[Evidence]:
+    """Return the listings that show a guest in its last state, and then the lines in which it entered that state."""
+    listings = index.record_of(state.guest).listings
+    agreeing = (listing for listing in listings if listing.fields.get("status") == _LISTED_AS.get(state.state))
+    listed = [line for listing in agreeing for line in listing.evidence]
+    return [*listed, *select_naming(state.guest, state.evidence)]
+
+
+def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
+    """Return what shows the last state of a node. The last line of its log shows only where that log ends."""
+    last_line = index.nodes[node.name].last_line
+    if node.login_problem:
+        return list(node.evidence[-1:])
+    if node.state is NodeState.NO_QUORUM:
+        return list(_lines_without_quorum(index, node.name, node.evidence))
+    if node.state is not NodeState.ONLINE:
+        return list(node.evidence)
+    listings = reversed(index.intervals(f"node:{node.name}", "listed"))
+    current = (each for each in listings if each.start and each.start >= (node.since or each.start))
+    listed = [line for listing in current for line in listing.evidence]
+    return listed or [line for line in node.evidence if line != last_line]
+
+
+def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
+    """Return the line that shows a row, or nothing if it only follows from the outage of something else."""
+    lines: Sequence[Evidence] = row.evidence
+    if row.kind == "guest":
+        lines = _lines_of_guest_row(index, row)
+    elif row.kind == "node" and row.effect == "down":
+        lines = (*_lines_of_shutdown(index, row), *_lines_of_departure(index, row), *lines)
+    elif row.kind == "quorum":
+        lines = _lines_without_quorum(index, row.subject.partition(":")[2], lines)
+    elif row.kind == "storage" and row.basis == "inferred":
+        storage = row.subject.partition(":")[2].partition("@")[0]
+        lines = [line for line in lines if storage in line.text]
+    return tuple(lines[:1])
+
+
+def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
+    """Return the listing of a lasting downtime, or the stop. A guest that logged none is shown by its next start."""
+    own = select_naming(row.subject, row.evidence)
+    if row.effect != "down":
+        return own
+    if row.ongoing:
+        state = find_state_of_guest(index, row.subject)
+        return [*(lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else ()), *own]
+    if row.end is None:
+        return own
+    at_start = index.lines_at(row.start, own) if row.start else ()
+    at_end = index.lines_at(row.end, own)
+    earlier = [line for line in own if line not in at_end]
+    return [*at_start, *earlier] or [*lines_of_start(index, row.subject, row.end), *at_end]
+
+
+def lines_of_start(index: CaseIndex, guest: str, started: Instant) -> list[Evidence]:
+    """Return the result of the task that started or resumed a guest at a time."""
+    actions = index.actions.on_resource(Resource(ResourceKind.GUEST, guest), started.us - MINUTE, started.us + 1)
+    starts = [action for action in actions if action.verb in (Verb.START, Verb.RESUME) and action.has_succeeded]
+    return lines_of_result(index, starts[-1]) if starts else []
+
+
+def lines_of_result(index: CaseIndex, task: Action) -> list[Evidence]:
+    """Return the line with the result of a guest's task, and then its own lines. A start at boot logs no result."""
+    ends = index.event_series(task.node, "task.end").by_time.around(task.end, SAME_TIME_US) if task.end else ()
+    own = (end for end in ends if any(end.fields.get("upid", "?") in line.text for line in task.evidence))
+    return [*(line for end in own for line in end.evidence[:1]), *task.evidence]
+
+
+def _lines_without_quorum(index: CaseIndex, node: str, lines: Sequence[Evidence]) -> Sequence[Evidence]:
+    """Return the lines of a node without quorum. If it never had any since corosync started, no line states a loss."""
+    at = index.time_of(lines[0]) if lines else None
+    starts = index.event_series(node, "corosync_started").by_time.around(at, SAME_TIME_US) if at else ()
+    if at is None or not any(lines[0] in start.evidence for start in starts):
+        return lines
+    listed = [line for line in lines if not (line.written and line.written in line.text)]
+    rings = index.event_series(node, "corosync_members").by_time.touching(at.us, at.us + MINUTE)
+    # The first list of members is empty, because it precedes the first membership.
+    return [*listed, *(line for ring in rings if ring.fields.get("n") != "0" for line in ring.evidence[:1]), *lines]
+
+
+def _lines_of_shutdown(index: CaseIndex, row: OutageRow) -> list[Evidence]:
+    """Return the request for the shutdown that a row cites. The row itself begins with the units that were stopped."""
+    stops = index.dated_findings.around(row.start) if row.start and (row.planned or row.during_repair) else ()
+    planned = (stop for stop in stops if stop.class_ == "planned_shutdown")
+    return [line for stop in planned if not set(stop.evidence).isdisjoint(row.evidence[:1]) for line in stop.proof]
+
+
+def _lines_of_departure(index: CaseIndex, row: OutageRow) -> list[Evidence]:
+    """Return the line in which a peer names the node as lost, if a row begins with the list of the remaining members."""
+    losses = index.series(row.subject, "unreachable").citing(row.evidence[:1])
+    return [line for loss in losses if loss.start for line in reversed(index.lines_at(loss.start, loss.evidence))]

@@ -1,0 +1,74 @@
+"""Finds the lines that show the outcome of an incident: its sign of work, or the state that lasts."""
+
+from collections.abc import Iterator
+
+from pveforensics.history.nodes.last_period import SAME_TIME_US
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.state_lines import lines_of_start, prove_row, select_naming
+from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.outage_rows import row_of_guest
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import DowntimeRow, Ending, Evidence, OutageRow
+from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
+from pveforensics.timebase import Instant
+
+_LASTING = (OutcomeStatus.ONGOING, OutcomeStatus.STILL_STOPPED)
+
+
+def lines_of_outcome(index: CaseIndex, incident: AssessedIncident) -> Iterator[Evidence]:
+    """Yield the lines, the best first. An outcome that is in doubt or only reported has none."""
+    outcome = incident.outcome
+    if outcome.status in _LASTING:
+        yield from (line for row in _list_rows(index, incident) if row.ongoing for line in prove_row(index, row))
+        yield from (line for failure in incident.ongoing for line in failure.proof)
+    elif outcome.end is not None and outcome.basis is not OutcomeBasis.REPORTED:
+        yield from _signs_of_work(index, incident, outcome.end)
+
+
+def _list_rows(index: CaseIndex, incident: AssessedIncident) -> list[OutageRow]:
+    """Return the rows, those of guests first. Requested stops get theirs only after all incidents are ranked."""
+    rows = incident.rows or [
+        row_of_guest(index, stop, {}) for stop in incident.planned_downtimes if isinstance(stop, DowntimeRow)
+    ]
+    return sorted((row for row in rows if not row.is_reported), key=lambda row: row.kind != "guest")
+
+
+def _signs_of_work(index: CaseIndex, incident: AssessedIncident, end: Instant) -> Iterator[Evidence]:
+    """Yield what worked again at the end of an incident: a guest, a node, or anything else."""
+    span = range(end.us - SAME_TIME_US, end.us + SAME_TIME_US + 1)
+    for row in _list_rows(index, incident):
+        if row.end_us in span and row.end_bound != "earliest":
+            yield from _lines_of_return(index, row, end)
+    for node in nodes_of(incident.view.group):
+        yield from index.join_lines_at(node, end)
+    # The proof that an outage is over can include the last error before it.
+    for line in _proofs_of_recovery(index, incident, span):
+        if (at := index.time_of(line)) is None or at.us >= span.start:
+            yield line
+
+
+def _proofs_of_recovery(index: CaseIndex, incident: AssessedIncident, span: range) -> Iterator[Evidence]:
+    for outage in incident.outages:
+        if outage.worked_again and outage.worked_again.at.us in span:
+            yield from outage.worked_again.evidence
+    for finding in incident.view.findings:
+        if finding.recovered_by and finding.recovered_by.us in span:
+            yield from finding.recovery_proof
+        if finding.ending is Ending.RECOVERY and finding.end and finding.end.us in span:
+            last_lines = index.lines_at(finding.end, reversed(finding.evidence))
+            yield from (line for line in last_lines if line not in finding.proof)
+
+
+def _lines_of_return(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
+    """Return what shows that a guest, a node or its quorum was back at the end of its row."""
+    node = row.subject.partition(":")[2]
+    if row.kind == "quorum":
+        gains = index.event_series(node, "corosync_quorum_gained").by_time.around(end, SAME_TIME_US)
+        return [line for gain in gains for line in gain.evidence[:1]]
+    if row.kind == "node":
+        return list(index.join_lines_at(node, end))
+    if row.kind != "guest":
+        return []
+    starts = lines_of_start(index, row.subject, end) if row.effect in ("down", "paused") else []
+    own = [*starts, *select_naming(row.subject, reversed(row.evidence[1:]))]
+    return [*index.lines_at(end, own), *starts]

@@ -1,0 +1,117 @@
+"""The link of a statement opens a line that shows it."""
+
+import re
+from functools import cache
+from pathlib import Path
+
+import pytest
+from support.shared_cases import recording_case, shared_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
+from pveforensics.report.story.compose import ToldReport
+
+EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
+
+
+@cache
+def report_of(episode):
+    return ToldReport(make_document(shared_case(EPISODES / episode / "cluster.tgz")))
+
+
+def first_line(report, claim):
+    return report.doc.evidence[claim.evidence[0]].text if claim.evidence else None
+
+
+def find_statement(report, kind, words):
+    return next(each for each in report.story.statements if each.kind == kind and words in each.text)
+
+
+@pytest.mark.parametrize(
+    ("episode", "kind", "words", "line"),
+    [
+        ("17-backup-killed", "fix", "unlocked", r"end task \S+:vzstart:111:\S+ OK$"),
+        ("17-backup-killed", "trigger", "killed", r"COMMAND=/usr/bin/kill"),
+        ("17-backup-killed", "state", "guests are running", r"^110 +running"),
+        ("21-vm-sized-beyond-host", "cause", "CPU cores", r"update VM 101: -cores 4$"),
+        ("21-vm-sized-beyond-host", "fix", "CPU cores", r"update VM 101: -cores 2$"),
+        ("14-unreplicated-container-fails-over", "remark", "could not start", r"vzstart:150:.* zfs error"),
+        ("14-unreplicated-container-fails-over", "remark", "VM 124", r"'vm:124': state changed .* to 'fence'"),
+        ("14-unreplicated-container-fails-over", "state", "has not rejoined", r"Members left: 3$"),
+        ("14-unreplicated-container-fails-over", "still_affected", "CT 150", r"150:0:bookings:stopped"),
+        ("13-weekly-replica-started-manually", "hazard", "from its replica", r"VM 301 started"),
+        ("19-wrong-guest-destroyed", "data_loss", "restored", r":vzrestore:110:"),
+        ("04-production-node-rebooted-by-mistake", "remark", "guests were down", r"\b12[23]\b"),
+        ("15-patch-script-leaves-daemons-stopped", "remark", "The same happened", r"Stopped pvedaemon"),
+    ],
+)
+def test_a_statement_first_cites_the_line_that_shows_it(episode, kind, words, line):
+    report = report_of(episode)
+    assert re.search(line, first_line(report, find_statement(report, kind, words)))
+
+
+@pytest.mark.parametrize(
+    ("episode", "line"),
+    [
+        ("17-backup-killed", r"end task \S+:vzstart:111:\S+ OK$"),
+        ("08-wrong-ha-resource-set-to-stopped", r":qmstart:120:\S+ OK$|VM 120 started"),
+        ("13-weekly-replica-started-manually", r"Members joined: 1$"),
+        ("14-unreplicated-container-fails-over", r"150:0:bookings:stopped"),
+    ],
+)
+def test_the_status_cites_the_sign_of_work_or_the_state_that_lasts(episode, line):
+    report = report_of(episode)
+    assert re.search(line, first_line(report, report.story.outcome))
+
+
+@pytest.mark.parametrize(
+    ("episode", "subject", "line"),
+    [
+        ("04-production-node-rebooted-by-mistake", "node:bne-pve2", r"System is rebooting"),
+        ("13-weekly-replica-started-manually", "node:hv1", r"Members left: 1$"),
+        ("21-vm-sized-beyond-host", "vm:101", r":qmshutdown:101:\S+ OK$"),
+    ],
+)
+def test_a_row_cites_a_line_about_its_subject(episode, subject, line):
+    report = report_of(episode)
+    assert re.search(line, first_line(report, next(row for row in report.story.impact if subject in row.subjects)))
+
+
+def test_what_no_line_shows_has_no_link():
+    report = report_of("22-source-rolled-back-with-zfs")
+    assert report.story.outcome.evidence == []
+    assert find_statement(report, "effect", "not determined").evidence == []
+    assert report_of("29-ordinary-night").story.statements[0].evidence == []
+
+
+def test_a_guest_that_only_lost_its_storage_leaves_the_link_to_that_storage():
+    report = report_of("18-nas-dies")
+    lines = {row.is_of_guests: first_line(report, row) for row in report.story.impact}
+    assert lines[True] is None
+    assert "is not online" in lines[False]
+
+
+@pytest.mark.parametrize("episode", ["17-backup-killed", "14-unreplicated-container-fails-over"])
+def test_the_page_links_each_statement_to_its_first_line(episode):
+    report = report_of(episode)
+    page = report_html(report)
+    top = page[page.index("<h1") :]
+    claims = [each for each in report.story.statements if each.part in ("title", "lead")]
+    claims += [report.story.outcome, *(each for each in report.story.statements if each.part == "status")]
+    lines = [report.doc.evidence[claim.evidence[0]] for claim in claims if claim.evidence]
+    anchors = re.findall(r'<a class="cite" href="#([^"]+)"', top)[: len(lines)]
+    assert len(anchors) > 3
+    for anchor, line in zip(anchors, lines, strict=True):
+        assert page.count(f' id="{anchor}"') == 1
+        target = page[page.index(f' id="{anchor}"') :][:1000]
+        assert f"{line.path}, line {line.line}" in target
+
+
+def test_an_all_clear_says_what_was_not_found_and_in_which_logs():
+    gaps = [each.text for each in report_of("29-ordinary-night").story.statements if each.kind == "gap"]
+    assert re.fullmatch(r"No unplanned outage .* in the logs of pve01 from .+ UTC to .+ UTC\.", gaps[0])
+
+
+@pytest.mark.parametrize(("name", "is_anything_down"), [("qemu-process-killed", True), ("power-cut", False)])
+def test_the_status_knows_whether_anything_is_down(name, is_anything_down):
+    assert ToldReport(make_document(recording_case(name))).story.outcome.is_anything_down == is_anything_down
