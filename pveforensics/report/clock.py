@@ -79,9 +79,10 @@ class ReportClock:
     def label(self) -> str:
         """Return the name of the time zone, such as `CET` or `UTC-4`, or `CET/CEST` if the logs span a change."""
         moments = self.span or (self.day or 0,)
-        return "/".join(dict.fromkeys(map(self._zone_name, moments)))
+        return "/".join(dict.fromkeys(map(self.zone_name, moments)))
 
-    def _zone_name(self, us: int) -> str:
+    def zone_name(self, us: int) -> str:
+        """Return the name of the time zone at a time."""
         if us not in self._zone_names:
             self._zone_names[us] = zone_words(self.local(us))
         return self._zone_names[us]
@@ -92,8 +93,8 @@ class ReportClock:
 
     def zone_if_different(self, us: int) -> str:
         """Return ` CEST` for a time beyond a daylight saving change or in the hour that it repeats, else nothing."""
-        is_same_zone = self.day is None or self._zone_name(us) == self._zone_name(self.day)
-        return "" if is_same_zone and not is_in_repeated_hour(self.local(us)) else f" {self._zone_name(us)}"
+        is_same_zone = self.day is None or self.zone_name(us) == self.zone_name(self.day)
+        return "" if is_same_zone and not is_in_repeated_hour(self.local(us)) else f" {self.zone_name(us)}"
 
     def date(self, us: int) -> str:
         """Return `14 Mar`, with the year if it is not that of the report."""
@@ -111,12 +112,12 @@ class ReportClock:
 
     def with_zone(self, us: int) -> str:
         """Return `02:31 CET`, or `15 Mar 02:31 CET` on another day than that of the report."""
-        return f"{self.date_if_different(us)} {self.time(us)} {self._zone_name(us)}".lstrip()
+        return f"{self.date_if_different(us)} {self.time(us)} {self.zone_name(us)}".lstrip()
 
     def with_preposition(self, word: str, us: int, *, has_zone: bool = False) -> str:
         """Return `at 02:31`, or `on 15 Mar at 02:31` on another day than that of the report."""
         date = self.date_if_different(us)
-        zone = f" {self._zone_name(us)}" if has_zone else self.zone_if_different(us)
+        zone = f" {self.zone_name(us)}" if has_zone else self.zone_if_different(us)
         time = f"{word} {self.time(us)}{zone}"
         return f"on {date} {time}" if date else time
 
@@ -142,7 +143,7 @@ class ReportClock:
     def zone_line(self) -> str:
         """Return a line such as `Times in CET`, with a note if the time zone was assumed."""
         # A time in the other zone names that zone itself, so the line needs only those of the incident.
-        zones = "/".join(dict.fromkeys(map(self._zone_name, sorted(self._incident)))) or self.label
+        zones = "/".join(dict.fromkeys(map(self.zone_name, sorted(self._incident)))) or self.label
         return f"Times in {zones}" + (" (time zone assumed)" if self.wall.assumed else "")
 
     def resolve(self, date: str | None, time: str, near: int | None) -> int | None:

@@ -1,16 +1,20 @@
 """Renders the HTML report, a single file that loads nothing from the network and is readable without JavaScript."""
 
-from pveforensics.report.brief.html import draft_briefs
+from pveforensics.report.brief.drafts import BriefDrafts
 from pveforensics.report.content import AnyDocument
 from pveforensics.report.guest_groups import MOST_UNGROUPED
-from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.page.layout import Page
 from pveforensics.report.page.outage_lookup import prepare_lookup
-from pveforensics.report.page_parts import render_page
+from pveforensics.report.page_parts import inline_asset, render_page
+from pveforensics.report.page_seal import SAVED_FORMAT
 from pveforensics.report.prose import plain_prose
+from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.subject_choices import list_choices, name_guests_of
 
 _TICKET_OPTIONS = ("guest", "at", "since", "until", "baseline")
+_EDITOR_SCRIPTS = ("source", "edits", "times", "rows", "draw", "compose", "copy", "save", "dialog", "tasks", "editor")
+"""They come first, because `source.js` needs the page before any script has changed it."""
 
 
 def report_html(document: AnyDocument | ToldReport) -> str:
@@ -19,18 +23,22 @@ def report_html(document: AnyDocument | ToldReport) -> str:
     has_many_guests = max(len(report.doc.impact), len(report.lead_impact)) > MOST_UNGROUPED
     page = Page(report)
     lookup = prepare_lookup(report)
+    choices = list_choices(report.doc, name_guests_of(report.doc))
     return render_page(
         "report.html.j2",
         report.clock,
         title=plain_prose(page.reading.title.text, page.reading.clock, page.reading.near),
-        markdown=markdown_summary(report),
         origins=_origins(report),
         report=report,
         page=page,
         lookup=lookup,
-        briefs=draft_briefs(report, page.incidents_with_brief),
+        briefs=BriefDrafts(report, page.incidents_with_brief),
+        subjects={choice.subject: as_one_line(choice.label) for choice in choices},
+        editor_style=inline_asset("editor/editor.css"),
+        saved_format=SAVED_FORMAT,
         extra_style=(
             "story.css",
+            "items.css",
             "log_pane.css",
             "overview.css",
             "lead_up.css",
@@ -39,8 +47,9 @@ def report_html(document: AnyDocument | ToldReport) -> str:
             *(("outage_lookup.css",) if lookup else ()),
         ),
         extra_script=(
+            *(f"editor/{name}.js" for name in _EDITOR_SCRIPTS),
+            "activity.js",
             "log_pane.js",
-            "brief/editor.js",
             *(("guest_table.js",) if has_many_guests else ()),
             *(("outage_lookup.js",) if lookup else ()),
         ),

@@ -17,7 +17,8 @@ FINISH_REPAIR = (
     "Then finish the repair, which saves any such data and enables replication again. "
     "Until then, let nobody migrate the guest back, not even HA, because a migration runs even a disabled job."
 )
-STATEMENTS = {"cause": "Cause, as stated by the administrator", "fix": "Fix, as stated by the administrator"}
+STATED = "stated by the administrator"
+STATEMENTS = {"cause": f"Cause, as {STATED}", "fix": f"Fix, as {STATED}"}
 KNOWN_PROBLEMS = "Known problems"
 OTHER_PROBLEMS = "Also wrong now"
 

@@ -12,7 +12,7 @@ from markupsafe import Markup, escape
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.causes.root_cause import cause_name
-from pveforensics.report import details, labels
+from pveforensics.report import details, editable, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.headline_times import split_headline
 from pveforensics.report.impact_table import filled_columns
@@ -28,6 +28,8 @@ if TYPE_CHECKING:
 
 # In a style sheet, a line that is indented by eight spaces continues the previous one. The page has them as one line.
 _CSS_CONTINUATION = "\n" + " " * 8
+# No string in a script depends on the indentation of a line or has a line that begins with two slashes.
+_SCRIPT_LAYOUT = LazyPattern(r"(?m)^ *//.*\n|^ +|^\n")
 _CSS_COMMENT = LazyPattern(r"(?ms)^ */\*.*?\*/\n?")
 
 
@@ -36,7 +38,7 @@ def render_page(
     clock: ReportClock,
     *,
     title: str,
-    markdown: str,
+    markdown: str = "",
     origins: Sequence[object] = (),
     extra_style: tuple[str, ...] = (),
     extra_script: tuple[str, ...] = (),
@@ -45,8 +47,9 @@ def render_page(
     """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
 
     A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
-    `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies.
-    `origins` are what the page was made from, for its seal. Without them, that text identifies the page.
+    `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies,
+    unless the page has the editor. `origins` are what the page was made from, for its seal. Without them, that text
+    identifies the page.
     """
     style = "".join(map(inline_asset, ("report.css", *extra_style)))
     script = "".join(map(inline_asset, (*extra_script, "report.js")))
@@ -93,7 +96,7 @@ def template_environment() -> Environment:
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
     environment.globals.update(when_words=when_words, most_dates=MOST_DATES, headline_on=headline_html)
-    environment.globals.update(filled_columns=filled_columns, results=RESULTS)
+    environment.globals.update(filled_columns=filled_columns, results=RESULTS, editable=editable)
     return environment
 
 
@@ -103,6 +106,8 @@ def inline_asset(name: str) -> str:
     text = (templates_folder() / name).read_text(encoding="utf-8").strip()
     if name.endswith(".css"):
         text = _CSS_COMMENT.sub("", text).replace(_CSS_CONTINUATION, " ")
+    else:
+        text = _SCRIPT_LAYOUT.sub("", text)
     return f"\n{text}\n"
 
 

@@ -5,8 +5,13 @@ import re
 from collections.abc import Iterable
 
 _SEAL = re.compile(rb'<meta name="pveforensics-seal" content="(?P<checksum>\w+)(?P<origins>[\w ]*)">\n')
-_SAVED_BY_EDITOR = re.compile(rb'<meta name="generator" content="pveforensics">.*?<title xmlns=', re.DOTALL)
-"""The editor writes with XMLSerializer, which declares the namespace. No template does."""
+_SAVED_BY_EDITOR = re.compile(
+    rb'<meta name="generator" content="pveforensics">.*?(?:<meta name="pveforensics-format" |<title xmlns=)', re.DOTALL
+)
+"""The briefs that earlier releases saved state no format, but their title declares its namespace."""
+
+SAVED_FORMAT = "pveforensics.page/1"
+"""The editor writes this into each page that it saves."""
 
 
 def seal_page(page: str, origins: Iterable[object]) -> str:

@@ -1,6 +1,6 @@
 "use strict";
 // Search, filter and sort the long tables of guests. Without this script, each table is complete and sorted by harm.
-for (const list of document.querySelectorAll(".guest-list")) {
+const setUpGuestList = list => {
   const [search, outcome, order] = list.querySelectorAll("input, select");
   const body = list.querySelector("tbody");
   const rows = [...body.rows];
@@ -30,4 +30,5 @@ for (const list of document.querySelectorAll(".guest-list")) {
   order.addEventListener("change", () => body.append(...[...rows].sort(comparisons[order.value])));
   list.querySelector(".guest-tools").hidden = false;
   filter();
-}
+};
+addEventListener("drawn", () => document.querySelectorAll(".guest-list").forEach(setUpGuestList));

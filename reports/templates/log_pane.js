@@ -88,5 +88,5 @@
     else keepPosition();
   };
 
-  document.querySelectorAll(".pane").forEach(setUp);
+  addEventListener("drawn", () => document.querySelectorAll(".pane").forEach(setUp));
 })();

@@ -2,6 +2,7 @@
 // "Not the outage on your ticket?". Without this script, the fold has only the command with placeholders.
 (() => {
   const lookup = document.getElementById("outage-lookup");
+  if (!lookup) return; // A saved report has no such fold.
   const field = name => lookup.querySelector(`[name="${name}"]`);
   const [search, subject, at, ended] = ["search", "outage", "at", "ended"].map(field);
   const status = lookup.querySelector(".lookup-status"), code = lookup.querySelector(".cmd > code");

@@ -1,23 +1,20 @@
 "use strict";
-const copyText = async text => {
-  try {
-    await navigator.clipboard.writeText(text);
-    return true;
-  } catch {
-    // A page that is served without HTTPS has no clipboard API.
-    const field = document.createElement("textarea");
-    field.className = "announcement";
-    field.value = text;
-    document.body.append(field);
-    field.select();
-    const isCopied = document.execCommand("copy");
-    field.remove();
-    return isCopied;
-  }
+// Unlike the clipboard API, this also works on a page that is served without HTTPS or in a sandbox.
+const copyText = (text, html) => {
+  const field = Object.assign(document.createElement("textarea"), { className: "announcement", value: text });
+  field.addEventListener("copy", event => {
+    event.preventDefault();
+    event.clipboardData.setData("text/plain", text);
+    if (html) event.clipboardData.setData("text/html", html);
+  });
+  document.body.append(field);
+  field.select();
+  const isCopied = document.execCommand("copy");
+  field.remove();
+  return isCopied;
 };
 (() => {
-  const get = id => document.getElementById(id), tools = document.querySelector(".tools");
-  tools.hidden = false;
+  const get = id => document.getElementById(id);
   // A fold that only a link has opened closes when the reader leaves it, because an open one is printed.
   // The browser opens it before any event, so only a click on its heading shows that the reader wants it open.
   const openedByLinks = new Set(), wanted = new WeakSet(document.querySelectorAll("details[open]"));
@@ -52,7 +49,6 @@ const copyText = async text => {
     event.preventDefault();
     open();
   });
-  open();
   // The style sheet opens these folds on paper too, but only in browsers that support ::details-content.
   let openedForPrint = [];
   addEventListener("beforeprint", () => {
@@ -65,17 +61,15 @@ const copyText = async text => {
   const announcement = document.createElement("p");
   announcement.className = "announcement";
   announcement.setAttribute("aria-live", "polite");
-  document.querySelector("main").append(announcement);
-  const copyOnClick = (button, readText) => {
+  const copyOnClick = (button, copy) => {
     const label = button.textContent;
-    button.addEventListener("click", async () => {
-      button.textContent = announcement.textContent = await copyText(readText()) ? "Copied" : "Not copied";
+    button.addEventListener("click", () => {
+      button.textContent = announcement.textContent = copy() ? "Copied" : "Not copied";
       button.focus();
       setTimeout(() => { button.textContent = label; announcement.textContent = ""; }, 2000);
     });
   };
-  copyOnClick(get("copy"), () => get("ticket").value);
-  for (const code of document.querySelectorAll(".cmd > code")) {
+  const addCopyButton = code => {
     const readCommand = () => [...code.childNodes].map(line => line.textContent).join("\n");
     const button = document.createElement("button");
     button.type = "button";
@@ -83,17 +77,25 @@ const copyText = async text => {
     const name = () => button.setAttribute("aria-label", `Copy command: ${readCommand()}`);
     name();
     code.addEventListener("change", name);
-    copyOnClick(button, readCommand);
+    copyOnClick(button, () => copyText(readCommand()));
     code.after(button);
-  }
-  get("print").addEventListener("click", () => print());
-  const zone = get("zone");
-  let isUtc = false;
-  if (zone) zone.addEventListener("click", () => {
+  };
+  const switchZone = ({ currentTarget: button }) => {
     for (const time of document.querySelectorAll("[data-utc]")) {
       [time.textContent, time.dataset.utc] = [time.dataset.utc, time.textContent];
     }
-    isUtc = !isUtc;
-    zone.textContent = isUtc ? "Show local time" : "Show UTC";
+    button.textContent = button.classList.toggle("utc") ? "Show local time" : "Show UTC";
+  };
+  // The editor sends this event again for each page that it draws.
+  addEventListener("drawn", () => {
+    const main = document.querySelector("main");
+    main.append(announcement);
+    main.querySelector(".tools").hidden = false;
+    main.querySelectorAll(".cmd > code").forEach(addCopyButton);
+    copyOnClick(get("copy"), () => get("ticket") ? copyText(get("ticket").value) : copyStory(main));
+    get("print").addEventListener("click", () => print());
+    get("zone")?.addEventListener("click", switchZone);
   });
+  dispatchEvent(new Event("drawn"));
+  open();
 })();

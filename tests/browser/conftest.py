@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import importlib.util
 import os
+from pathlib import Path
 
 import cases
 import pytest
@@ -60,19 +61,21 @@ def contexts(browser):
 
 @pytest.fixture
 def open_report(contexts, tmp_path):
-    """Open the report of a case, or a JSON report, and return the page. `appendix` opens that fold.
+    """Open the report of a case, a JSON report or a saved page, and return the page. `appendix` opens that fold.
 
     Afterward, check that nothing was fetched, logged to the console or run.
     """
     from pveforensics.case import schema
     from pveforensics.report.html import report_html
+    from pveforensics.report.story.compose import ToldReport
 
     opened = []
 
     def opener(case, *, script=True, width=1280, scheme="light", fragment="", appendix=False):
-        file = tmp_path / f"report-{len(opened)}.html"
-        report = case if isinstance(case, schema.Document) else cases.document(case)
-        file.write_text(report_html(report), encoding="utf-8")
+        file = case if isinstance(case, Path) else tmp_path / f"report-{len(opened)}.html"
+        if file is not case:
+            report = case if isinstance(case, schema.Document | ToldReport) else cases.document(case)
+            file.write_text(report_html(report), encoding="utf-8")
         page = contexts(java_script_enabled=script, color_scheme=scheme).new_page()
         page.set_viewport_size({"width": width, "height": 900})
         requests, messages = [], []

@@ -60,9 +60,9 @@ def test_one_of_400_guests_is_found_on_a_phone_and_typed_text_stays_text(open_re
     typed = "<img src=x onerror=window.hit=1> '; reboot $(id)"
     lookup.get_by_label("Until when").fill(typed)
     assert options_in_command(lookup) == {"--outage": "vm:1031", "--at": "TIME", "--ended": typed}
-    page.evaluate("navigator.clipboard.writeText = async text => { window.copied = text; }; 0")
+    page.context.grant_permissions(["clipboard-read"])
     lookup.get_by_role("button", name="Copy command: pveforensics analyze").click()
-    assert page.evaluate("window.copied") == lookup.locator(".cmd code").text_content()
+    assert page.evaluate("navigator.clipboard.readText()") == lookup.locator(".cmd code").text_content()
     assert page.evaluate("document.documentElement.scrollWidth") <= 390
 
     lookup.get_by_label("Find a guest or node").fill("no such guest")

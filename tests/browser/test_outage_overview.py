@@ -55,19 +55,14 @@ def test_a_mark_opens_its_incident_again_after_that_was_closed(open_report):
         page.locator(".incident[open] > summary").click()
 
 
-def test_both_buttons_of_an_incident_open_the_same_brief(open_report):
+def test_the_line_of_another_problem_opens_its_brief(open_report):
     document = make_document(several_outages())
     (other,) = (each for each in document.summary.incidents if each.nodes == ["beta"])
     problems = [schema.OtherProblem(text="beta is down.", incident=other.incident)]
     page = open_report(replace(document, summary=replace(document.summary, other_problems=problems)), appendix=True)
-    line = page.locator(".problems li", has_text="beta")
-    line.get_by_role("button").click()
-    assert page.locator(".editor h1").inner_text().startswith("beta was reset")
-    page.get_by_label("Note").fill("Kept")
-    page.get_by_role("button", name="Back to the report").click()
-    line.get_by_role("link").click()
-    page.locator(".incident:has(:target) .prepare").click()
-    assert page.get_by_label("Note").input_value() == "Kept"
+    page.locator(".problems li", has_text="beta").get_by_role("button").click()
+    assert page.locator("main").inner_text().startswith("Incident brief")
+    assert page.locator("h1").inner_text().startswith("beta was reset")
 
 
 def test_no_label_overlaps_and_a_phone_needs_no_scrolling_sideways(open_report):

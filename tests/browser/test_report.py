@@ -226,13 +226,10 @@ def test_weeks_of_outages_with_many_guests_print_on_two_pages(open_report):
     assert len(printed_pages(page)) <= 2
 
 
-@pytest.mark.parametrize("has_clipboard_api", [True, False])
-def test_the_button_of_a_command_copies_it_and_is_not_printed(open_report, has_clipboard_api):
+def test_the_button_of_a_command_copies_it_and_is_not_printed(open_report):
     page = open_report(cases.fenced(), fragment="#all-actions")
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     page.evaluate("navigator.clipboard.writeText('')")
-    if not has_clipboard_api:
-        page.evaluate("navigator.clipboard.writeText = undefined")
     command = page.locator(".cmd code:visible").first.text_content()
     page.get_by_role("button", name=f"Copy command: {command}").first.press("Enter")
     page.locator("[aria-live]", has_text=re.compile("^Copied")).wait_for()

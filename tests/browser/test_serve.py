@@ -180,7 +180,11 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     page.get_by_role("button", name="Show local time").wait_for()
     assert HEADLINE in page.locator("h1").inner_text()
     press(page, page.get_by_role("button", name="Brief", exact=True).first)
+    press(page, page.get_by_role("button", name="Ticket and note"))
     page.get_by_label("Ticket number").fill("INC-7")
+    page.keyboard.press("Enter")
+    press(page, page.get_by_role("button", name="Copy"))
+    page.get_by_text("Copied.").wait_for()
     with page.expect_download() as download:
         page.get_by_role("button", name="Save").click()
     assert download.value.suggested_filename == "incident-brief-INC-7.html"

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.report.brief.log_lines import label_line, select_lines
 from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.editable import plain_headline
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.proofs import ProvenClaim
@@ -29,12 +30,18 @@ class Brief(StoryReading):
     def __init__(self, report: ToldReport, incident: str | None = None, private: Anonymizer | None = None) -> None:
         self._private = private = private or Anonymizer(report)
         story = report.story if incident is None else report.story_of(incident)
-        public = (statement for statement in story.statements if not statement.is_internal)
-        anonymous = [replace(each, text=private.word(each), phrases=[], command=None) for each in public]
-        super().__init__(report, story, anonymous)
+        # Each statement keeps its position, by which the editor knows it in the report too.
+        statements = [replace(each, text=private.word(each), phrases=[], command=None) for each in story.statements]
+        anonymous = [statement for statement in statements if not statement.is_internal]
+        super().__init__(report, replace(story, statements=statements, activity=[], activity_note=""), anonymous)
         self.rows = [replace(row, what=private.label(row.what), last_backup="") for row in story.impact]
         self.columns = filled_columns(self.rows, ("start", "until", "duration"))
         self.advises_change = any(each.kind in (StatementKind.CHANGE, StatementKind.NEXT_STEP) for each in anonymous)
+
+    @property
+    def plain_title(self) -> str:
+        """The headline for a brief in which the administrator has stated the cause or the status."""
+        return self._private.word(self.report.private_names.mark(replace(self.title, text=plain_headline(self))))
 
     @cached_property
     def guest_metrics(self) -> schema.LeadUp | None:

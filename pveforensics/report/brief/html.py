@@ -1,14 +1,11 @@
-"""Renders the brief as a static page, and as the drafts that the editor in the report opens."""
+"""Renders the brief, as a static page or as the parts from which the editor in the report makes one."""
 
 import functools
-from collections.abc import Iterable
-from typing import NamedTuple
 
 from markupsafe import Markup
 
 from pveforensics.report.brief.chart import draw_brief
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument
 from pveforensics.report.page_parts import inline_asset, policy_hash, prose_html, template_environment
@@ -16,35 +13,22 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport, tell_report
 
 
-class BriefDrafts(NamedTuple):
-    """What the editor needs: a page without title and content, its own style sheet, and the content by incident."""
-
-    frame: str
-    style: str
-    bodies: dict[str, Markup]
-
-
 def brief_html(document: AnyDocument | ToldReport) -> str:
     """Return the brief about the leading incident of a JSON report. Raises UsageError if the report is damaged."""
     brief = Brief(tell_report(document))
-    return _render_frame(plain_prose(brief.title.text, brief.clock, brief.near), _render_body(brief))
+    return render_frame(plain_prose(brief.title.text, brief.clock, brief.near), render_body(brief))
 
 
-def draft_briefs(report: ToldReport, others: Iterable[str]) -> BriefDrafts:
-    """Return the briefs of the leading incident and of others."""
-    private = Anonymizer(report)
-    bodies = {key: _render_body(Brief(report, key, private), is_draft=True) for key in (report.lead_id, *others)}
-    return BriefDrafts(_render_frame("", Markup()), inline_asset("brief/editor.css"), bodies)
-
-
-def _render_frame(title: str, body: Markup) -> str:
-    style = inline_asset("brief/brief.css")
+def render_frame(title: str = "", body: str = "") -> str:
+    """Return the page of a brief, which has no script."""
+    style = inline_asset("brief/brief.css") + inline_asset("items.css")
     policy = f"default-src 'none'; style-src '{policy_hash(style)}'; base-uri 'none'; form-action 'none'"
     page = template_environment().get_template("brief/page.html.j2")
     return page.render(title=title, body=body, policy=policy, style=Markup(style))  # noqa: S704 - our own file
 
 
-def _render_body(brief: Brief, *, is_draft: bool = False) -> Markup:
+def render_body(brief: Brief, *, is_draft: bool = False) -> Markup:
+    """Return the content of a brief. A draft also has the hidden places for what the administrator states."""
     body = template_environment().get_template("brief/body.html.j2")
     return Markup(  # noqa: S704 - The template escapes every value.
         body.render(

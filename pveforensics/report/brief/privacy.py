@@ -68,6 +68,11 @@ class Anonymizer:
         text = self._accounts.hide_in_quotation(text, is_log_line=True)
         return _without_addresses(text, self._private.foreign_addresses(text))
 
+    def stand_in(self, name: str) -> str:
+        """Return what a brief has in place of a name or an address, which is the name itself if it may be shown."""
+        whole = (each for each in self._accounts.find_people(name) if each.end - each.start == len(name))
+        return next((_STAND_INS[each.role.value] for each in whole), None) or self.log_line(name) or _OTHER_GUEST
+
     def _own_words(self, text: str) -> str:
         text = self._accounts.hide_in_own_words(text)
         return self.label(_without_addresses(text, self._private.private_addresses(text)))

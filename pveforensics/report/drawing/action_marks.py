@@ -39,9 +39,11 @@ def draw_marks(canvas: Canvas, marks: Sequence[ActionMark], top: float) -> None:
     y = top + LANE_HEIGHT - _RADIUS - 3
     canvas.name_lane(LANE_NAME, y)
     for mark, x in zip(marks, spread_marks(canvas, marks), strict=True):
+        canvas.subject = f"step{mark.number}"
         canvas.line("lead", canvas.x(mark.us), top, x, y - _RADIUS)
         canvas.add("circle", mark.result, cx=x, cy=y, r=_RADIUS)
         canvas.text(x, y + 4, str(mark.number), "onmark" if mark.result == "act-ended" else "i", "middle")
+    canvas.subject = ""
 
 
 def spread_marks(canvas: Canvas, marks: Sequence[ActionMark]) -> list[float]:

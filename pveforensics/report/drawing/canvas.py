@@ -102,6 +102,8 @@ class Canvas:
         self._pixels_per_us = (width - self.margin - self._break_width * len(breaks)) / self._axis.to_scale_us
         self.height = 0.0
         self.shapes: list[Shape] = []
+        self.subject = ""
+        """What the next shapes show, if the editor must be able to remove them."""
 
     def x(self, us: int) -> float:
         """Return the position of a time, kept within the axis."""
@@ -113,7 +115,7 @@ class Canvas:
         """Add an element. Underscores in the names of attributes become hyphens, and empty ones are left out."""
         written = {
             name.replace("_", "-"): value if isinstance(value, str) else f"{value:.1f}".removesuffix(".0")
-            for name, value in attributes.items()
+            for name, value in (attributes | {"data_of": self.subject}).items()
             if value != ""
         }
         self.shapes.append(Shape(tag, kind, written, text))

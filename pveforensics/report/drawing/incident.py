@@ -97,7 +97,9 @@ def _draw(
 ) -> set[str]:
     """Draw the labels, the axis and the lanes. Return the states of the bars that had no space for their words."""
     lanes_height = _LANE_HEIGHT * len(lanes)
+    canvas.subject = "labels"
     top = draw_labels(canvas, labels, lanes_height)
+    canvas.subject = ""
     canvas.axis(top, top + lanes_height + (action_marks.LANE_HEIGHT if marks else 0))
     if marks:
         action_marks.draw_marks(canvas, marks, top + lanes_height)

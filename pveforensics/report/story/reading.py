@@ -57,6 +57,10 @@ class StoryReading:
         """Return the status with its times."""
         return describe_outcome(self.story.outcome, clock or self.clock)
 
+    def number_of(self, row: schema.StoryStatement) -> int | None:
+        """Return the number that a row has in the chart, if it is a step."""
+        return self.steps.index(row) + 1 if row in self.steps else None
+
     @cached_property
     def list_clock(self) -> ReportClock:
         """The clock of the table, the chart and the list, which have their dates either all or not at all."""
@@ -80,6 +84,17 @@ class TeamReading(StoryReading):
         saves_data = any(repair.protects_data for repair in self.repairs.whole) and not self.first_steps
         self.is_repair_urgent = self.has_repair and (saves_data or not story.outcome.is_over)
         self.columns = filled_columns(self.rows, ("start", "until", "duration", "last_backup"))
+
+    @property
+    def protects_data(self) -> bool:
+        """Whether a step or a caution of the repair protects data."""
+        has_step = any(action.is_immediate and action.protects_data for action in self.report.actions)
+        return has_step or any(repair.protects_data for repair in self.repairs.whole)
+
+    @cached_property
+    def activity_clock(self) -> ReportClock:
+        """The clock of the other activity, whose order would not be evident without seconds."""
+        return self.clock.with_rounding(is_rounded=False).for_list(time_us(row.at) for row in self.activity)
 
 
 def _find(statements: Iterable[schema.StoryStatement], kind: StatementKind) -> schema.StoryStatement | None:

@@ -55,7 +55,7 @@ class _PageReader(HTMLParser):
         if "number" in classes:
             # The page shows the result of a step as the style of its number.
             return f"[{classes[-1].removeprefix('act-')}] "
-        is_end_of_statement = "cite" in classes and parent == "p"
+        is_end_of_statement = "cite" in classes and "p" in (parent, self._open[-3][0])
         return "\n" if is_end_of_statement else {"td": " | ", "code": " " * (parent == "div")}.get(tag, "")
 
     def handle_endtag(self, tag):

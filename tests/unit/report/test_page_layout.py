@@ -18,7 +18,7 @@ from pveforensics.resources import demo_bundle
 
 
 def headings(page, table):
-    head = page.partition(f'<table class="{table}">')[2].partition("</thead>")[0]
+    head = page.partition(f'<table class="{table}"')[2].partition("</thead>")[0]
     return re.findall(r'"col">([^<]*)', head)
 
 
@@ -38,8 +38,8 @@ def test_the_outage_table_has_only_columns_with_a_value():
 def test_the_story_comes_first_and_all_else_is_in_one_closed_appendix():
     page = report_html(make_document(shared_case(demo_bundle())))
     top, _, appendix = page.partition('<details id="appendix">')
-    titles = [re.sub("<.*?>| of all nodes .*", "", title) for title in re.findall("<h2>(.*?)</h2>", top)]
-    assert titles == ["Impact", "What happened", "What was done", "Follow-up", "Timeline", "Logs"]
+    titles = [re.sub("<.*?>| of all nodes .*", "", title) for title in re.findall("(?<! hidden>)<h2>(.*?)</h2>", top)]
+    assert titles == ["Impact", "What happened", "Follow-up", "Timeline", "Logs"]
     assert "Findings and evidence" in appendix
 
 

@@ -122,7 +122,7 @@ def test_a_caution_or_step_is_under_this_incident_only_if_it_belongs_to_it(fence
 def test_a_hazard_to_data_keeps_a_line_that_names_its_guest_and_leads_to_its_repair(fenced):
     hazard = repair("attic", OTHER_FINDING.id, stage="data", guests=["vm:777"])
     top, appendix = top_and_appendix(replace(fenced, repairs=[hazard]))
-    (line,) = re.findall(r'<p class="alert">.*?</p>', top.partition("</header>")[0])
+    (line,) = re.findall(r'<p class="alert".*?</p>', top.partition("</header>")[0])
     assert "VM 777" in line
     target = re.search(r'href="#([^"]+)"', line)[1]
     assert is_whole(hazard, appendix.partition(f'id="{target}"')[2].partition("</details>")[0])
@@ -165,7 +165,7 @@ def test_a_later_outage_has_a_line_if_somebody_can_have_noticed_it(subject, is_n
     incidents = [moved if each == later else each for each in report.summary.incidents]
     document = replace(report.doc, outages=rows, summary=replace(report.doc.summary, incidents=incidents))
     top, _ = top_and_appendix(document)
-    lines = re.findall(r'<p class="other">(.*?):.*?href="#([^"]+)"', top)
+    lines = re.findall(r'<p class="other"[^>]*><span class="words">(.*?):.*?href="#([^"]+)"', top)
     assert lines == [("A later, separate outage", later.incident)] * is_named
     assert ("A later, separate outage" in brief_html(document)) == is_named
 

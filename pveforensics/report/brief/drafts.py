@@ -1,0 +1,64 @@
+"""The briefs that the editor in the report opens, and what it needs to keep accounts out of them."""
+
+from collections.abc import Iterable, Iterator
+
+from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.model.wording import name_guests
+from pveforensics.report.brief.content import Brief
+from pveforensics.report.brief.html import render_body, render_frame
+from pveforensics.report.brief.privacy import Anonymizer
+from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import plain_prose
+from pveforensics.report.safe_text import as_one_line
+from pveforensics.report.story.accounts import WORDS_OF_REPORTS
+from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.reading import StoryReading
+
+_NAME = LazyPattern(r"\b(?:VM|CT) \d+|\w[\w.@!:+-]*\w")
+_PART_OF_NAME = LazyPattern(r"\w[\w.-]*\w")
+
+
+class BriefDrafts:
+    """`frame` is a page without title and content, and `bodies` has the content by incident."""
+
+    def __init__(self, report: ToldReport, others: Iterable[str]) -> None:
+        self._report = report
+        self._private = Anonymizer(report)
+        self._hidden: set[str] = set()
+        self.frame = render_frame()
+        briefs = {key: Brief(report, key, self._private) for key in (report.lead_id, *others)}
+        self.bodies = {key: render_body(brief, is_draft=True) for key, brief in briefs.items()}
+
+    def outside_text(self, reading: StoryReading, row: schema.StoryStatement) -> str | None:
+        """Return the words of a row in the brief: empty if they are the same, and None if it must stay out."""
+        text = self._anonymize(row)
+        if row.is_internal or self._report.focus.is_about_others(row.text):
+            return None
+        return "" if text == row.text else as_one_line(plain_prose(text, reading.clock, time_us(row.at)))
+
+    def stand_ins(self) -> dict[str, str]:
+        """Return what a brief has in place of each name in lower case, for what the administrator types.
+
+        This comes after all rows were written, so that it lists no name that the page does not show anyway.
+        """
+        for incident in self.bodies:
+            for statement in self._report.story_of(incident).statements:
+                self._anonymize(statement)
+        replaced = {name: words for name in sorted(self._hidden) if (words := self._private.stand_in(name)) != name}
+        without_realm = {name.partition("@")[0]: words for name, words in replaced.items()}
+        names = {name.lower(): words for name, words in (without_realm | replaced).items()}
+        return {name: words for name, words in names.items() if name not in WORDS_OF_REPORTS}
+
+    def _anonymize(self, statement: schema.StoryStatement) -> str:
+        text = self._private.word(self._report.private_names.mark(statement))
+        if text != statement.text:
+            self._hidden.update(set(_names_in(statement.text)).difference(_names_in(text)))
+        return text
+
+
+def _names_in(text: str) -> Iterator[str]:
+    """Yield what can be a name, such as `kofi@pve`, and its parts."""
+    shown = name_guests(text)
+    yield from _NAME.findall(shown)
+    yield from _PART_OF_NAME.findall(shown)

@@ -1,0 +1,113 @@
+// Puts the finished report and brief together. The screen, the printout, the copy and the saved file all show these.
+
+// Another incident gets the header of the report, and its headings move up.
+const promote = story => {
+  const opening = story.querySelector(".opening"), about = SOURCE.querySelector(".about").cloneNode(true);
+  for (const part of [".day", ".zone"]) about.querySelector(part).replaceWith(opening.querySelector(part));
+  for (const button of all(about, "[data-prepare]")) button.dataset.prepare = story.dataset.story;
+  const headline = make("h1", {}, itemOf(opening, "title"));
+  removeAll(story, ".buttons, .headline, .analysis");
+  opening.replaceWith(make("header", { className: "top" }, about, headline, ...opening.childNodes));
+  for (const heading of all(story, "h4")) heading.replaceWith(make("h2", {}, ...heading.childNodes));
+  const pane = story.querySelector(".pane");
+  if (pane) story.append(make("section", {}, pane));
+};
+
+// Only the leading story warns about the data of other incidents, and no choice of outage may hide that.
+const carryHazards = (page, leading, outage) => {
+  for (const hazard of all(leading, "header > [data-kind=hazard], header > [data-warning][data-about]")) {
+    if (hazard.dataset.about === outage) continue;
+    const copy = page.querySelector("header").appendChild(hazard.cloneNode(true));
+    copy.dataset.key = `leading-${hazard.dataset.key}`;
+  }
+};
+
+const originalStory = outage => {
+  const story = STORIES.get(outage).cloneNode(true);
+  if (outage !== LEADING) {
+    promote(story);
+    carryHazards(story, STORIES.get(LEADING), outage);
+  }
+  return story;
+};
+
+const originalBrief = outage => {
+  const brief = make("main", {}, BRIEFS.get(outage).cloneNode(true));
+  if (outage !== LEADING) carryHazards(brief, BRIEFS.get(LEADING), outage);
+  return brief;
+};
+
+const targetsOf = root => all(root, "a[href^='#']").map(link => link.getAttribute("href").slice(1));
+const hasTarget = (root, targets) => all(root, "[id]").some(element => targets.includes(element.id));
+const copyOf = selector => all(SOURCE, selector).map(element => element.cloneNode(true));
+const makeFold = (title, contents, children) => {
+  const summary = make("summary", {}, make("b", {}, title), " ", make("span", {}, contents));
+  return make("details", {}, summary, make("div", {}, ...children));
+};
+
+// The title of a repair repeats the follow-up that leads to it, so both go together.
+const keptRepairs = (story, withdrawn) => {
+  const linked = targetsOf(story), orphaned = withdrawn.flatMap(targetsOf).filter(id => !linked.includes(id));
+  const isOwn = STORIES.get(story.dataset.story).querySelector("#repair");
+  const ofLeading = isOwn ? [] : copyOf("#repair").filter(part => isWarning(part) || hasTarget(part, linked));
+  for (const part of ofLeading) delete part.dataset.key;
+  const further = copyOf("#repairs");
+  for (const repair of further.flatMap(part => all(part, ".repair"))) {
+    if (!isWarning(repair) && hasTarget(repair, orphaned)) repair.remove();
+  }
+  return [...ofLeading, ...further.filter(part => part.querySelector(".repair"))];
+};
+
+// The findings and the other incidents would repeat what the administrator has corrected. The evidence stays.
+const makeAppendix = (story, edits, withdrawn) => {
+  const repairs = keptRepairs(story, withdrawn), linked = targetsOf(story);
+  const own = new Set(all(story, "[id]").map(element => element.id));
+  const copyMissing = (selector, isNeeded) => all(SOURCE, selector)
+    .filter(part => !own.has(part.id) && isNeeded(part)).map(part => part.cloneNode(true));
+  const guests = edits.isOwnOutage ? [] : copyOf(`[data-guests="${story.dataset.story}"]`);
+  const panes = copyMissing(".pane", pane => hasTarget(pane, linked)).map(pane => make("section", {}, pane));
+  const lines = copyMissing(".log[id]", () => true);
+  const quoted = lines.length ? [makeFold("Quoted log lines", `${lines.length} in total.`, lines)] : [];
+  const sources = make("section", {}, make("h2", {}, "Evidence"), ...quoted, ...copyOf("#sources, #redaction"));
+  const contents = repairs.length ? "Repairs, evidence and sources." : "Evidence and sources.";
+  return Object.assign(makeFold("Appendix", contents, [...guests, ...repairs, ...panes, sources]), { id: "appendix" });
+};
+
+// The labels of the chart and the notes in the logs have the words of the analysis too.
+const removeEchoes = (report, edits, withdrawn) => {
+  const hasRemoval = Object.values(edits.shown).includes(false);
+  if (withdrawn.length || hasRemoval) {
+    // A note that ends without a period only explains the numbers in its line.
+    for (const note of all(report, ".pane tr[data-l] > :nth-child(5)")) {
+      if (note.parentElement.id || note.textContent.endsWith(".")) note.replaceChildren();
+    }
+    removeAll(report, ".lead-up .reading");
+  }
+  if (hasRemoval || withdrawn.some(item => item.dataset.key in edits.texts)) {
+    for (const chart of all(report, "svg:has([data-of=labels])")) {
+      const [, , width, height] = chart.getAttribute("viewBox").split(" ");
+      const top = chart.querySelector(".grid")?.getAttribute("y1") ?? 0;
+      removeAll(chart, "[data-of=labels]");
+      chart.setAttribute("viewBox", `0 ${top} ${width} ${height - top}`);
+    }
+  }
+};
+
+const removeDeadLinks = report => {
+  const ids = new Set(all(report, "[id]").map(element => element.id));
+  for (const link of all(report, "a[href^='#']")) if (!ids.has(link.getAttribute("href").slice(1))) link.remove();
+};
+
+// Returns the `main` element of both versions.
+const compose = (outage, edits) => {
+  const story = originalStory(outage), brief = originalBrief(outage);
+  const { stated, withdrawn } = drawReport(story, edits);
+  drawBrief(brief, story, edits, stated);
+  // The steps that a reworded follow-up led to need no longer fit it.
+  for (const key of Object.keys(edits.texts)) removeAll(story, `.follow-up [data-key="${key}"] > a`);
+  const report = make("main", {}, story, makeAppendix(story, edits, withdrawn), ...copyOf("main > footer"));
+  removeEchoes(report, edits, withdrawn);
+  removeDeadLinks(report);
+  if (hasEdits(edits)) for (const page of [report, brief]) page.querySelector(".edit-legend").hidden = false;
+  return { report, brief };
+};

@@ -1,0 +1,57 @@
+// The dialog in which everything is typed. Its fields hold plain text, so no markup can get into the page.
+const labeled = (label, field, className = "") => make("label", { className }, label, field);
+const textField = (value, properties) => make("textarea", { value, rows: 3, maxLength: 2000, ...properties });
+const lineField = (value, properties) => make("input", { value, maxLength: 200, autocomplete: "off", ...properties });
+const selectField = (choices, value) =>
+  make("select", {}, ...choices.map(([key, label]) => new Option(label, key, false, key === value)));
+const checkbox = (label, value, checked) =>
+  make("label", { className: "choice" }, make("input", { type: "checkbox", value, checked }), label);
+const checkedIn = root => all(root, ":checked").map(input => input.value);
+const hint = text => make("p", { className: "hint" }, text);
+
+// Control characters could reverse or hide the text around them.
+const typedText = field => field.value.replace(/[^\P{Cc}\n\t]|[\u202a-\u202e\u2066-\u2069]/gu, "").trim();
+const typedLine = field => oneLine(typedText(field));
+
+const timeFields = (clock, label, at, required = false) => {
+  const day = make("input", { type: "date", value: dayOf(at ?? clock.day), min: "1970-01-01", max: "9999-12-31" });
+  const time = lineField(at?.slice(11, 19).replace(/:00$/, "") ?? "", {
+    pattern: "([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?", placeholder: "HH:MM", title: "14:05 or 14:05:30", required,
+  });
+  day.required = true;
+  return {
+    element: make("div", {}, labeled(`${label} (${clock.zone})`, time, "short"), labeled("Date", day, "short")),
+    get at() {
+      return time.value && time.validity.valid && day.validity.valid ? typedTime(clock, day.value, time.value) : null;
+    },
+  };
+};
+
+// `answers` maps the label of each button to what it does with the edits. The first one needs valid fields.
+const openDialog = (title, fields, answers, onClose) => {
+  const dialog = make("dialog", { ariaLabel: title }, make("h2", {}, title), ...fields);
+  const close = () => {
+    dialog.close();
+    dialog.remove();
+    onClose();
+  };
+  const buttons = Object.entries({ ...answers, Cancel: () => {} }).map(([label, change], position) => {
+    const button = make("button", { type: "button", className: position ? "" : "primary" }, label);
+    button.addEventListener("click", () => {
+      if (!position && !all(dialog, "input, textarea, select").every(field => field.reportValidity())) return;
+      session.edit(change);
+      close();
+    });
+    return button;
+  });
+  dialog.append(make("p", { className: "answers" }, ...buttons));
+  dialog.addEventListener("cancel", close);
+  dialog.addEventListener("keydown", event => {
+    const isInField = event.target.matches("input, textarea");
+    if (event.key !== "Enter" || !isInField || event.shiftKey || event.isComposing) return;
+    event.preventDefault();
+    buttons[0].click();
+  });
+  document.body.append(dialog);
+  dialog.showModal();
+};

@@ -1,0 +1,154 @@
+// Applies the edits to a copy of a story, for the report and for the brief. Whatever they withdraw is deleted from it.
+const REPLACED_BY_CAUSE = "[data-kind=cause], [data-kind=question], [data-kind=test]";
+const REPLACED_BY_FIX = "[data-kind=fix]";
+const REPLACED_BY_RECOVERY = "[data-kind=next_step], [data-key=repair]";
+const KEPT_FOR_OWN_OUTAGE = `[data-stated], .timed li, .status *, [data-kind=gap], [data-key=title],
+  [data-key=subject], [data-no-outage] [data-key=chart]`;
+const END_OF_LOGS = "the end of the logs";
+
+// Returns what the edits state in place of the analysis. It is decided once, so that both versions agree.
+const statementsIn = (story, edits) => {
+  const states = (key, label) => Boolean(edits.texts[key]?.Text) || Object.values(edits.marks).includes(label);
+  const found = story.dataset.status, stated = edits.status?.name;
+  return {
+    hasCause: states("cause", "Cause"),
+    hasFix: states("fix", "Fix"),
+    isRecovered: stated === "recovered",
+    contradictsStatus: Boolean(stated) && found !== "unknown" && (found === "recovered") !== (stated === "recovered"),
+    outcome: edits.isOwnOutage ? "" : story.dataset.outcome,
+    clock: clockOf(story),
+    end: story.dataset.end,
+  };
+};
+
+const isWithdrawn = (item, edits, stated) => {
+  const choice = edits.shown[item.dataset.key];
+  if (isWarning(item) || isRow(item) || item.matches("[data-key=title], [data-key=status]")) return false;
+  if (choice !== undefined) return !choice;
+  // A sentence that the administrator has reworded no longer says what the analysis found.
+  if (item.dataset.key in edits.texts || item.querySelector(".edited")) return false;
+  return (edits.isOwnOutage && !item.matches(KEPT_FOR_OWN_OUTAGE))
+    || (stated.hasCause && item.matches(REPLACED_BY_CAUSE))
+    || (stated.hasFix && item.matches(REPLACED_BY_FIX))
+    || (stated.isRecovered && item.matches(REPLACED_BY_RECOVERY))
+    || (stated.contradictsStatus && item.matches("[data-kind=remark]"));
+};
+
+const reword = (item, texts, note, clock) => {
+  const changed = wordsOf(item).filter(words => nameOf(words) in texts);
+  for (const words of changed) words.textContent = texts[nameOf(words)];
+  if ("outside" in item.dataset) item.dataset.outside = "";
+  if ("stated" in item.dataset) {
+    item.hidden = !textOf(item);
+    return;
+  }
+  for (const words of changed) {
+    if (words.nextElementSibling?.matches(".edited")) words.nextElementSibling.remove();
+    const mark = sourceNote(note);
+    mark.classList.add("edited");
+    // Typed times cannot follow the Show UTC button.
+    if (/\d:\d\d/.test(words.textContent)) mark.dataset.utc = ` (${note}, times in ${clock.zone})`;
+    words.after(mark);
+  }
+};
+
+const addComment = (warning, text) => {
+  removeAll(warning, ".comment");
+  const place = warning.matches("div") ? warning.firstElementChild : warning;
+  const comment = make("span", { className: "comment" }, " ", make("span", {}, text), sourceNote(SETTINGS.stated));
+  if (text) place.append(comment);
+};
+
+// What the logs showed stays after the stated status, with its time.
+const drawStatus = (page, { name, at }, { outcome, clock, end }) => {
+  const status = itemOf(page, "status"), box = status.parentElement;
+  const atEnd = () => make("span", {}, `At ${END_OF_LOGS}`, ...end ? [" (", timeWithZone(clock, end), ")"] : [], ":");
+  box.className = `status ${name}`;
+  status.replaceChildren(STATUSES[name], ...at ? [" at ", timeWithZone(clock, at)] : [], ".");
+  removeAll(box, ":scope > .cite, .logged");
+  const logged = make("span", { className: "logged" }, sourceNote(SETTINGS.stated));
+  if (outcome || box.querySelector("[data-kind]")) logged.append(" ", atEnd(), outcome ? ` ${outcome}.` : "");
+  status.after(logged);
+  if (name !== "recovered") return;
+  for (const alert of all(page, ".alert[data-kind=still_affected]")) {
+    alert.className = "other";
+    alert.querySelector("b").replaceChildren(atEnd());
+  }
+  for (const cell of all(page, "[data-key] td.bad")) {
+    cell.className = "";
+    if (!cell.querySelector(".edited")) wordsOf(cell)[0].append(` at ${END_OF_LOGS}`);
+  }
+};
+
+// A chart must not show what the table or the list no longer says.
+const followInChart = (page, changedRows) => {
+  for (const key of changedRows) removeAll(page, `[data-of="${key}"], [data-key=chart]`);
+  for (const chart of all(page, ".chart")) if (!chart.querySelector(".lane")) chart.remove();
+  if (!page.querySelector(".chart, [data-key=chart]")) removeAll(page, ".sequence .number");
+  const numbers = all(page, ".sequence .number"), steps = numbers.map(number => number.dataset.step);
+  for (const shape of all(page, "[data-of^=step]")) if (!steps.includes(shape.dataset.of)) shape.remove();
+  numbers.forEach((number, position) => {
+    const step = `[data-of=${number.dataset.step}]`;
+    for (const each of [number, ...all(page, `text${step}, ${step} text`)]) each.textContent = position + 1;
+  });
+};
+
+// Returns the items whose original words are gone. `mask` prepares typed text for this version.
+const drawItems = (page, edits, stated, mask) => {
+  const withdrawn = [], title = itemOf(page, "title");
+  for (const item of all(page, "[data-key]")) {
+    const { key, plain } = item.dataset;
+    const followsEdits = item === title && plain && (stated.hasCause || stated.contradictsStatus);
+    const texts = edits.texts[key] ?? (followsEdits ? { Text: plain } : null);
+    if (isWarning(item)) {
+      if (key in edits.comments) addComment(item, mask(edits.comments[key]));
+    } else if (isWithdrawn(item, edits, stated)) {
+      withdrawn.push(item);
+      item.remove();
+    } else if (texts) {
+      if (textOf(item)) withdrawn.push(item.cloneNode(true));
+      const masked = Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, mask(text)]));
+      reword(item, masked, item === title && edits.isOwnOutage ? SETTINGS.stated : "edited", stated.clock);
+      delete item.dataset.plain;
+    }
+  }
+  if (edits.status) drawStatus(page, edits.status, stated);
+  if (edits.isOwnOutage) page.querySelector(".events > h2").textContent = "What happened";
+  return withdrawn;
+};
+
+const tidy = (page, withdrawn) => {
+  followInChart(page, withdrawn.filter(item => item.matches("tr")).map(row => row.dataset.key));
+  for (const group of all(page, "[data-group]")) group.hidden = !group.querySelector("[data-key]:not([hidden])");
+};
+
+const drawReport = (story, edits) => {
+  const stated = statementsIn(story, edits);
+  placeRows(story, edits);
+  markRows(story, edits, stated.hasFix);
+  const withdrawn = drawItems(story, edits, stated, text => text);
+  tidy(story, withdrawn);
+  if (edits.isOwnOutage) {
+    for (const name of ["noOutage", "outcome"]) delete story.dataset[name];
+    story.dataset.status = "unknown";
+  }
+  return { stated, withdrawn };
+};
+
+// Names count only as whole words, and the longest comes first, as `kofi@pve` before `kofi`.
+const maskNames = text => {
+  if (!STAND_INS.size) return text;
+  const names = [...STAND_INS.keys()].sort((one, other) => other.length - one.length);
+  const choices = names.map(name => name.replace(/[.+]/g, "[$&]")).join("|");
+  return text.replace(new RegExp(`(?<![a-z\\d])(?:${choices})(?![a-z\\d])`, "gi"), (name, position) => {
+    const words = STAND_INS.get(name.toLowerCase());
+    return /(^|[.!?]\s+)$/.test(text.slice(0, position)) ? words[0].toUpperCase() + words.slice(1) : words;
+  });
+};
+
+const drawBrief = (brief, drawnStory, edits, stated) => {
+  const withdrawn = drawItems(brief, edits, stated, maskNames);
+  listInBrief(brief, drawnStory, edits, maskNames);
+  tidy(brief, withdrawn);
+  for (const time of all(brief, "[data-utc]")) delete time.dataset.utc;
+};

@@ -1,0 +1,200 @@
+// Opens and closes the editor, shows the drawn page with its controls, and runs what they ask for.
+(() => {
+  const editor = document.getElementById("editor").content.firstElementChild.cloneNode(true);
+  const [versionField, outageField] = all(editor, "select"), message = editor.querySelector("[role=status]");
+  const button = name => editor.querySelector(`[data-do=${name}]`);
+  const unedited = document.querySelector("main"), reportStyle = document.styleSheets[0];
+  const currentPage = () => document.querySelector("main");
+  let view = null, savedState = session.state, opener = null;
+
+  const makeControl = (task, label, item) => {
+    const control = make("button", { type: "button", className: "control" }, label);
+    control.dataset.do = task;
+    control.ariaLabel = `${label}: ${nameItem(item).slice(0, 80)}`;
+    return control;
+  };
+
+  const addControl = item => {
+    const [words] = wordsOf(item), place = words?.parentElement ?? item.querySelector("h2") ?? item;
+    if (item.closest(".activity")) place.append(makeControl("include", "Include", item));
+    else if (words || item.dataset.key === "status") {
+      place.append(makeControl("edit", isWarning(item) ? "Comment" : "Edit", item));
+    } else if (!isWarning(item)) place.append(makeControl("remove", "Remove", item));
+    if (item.matches("[data-story] .sequence li:not([data-outside])")) {
+      place.append(make("span", { className: "hint screen-only" }, "Not in the brief"));
+    }
+  };
+
+  // Unlike a second style element, such a sheet needs no further entry in the Content-Security-Policy.
+  const useStyle = version => {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync((version === "brief" ? SETTINGS.frame.split(/<\/?style>/)[1] : "") + SETTINGS.style);
+    document.adoptedStyleSheets = version ? [sheet] : [];
+    reportStyle.disabled = version === "brief";
+  };
+
+  // A printout has the title in its page header, and that of the report can name an account.
+  const show = page => {
+    const before = currentPage(), fold = before.querySelector(":scope > div > .activity");
+    before.replaceWith(page);
+    document.title = titleOf(page);
+    if (page === unedited || !page.querySelector("[data-story]")) return;
+    dispatchEvent(new Event("drawn"));
+    if (!fold?.open) return;
+    page.querySelector(".activity").open = true;
+    for (const select of all(page, ".activity select")) {
+      select.value = fold.querySelector(`[name=${select.name}]`)?.value ?? "";
+      select.selectedIndex = Math.max(select.selectedIndex, 0);
+      select.dispatchEvent(new Event("input", { bubbles: true }));
+    }
+  };
+
+  const updateTools = () => {
+    const hasOutage = !("noOutage" in view.story.dataset);
+    outageField.value = session.outage;
+    button("undo").disabled = session.states.length === 1;
+    button("restore").hidden = !missingItems(view).length;
+    button("stateCause").hidden = button("stateStatus").hidden = !hasOutage;
+    button("stateOutage").textContent = hasOutage ? "State another outage" : "State the outage";
+    for (const note of all(editor, ".hint")) note.hidden = note.dataset.version !== versionField.value;
+    message.textContent = `Editing the ${versionField.value}`;
+  };
+
+  const redraw = () => {
+    const version = versionField.value, pages = compose(session.outage, session.edits), { scrollY } = window;
+    const original = version === "brief" ? originalBrief(session.outage) : originalStory(session.outage);
+    view = { page: pages[version], story: pages.report.firstChild, original };
+    all(view.page, "[data-key]").forEach(addControl);
+    view.page.classList.add("editing");
+    useStyle(version);
+    show(view.page);
+    updateTools();
+    scrollTo(0, scrollY);
+  };
+
+  // The focus goes to the same control, or to the one that has taken its place.
+  const redrawAround = control => {
+    const controls = () => all(view.page, ".control").filter(each => each.checkVisibility());
+    const item = control.closest("[data-key]"), isInFold = Boolean(control.closest(".activity"));
+    const top = control.getBoundingClientRect().top, position = controls().indexOf(control);
+    redraw();
+    if (!item) return (control.checkVisibility() && !control.disabled ? control : button("save")).focus();
+    const same = itemOf(view.page, item.dataset.key)?.querySelector(".control");
+    const stays = same?.checkVisibility() && Boolean(same.closest(".activity")) === isInFold;
+    const next = stays ? same : controls()[position + Number(isInFold)] ?? controls().at(-1);
+    scrollBy(0, next.getBoundingClientRect().top - top);
+    return next.focus();
+  };
+
+  const open = (outage, version) => {
+    session.choose(outage);
+    versionField.value = version;
+    if (!view) {
+      opener = document.activeElement;
+      // Times are typed in the local time zone.
+      document.querySelector("#zone.utc")?.click();
+      document.body.prepend(editor);
+      // The browser's Back button then closes the editor instead of leaving the page.
+      if (history.state !== "editor") {
+        history.replaceState("report", "");
+        history.pushState("editor", "");
+      }
+    }
+    redraw();
+    scrollTo(0, 0);
+    versionField.focus();
+  };
+
+  const close = () => {
+    removeAll(document, "dialog");
+    editor.remove();
+    view = null;
+    useStyle("");
+    removeAll(unedited, ".switch");
+    show(session.isChanged ? compose(session.outage, session.edits).report : unedited);
+    (opener.isConnected ? opener : currentPage().querySelector("[data-prepare]")).focus();
+  };
+
+  const COMMANDS = {
+    close,
+    print: () => print(),
+    save() {
+      saveFile(versionField.value);
+      savedState = session.state;
+      message.textContent = `Saved the ${versionField.value}.`;
+    },
+    copy(control) {
+      const page = compose(session.outage, session.edits)[versionField.value];
+      message.textContent = copyStory(page) ? "Copied." : "Not copied.";
+      control.focus();
+    },
+    undo(control) {
+      session.undo();
+      redrawAround(control);
+    },
+    include(control, item) {
+      session.edit(edits => { edits.shown[item.dataset.key] = true; });
+      redrawAround(control);
+      message.textContent = "Included the row.";
+    },
+    remove(control, item) {
+      session.edit(edits => removeItem(edits, item.dataset.key));
+      redrawAround(control);
+    },
+  };
+
+  const run = control => {
+    const name = control.dataset.do, item = control.closest("[data-key]");
+    if (name in COMMANDS) COMMANDS[name](control, item);
+    else openDialog(...TASKS[name](view, item), () => redrawAround(control));
+  };
+
+  // The analysis that the finished page leaves out stays one click away.
+  const addSwitch = (page, label, getOther) => {
+    const control = make("button", { type: "button", className: "switch" }, label);
+    control.addEventListener("click", () => {
+      show(getOther());
+      currentPage().querySelector(".switch").focus();
+    });
+    removeAll(page, ".switch");
+    if (session.isChanged) page.querySelector(".tools").append(control);
+  };
+
+  addEventListener("drawn", () => {
+    const page = currentPage();
+    for (const each of all(page, "[data-prepare]")) each.hidden = false;
+    addSwitch(page, "Show the original", () => unedited);
+    addSwitch(unedited, "Show your version", () => compose(session.outage, session.edits).report);
+    if (!page.querySelector(":scope > [data-no-outage]")) return;
+    const offer = make("button", { type: "button", className: "prepare" }, "State the outage");
+    offer.addEventListener("click", () => {
+      open(LEADING, "report");
+      run(button("stateOutage"));
+    });
+    page.querySelector(".status").after(make("p", { className: "offer screen-only" }, "Was something out? ", offer));
+  });
+
+  addEventListener("click", ({ target }) => {
+    const start = target.closest("[data-prepare]");
+    if (start) return open(start.dataset.prepare, start.dataset.version ?? "brief");
+    const isOnWords = target.closest(".editing .words") && !target.closest(".activity") && getSelection().isCollapsed;
+    const control = isOnWords ? target.closest("[data-key]").querySelector(".control") : target.closest("[data-do]");
+    return view && control && run(control);
+  });
+
+  for (const [outage, story] of STORIES) {
+    const clock = clockOf(story);
+    outageField.add(new Option(`${writeDate(clock, clock.day)}: ${textOf(itemOf(story, "title"))}`, outage));
+  }
+  outageField.parentElement.hidden = STORIES.size === 1;
+  outageField.addEventListener("change", () => {
+    session.choose(outageField.value);
+    redraw();
+  });
+  versionField.addEventListener("change", redraw);
+  addEventListener("popstate", ({ state }) => { if (view && state === "report") close(); });
+  addEventListener("beforeunload", event => {
+    const hasWork = Object.values(session.state.editsByOutage).some(hasEdits);
+    if (hasWork && session.state.editsByOutage !== savedState.editsByOutage) event.preventDefault();
+  });
+})();

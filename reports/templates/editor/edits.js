@@ -1,0 +1,40 @@
+// The edits as data, with their history. All keys are those of items.
+const noEdits = () => ({
+  texts: {}, // The new text of an item, by the name of its words.
+  comments: {}, // What was added to a warning.
+  shown: {}, // False for a removed item, and true for an included row.
+  marks: {}, // The label of a row, or "" for none.
+  times: {}, // The time of an added row.
+  status: null, // { name, at }
+  isOwnOutage: false, // Whether the page is about an outage that the administrator stated.
+});
+
+const session = {
+  states: [{ outage: LEADING, editsByOutage: {} }],
+  get state() { return this.states.at(-1); },
+  get outage() { return this.state.outage; },
+  get edits() { return this.state.editsByOutage[this.outage] ?? noEdits(); },
+  get isChanged() { return this.outage !== LEADING || hasEdits(this.edits); },
+  choose(outage) {
+    if (outage !== this.outage) this.states.push({ ...this.state, outage });
+  },
+  // `change` modifies a copy of the edits. Whatever it does is one step for Undo.
+  edit(change) {
+    const edits = structuredClone(this.edits);
+    change(edits);
+    if (JSON.stringify(edits) === JSON.stringify(this.edits)) return;
+    this.states.push({ ...this.state, editsByOutage: { ...this.state.editsByOutage, [this.outage]: edits } });
+  },
+  undo() {
+    if (this.states.length > 1) this.states.pop();
+  },
+};
+
+const hasEdits = edits => JSON.stringify(edits) !== JSON.stringify(noEdits());
+const setText = (edits, key, text, name = "Text") => { edits.texts[key] = { ...edits.texts[key], [name]: text }; };
+
+// Nothing that was typed for an item outlasts it.
+const removeItem = (edits, key) => {
+  for (const values of [edits.texts, edits.marks, edits.times]) delete values[key];
+  edits.shown[key] = false;
+};

@@ -1,0 +1,72 @@
+// Moves rows between the list and the other activity, and gives the brief the same list without accounts.
+const sourceNote = text => make("i", { className: "source" }, ` (${text})`);
+
+const makeRow = (key, text) => {
+  const what = make("span", { className: "what" }, make("span", { className: "words" }, text));
+  const row = make("li", {}, make("span", { className: "when" }), " ", what);
+  row.dataset.key = key;
+  return row;
+};
+
+// The other rows keep their order, which within one second is that of cause and effect.
+const insertRow = (list, row) => {
+  const isLater = other => other !== row && Date.parse(other.dataset.at) > Date.parse(row.dataset.at);
+  list.insertBefore(row, [...list.children].find(isLater) ?? null);
+};
+
+const placeRows = (story, edits) => {
+  const list = story.querySelector(".sequence"), fold = story.querySelector(".activity"), clock = clockOf(story);
+  const others = fold.querySelector("ol");
+  let hasMoved = false;
+  for (const [key, at] of Object.entries(edits.times)) {
+    const row = itemOf(story, key) ?? makeRow(key, "");
+    if (!row.dataset.at) row.lastChild.append(sourceNote(SETTINGS.stated));
+    Object.assign(row.dataset, { at, added: "", stated: "", outside: "" });
+    insertRow(list, row);
+    hasMoved = true;
+  }
+  for (const row of all(story, ".timed li")) {
+    const isListed = edits.shown[row.dataset.key];
+    if (isListed === undefined || isListed === list.contains(row)) continue;
+    removeAll(row, ".mark, .marked, .number");
+    if ("added" in row.dataset) row.remove();
+    else insertRow(isListed ? list : others, row);
+    hasMoved = true;
+  }
+  if (!hasMoved) return;
+  dateRows(clock, [...list.children]);
+  dateRows({ ...clock, hasSeconds: true }, [...others.children]);
+  const count = others.children.length;
+  fold.querySelector("summary > span").textContent = `${count} ${count === 1 ? "event" : "events"}.`;
+};
+
+const markRows = (story, edits, hasFix) => {
+  for (const row of all(story, ".sequence li")) {
+    const label = edits.marks[row.dataset.key];
+    const isFoundFix = row.querySelector(".mark")?.textContent === "Fix" && !row.querySelector(".marked");
+    if (label !== undefined || (hasFix && isFoundFix)) removeAll(row, ".mark, .marked");
+    if (!label) continue;
+    const source = "added" in row.dataset ? "" : sourceNote("marked by the administrator");
+    const mark = make("span", { className: "marked" }, " ", make("b", { className: "mark" }, label), source);
+    row.querySelector(".what").append(mark);
+  }
+};
+
+// A row takes its words from the brief or from `data-outside`, which were both anonymized when the report was made.
+const listInBrief = (brief, story, edits, mask) => {
+  const list = brief.querySelector(".sequence");
+  const rows = all(story, ".sequence li[data-outside]").map(row => {
+    const { key, outside } = row.dataset;
+    const known = key in edits.texts ? null : itemOf(list, key);
+    const copy = makeRow(key, outside || mask(textOf(row)));
+    if (known) wordsOf(copy)[0].replaceWith(...wordsOf(known));
+    copy.firstChild.textContent = row.querySelector(".when").textContent;
+    for (const note of all(row, ".what > :is(.source, .mark, .marked)")) {
+      copy.lastChild.append(note.matches(".mark") ? " " : "", note.cloneNode(true));
+    }
+    const number = itemOf(list, key)?.querySelector(".number");
+    if (number) copy.append(" ", number);
+    return copy;
+  });
+  list.replaceChildren(...rows);
+};

@@ -1,0 +1,166 @@
+// What the administrator can do. Each task returns the title, the fields and the answers of its dialog.
+// `view` has the drawn `page`, the drawn `story` of the report, and the `original` of the page.
+const MARKS = [["", "Nothing"], ["Cause", "Cause"], ["Fix", "Fix"]];
+const TASK_OF_KEY = {
+  status: "stateStatus", cause: "stateCause", fix: "stateCause", ticket: "addNote", note: "addNote",
+};
+
+const nameItem = item => textOf(item) || oneLine((item.querySelector("h2") ?? item).textContent);
+const describeRow = row => `${row.querySelector(".when").textContent} ${textOf(row)}`;
+
+// Returns the fields for the administrator's own statements, and the function that stores those that were changed.
+const statedFields = (page, fields) => {
+  const inputs = fields.map(([key, label, makeField]) => {
+    const before = wordsOf(itemOf(page, key))[0].textContent;
+    return { key, label, before, field: makeField(before) };
+  });
+  const store = edits => {
+    for (const { key, before, field } of inputs) if (typedText(field) !== before) setText(edits, key, typedText(field));
+  };
+  return [inputs.map(({ label, field }) => labeled(label, field)), store];
+};
+
+const markField = (story, row) => {
+  const before = row?.querySelector(".mark")?.textContent ?? "";
+  const field = selectField([...new Map([...MARKS, ...before ? [[before, before]] : []])], before);
+  const element = labeled("Mark as", field);
+  element.hidden = "noOutage" in story.dataset;
+  return [element, (edits, key) => { if (field.value !== before) edits.marks[key] = field.value; }];
+};
+
+const eventTask = ({ story }, row) => {
+  const time = timeFields(clockOf(story), "Time", row?.dataset.at, true);
+  const text = textField(row ? textOf(row) : "", { required: true }), [mark, storeMark] = markField(story, row);
+  const store = edits => {
+    if (!typedLine(text)) return;
+    const key = row?.dataset.key ?? `n${Date.now()}-${session.states.length}`;
+    edits.times[key] = time.at;
+    setText(edits, key, typedLine(text));
+    storeMark(edits, key);
+  };
+  const fields = [time.element, labeled("What happened", text), mark];
+  if (!row) return ["Add an event", fields, { OK: store }];
+  return ["Your event", fields, { OK: store, Remove: edits => removeItem(edits, row.dataset.key) }];
+};
+
+const commentTask = warning => {
+  const text = textField(warning.querySelector(".comment > span")?.textContent ?? "");
+  const note = hint("A warning about data cannot be changed or removed. You can add what you found or did.");
+  const store = edits => { edits.comments[warning.dataset.key] = typedText(text); };
+  return ["Warning about data", [note, labeled("Comment", text)], { OK: store }];
+};
+
+const rewordTask = ({ story, original }, item) => {
+  const { key } = item.dataset, isTitle = key === "title", isCells = item.matches("tr");
+  const inputs = wordsOf(item).map(words => {
+    const before = oneLine(words.textContent);
+    const field = isCells ? lineField(before) : textField(before, { required: isTitle });
+    return { name: nameOf(words), before, field };
+  });
+  const [mark, storeMark] = markField(story, item), remove = edits => removeItem(edits, key);
+  const store = edits => {
+    if (inputs.every(({ field }) => !typedLine(field))) {
+      if (!isTitle) remove(edits);
+      return;
+    }
+    for (const { name, before, field } of inputs) {
+      if (typedLine(field) !== before) setText(edits, key, typedLine(field), name);
+    }
+    storeMark(edits, key);
+  };
+  const canReset = key in session.edits.texts && !(isTitle && session.edits.isOwnOutage) && itemOf(original, key);
+  const answers = {
+    OK: store,
+    ...!isTitle && { Remove: remove },
+    ...canReset && { "Use the original": edits => delete edits.texts[key] },
+  };
+  const fields = inputs.map(({ name, field }) => labeled(name, field));
+  return [isTitle ? "Headline" : "Edit", isRow(item) ? [...fields, mark] : fields, answers];
+};
+
+const statusFields = (clock, label) => {
+  const { status } = session.edits;
+  const choices = ["recovered", "ongoing", "unknown"].map(name => [name, STATUSES[name]]);
+  return [selectField(choices, status?.name), timeFields(clock, label, status?.at)];
+};
+
+const proposeHeadline = (clock, subject, start, end) => {
+  const write = at => writeTime({ ...clock, hasSeconds: false }, at);
+  if (start && end) return `${subject} was unavailable from ${write(start)} to ${write(end)}.`;
+  if (start) return `${subject} became unavailable at ${write(start)}.`;
+  return `${subject} was unavailable${end ? ` until ${write(end)}` : ""}.`;
+};
+
+const TASKS = {
+  addEvent: view => eventTask(view),
+  edit(view, item) {
+    const { key } = item.dataset, row = isRow(item) && itemOf(view.story, key);
+    if (isWarning(item)) return commentTask(item);
+    if (row && "added" in row.dataset) return eventTask(view, row);
+    return key in TASK_OF_KEY ? TASKS[TASK_OF_KEY[key]](view) : rewordTask(view, item);
+  },
+  stateCause({ page }) {
+    const questions = [["cause", "What caused it?", textField], ["fix", "What fixed it?", textField]];
+    const [fields, store] = statedFields(page, questions);
+    const note = hint("Your answers replace the cause and the fix that the logs suggest. You can also mark a row.");
+    return ["Cause and fix", [note, ...fields], { OK: store }];
+  },
+  addNote({ page }) {
+    const [fields, store] = statedFields(page, [["ticket", "Ticket number", lineField], ["note", "Note", textField]]);
+    return ["Ticket and note", fields, { OK: store }];
+  },
+  stateStatus(view) {
+    if ("noOutage" in view.story.dataset) return TASKS.stateOutage(view);
+    const [name, time] = statusFields(clockOf(view.story), "Time, if known");
+    const canReset = session.edits.status && !session.edits.isOwnOutage;
+    const answers = {
+      OK: edits => { edits.status = { name: name.value, at: time.at }; },
+      ...canReset && { "Use the original": edits => { edits.status = null; } },
+    };
+    const note = hint("The state at the end of the logs and the steps that protect data stay on the page.");
+    return ["Status", [note, labeled("Status", name), time.element], answers];
+  },
+  stateOutage({ story }) {
+    const clock = clockOf(story), rows = all(story, ".timed li:not([data-added])");
+    rows.sort((one, other) => Date.parse(one.dataset.at) - Date.parse(other.dataset.at));
+    const subject = selectField([["", "Select a guest or node"], ...Object.entries(SUBJECTS), ["*", "Something else"]]);
+    const start = timeFields(clock, "Start"), [name, end] = statusFields(clock, "End");
+    const headline = textField("", { required: true, rows: 2 }), activity = make("fieldset", { hidden: true });
+    subject.required = true;
+    subject.addEventListener("input", () => {
+      // The web interface has the rows of its node.
+      const wanted = subject.value.replace(/^web:/, "node:");
+      const own = rows.filter(row => wanted === "*" || subjectsOf(row).includes(wanted));
+      const boxes = own.map(row => checkbox(describeRow(row), row.dataset.key, Boolean(row.closest(".sequence"))));
+      const legend = boxes.length ? "Activity to include" : "This report lists no activity of this subject.";
+      activity.replaceChildren(make("legend", {}, legend), ...boxes);
+      activity.hidden = !subject.value;
+    });
+    const fields = make("div", {}, labeled("What was out", subject), activity);
+    fields.append(start.element, labeled("Status", name), end.element);
+    const endTime = () => name.value === "recovered" ? end.at : null;
+    let proposed = "";
+    fields.addEventListener("input", () => {
+      if (headline.value !== proposed || !SUBJECTS[subject.value]) return;
+      headline.value = proposed = proposeHeadline(clock, SUBJECTS[subject.value], start.at, endTime());
+    });
+    const store = edits => {
+      if (!typedLine(headline)) return;
+      const included = checkedIn(activity);
+      for (const { dataset: { key } } of rows) edits.shown[key] = included.includes(key);
+      setText(edits, "title", typedLine(headline));
+      Object.assign(edits, { isOwnOutage: true, status: { name: name.value, at: endTime() } });
+    };
+    return ["State the outage", [fields, labeled("Headline", headline)], { OK: store }];
+  },
+  restore(view) {
+    const boxes = missingItems(view).map(item => checkbox(nameItem(item), item.dataset.key, false));
+    const list = make("fieldset", {}, make("legend", {}, "Removed or replaced"), ...boxes);
+    return ["Restore", [list], { OK: edits => checkedIn(list).forEach(key => { edits.shown[key] = true; }) }];
+  },
+};
+
+// A removed row is under the other activity instead, and the chart follows the table.
+const missingItems = ({ page, original }) =>
+  all(original, "[data-key]").filter(item => !isRow(item) && !itemOf(page, item.dataset.key))
+    .filter(item => item.dataset.key !== "chart" || session.edits.shown.chart === false);

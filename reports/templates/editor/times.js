@@ -1,0 +1,56 @@
+// Writes the times of the rows that the editor moves or adds. A time is local, as in 2026-03-14T02:16:05+01:00.
+const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
+const dayOf = time => time.slice(0, 10);
+const offsetOf = time => time.slice(19);
+const inUtc = time => `${new Date(time).toISOString().slice(0, 19)}+00:00`;
+
+// The clock of a story has the day in its header, and that day's time zone.
+const clockOf = ({ dataset }) => ({
+  day: dataset.day ?? inUtc(Date.now()),
+  zone: dataset.zone ?? "UTC",
+  hasSeconds: "seconds" in dataset,
+});
+const utcClock = clock => ({ ...clock, day: inUtc(clock.day), zone: "UTC" });
+const typedTime = (clock, day, time) => {
+  const [hours, minutes, seconds = "00"] = time.split(":");
+  return `${day}T${hours.padStart(2, "0")}:${minutes}:${seconds}${offsetOf(clock.day)}`;
+};
+
+const writeDate = (clock, time) => {
+  const [year, month, day] = dayOf(time).split("-").map(Number);
+  return [day, MONTHS[month - 1], !clock.day.startsWith(year) && year].filter(Boolean).join(" ");
+};
+
+const writeTime = (clock, time, hasDate = dayOf(time) !== dayOf(clock.day)) => {
+  const date = hasDate && writeDate(clock, time);
+  const zone = offsetOf(time) !== offsetOf(clock.day) && `UTC${offsetOf(time)}`;
+  return [date, time.slice(11, clock.hasSeconds ? 19 : 16), zone].filter(Boolean).join(" ");
+};
+
+// Returns an element that follows the Show UTC button.
+const inBothZones = (local, utc) => {
+  const element = make("span", {}, local);
+  if (utc !== local) element.dataset.utc = utc;
+  return element;
+};
+
+const timeWithZone = (clock, time) => {
+  const write = (each, at) => `${writeTime({ ...each, hasSeconds: false }, at)} ${each.zone}`;
+  return inBothZones(write(clock, time), write(utcClock(clock), inUtc(time)));
+};
+
+// If one row needs a date, all get one. Otherwise, a row would seem to belong to the date above it.
+const dateRows = (clock, rows) => {
+  const dated = rows.filter(row => row.dataset.at), times = dated.map(row => row.dataset.at);
+  const writeAll = (each, list) => {
+    const hasDates = list.some(time => dayOf(time) !== dayOf(each.day));
+    return list.map((time, position) => {
+      const isRough = "added" in dated[position].dataset && time.slice(17, 19) === "00";
+      return writeTime({ ...each, hasSeconds: each.hasSeconds && !isRough }, time, hasDates);
+    });
+  };
+  const local = writeAll(clock, times), utc = writeAll(utcClock(clock), times.map(inUtc));
+  dated.forEach((row, position) => {
+    row.querySelector(".when").replaceChildren(inBothZones(local[position], utc[position]));
+  });
+};

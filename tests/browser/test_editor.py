@@ -1,0 +1,289 @@
+"""The report and the brief in the editor: corrected, saved, reopened, copied and printed."""
+
+import random
+import re
+
+import pytest
+from axe_core import AXE, COLOR_RULES, needed, violations
+from editing import (
+    ACCOUNT,
+    BACKUP,
+    CHANGE,
+    CLIENT,
+    IS_UNSAVED,
+    LOGIN,
+    MARKUP,
+    ReportWithActivity,
+    answer,
+    control,
+    copy,
+    found_in,
+    include,
+    press,
+    remove,
+    save,
+    show_version,
+    words_of,
+)
+from printout import pdf_text
+from small_cases import several_outages
+from support.bundles.repair_logs import failed_start
+from support.shared_cases import recording_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.brief.html import brief_html
+from pveforensics.report.page_seal import SAVED_FORMAT, is_saved_by_editor
+from pveforensics.sources.saved_text.own_outputs import is_own_output
+
+pytestmark = pytest.mark.browser
+
+STORY = "main > [data-story]"
+WITHOUT_CONTROLS = """() => {
+  const controls = [...document.querySelectorAll("main :is(button, .hint, .buttons, .filters, .offer, .pane)")];
+  for (const control of controls) control.style.display = "none";
+  const text = document.querySelector("main").innerText;
+  for (const control of controls) control.style.display = "";
+  return text.replace(/\\s+/g, " ");
+}"""
+
+
+@pytest.fixture(scope="module")
+def fenced():
+    """A node was fenced after it lost its network, and a replica may lack data."""
+    return ReportWithActivity(make_document(recording_case("fenced-after-ifdown")))
+
+
+@pytest.fixture(scope="module")
+def small():
+    return ReportWithActivity(make_document(failed_start().analyze()))
+
+
+@pytest.fixture
+def edit(open_report):
+    def opener(report, **look):
+        page = open_report(report, **look)
+        press(page, "Edit")
+        return page
+
+    return opener
+
+
+def check_access(page):
+    needed(AXE)
+    assert violations(page) == []
+
+
+def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report, fenced, tmp_path):
+    page = edit(fenced)
+    headline = words_of(page.locator("h1"))
+    gone = [words_of(page.locator("[data-kind=question]").first), remove(page, page.locator(".follow-up li").last)]
+    row = remove(page, page.locator(".sequence li").first)
+    include(page, CHANGE)
+    press(page, "Cause and fix")
+    answer(page, What_caused=f"A cable was pulled. {MARKUP}")
+    press(page, "Add an event")
+    answer(page, Time="7:30", What_happened="The rack was moved.", Mark="Cause")
+    press(page, "Ticket and note")
+    answer(page, Ticket="INC 7/1", Note="First line\nSecond line")
+    assert "because" in headline
+    assert "because" not in page.title()
+    assert page.evaluate(IS_UNSAVED)
+    page.locator(".activity > summary").press("Enter")
+    shown = page.evaluate(WITHOUT_CONTROLS)
+
+    source = save(page, tmp_path / "saved.html")
+    assert not page.evaluate(IS_UNSAVED)
+    assert page.evaluate("localStorage.length + sessionStorage.length") == 0
+    assert found_in(source, [headline, *gone]) == []
+    assert (is_saved_by_editor(source.encode()), is_own_output(source.encode())) == (True, True)
+    assert f'content="{SAVED_FORMAT}"' in source
+    static = open_report(tmp_path / "saved.html", script=False)
+    assert static.evaluate(WITHOUT_CONTROLS) == shown
+    for words in (MARKUP, "Ticket INC 7/1", "07:30 The rack was moved. (stated by the administrator) Cause"):
+        assert words in shown
+    assert row in static.locator(".activity").text_content()
+    printed = "".join(pdf_text(static.pdf()))
+    assert found_in(printed, [row, "The rack was moved. (stated by", "(edited)"])[0] != row
+    assert "(edited)" in printed
+
+    page = edit(tmp_path / "saved.html")
+    include(page, row)
+    added = remove(page, page.locator(".sequence li", has_text="The rack"))
+    press(page, "Cause and fix")
+    answer(page, What_caused="")
+    assert found_in(save(page, tmp_path / "again.html"), [headline, *gone, added, "A cable was pulled"]) == []
+    press(page, "Done")
+    assert row in page.locator(".sequence").text_content()
+    page.locator(".sequence .cite").first.click()
+    assert page.locator(":target").is_visible()
+
+
+def test_the_brief_and_both_copies_follow_the_edits_without_accounts(edit, small, tmp_path):
+    page = edit(small)
+    for text in (CHANGE, LOGIN):
+        include(page, text)
+    control(page.locator(".sequence li", has_text=CHANGE))
+    answer(page, Text=f"{ACCOUNT} disabled the start at boot, as Kofi confirms.", Mark="Cause")
+    gone = [remove(page, page.locator(".lead [data-key]").first), "-onboot 0"]
+    for form in copy(page):
+        assert found_in(form, [*gone, BACKUP]) == []
+        assert (
+            len(found_in(form, [ACCOUNT, CLIENT, "confirms. (edited)", "[Cause] (marked by the administrator)"])) == 4
+        )
+    save(page, tmp_path / "report.html")
+    for editor in (page, edit(tmp_path / "report.html")):
+        show_version(editor, "brief")
+        brief = save(editor, tmp_path / "brief.html")
+        for form in (brief, *copy(editor), "".join(pdf_text(editor.pdf(display_header_footer=True)))):
+            assert found_in(form.lower(), ["kofi", "root@pam", CLIENT, LOGIN, BACKUP.lower()]) == []
+            assert found_in(form, gone) == []
+            assert found_in(form, ["An administrator disabled the start at boot"])
+        assert re.findall(r"<script|<button|<template| hidden=", brief) == []
+        assert is_saved_by_editor(brief.encode())
+
+
+def test_an_unedited_brief_is_the_static_one(open_report, fenced, tmp_path):
+    page = open_report(fenced)
+    press(page, "Brief")
+    assert not page.evaluate(IS_UNSAVED)
+    save(page, tmp_path / "saved.html")
+    (tmp_path / "static.html").write_text(brief_html(fenced), encoding="utf-8")
+    saved, static = (open_report(tmp_path / name) for name in ("saved.html", "static.html"))
+    assert saved.locator("main").inner_text() == static.locator("main").inner_text()
+    assert len(pdf_text(saved.pdf(format="Letter"))) <= 2
+
+
+def test_a_warning_about_data_only_takes_a_comment(edit, fenced, tmp_path):
+    page = edit(fenced)
+    hazard = page.locator(f"{STORY} [data-kind=hazard]")
+    text, repair = words_of(hazard), page.locator("#repair code").all_text_contents()
+    control(hazard)
+    assert page.locator("dialog button").all_text_contents() == ["OK", "Cancel"]
+    answer(page, Comment="No data was missing.")
+    assert page.locator("#repair .control").count() == 0
+    press(page, "State another outage")
+    answer(page, What_was_out="*", Headline="The shop was down.", Status="recovered")
+    kept = [text, *repair, "No data was missing. (stated by the administrator)"]
+    assert found_in(save(page, tmp_path / "saved.html"), kept) == kept
+
+
+def test_a_stated_status_changes_the_headline_the_color_and_the_labels(edit, tmp_path):
+    page = edit(ReportWithActivity(make_document(recording_case("iso-deleted"))))
+    headline, state = words_of(page.locator("h1")), words_of(page.locator(".status [data-kind=state]").first)
+    red = f"{STORY} :is(.ongoing, .bad, .alert[data-kind=still_affected], #repair)"
+    assert page.locator(red).count() >= 3
+    press(page, "Status")
+    answer(page, Status="recovered", Time="23:58")
+    assert page.locator(red).count() == 0
+    status = page.locator(f"{STORY} .status.recovered").inner_text()
+    assert re.search(
+        r"23:58 \S+\.\s*Edit\s*\(stated by the administrator\) At the end of the logs \(.+\): Ongoing", status
+    )
+    assert state in status
+    assert found_in(save(page, tmp_path / "saved.html"), [headline]) == []
+    press(page, "Undo")
+    assert words_of(page.locator("h1")) == headline
+
+
+def test_copy_print_brief_and_file_follow_the_chosen_outage(open_report, tmp_path):
+    page = open_report(several_outages(), appendix=True)
+    leading = page.title()
+    page.locator(".outages").get_by_role("link", name="beta was reset by its watchdog").click()
+    press(page.locator(".incident:has(:target)"), "Use for the report")
+    chosen = page.title()
+    assert chosen.startswith("beta was reset")
+    forms = [save(page, tmp_path / "saved.html"), "".join(pdf_text(page.pdf()))]
+    show_version(page, "brief")
+    forms.append(save(page, tmp_path / "brief.html"))
+    page.go_back()
+    forms += copy(page, "Copy summary")
+    for form in forms:
+        assert found_in(form, [leading, chosen]) == [chosen]
+    press(page, "Show the original")
+    assert page.title() == leading
+
+
+def test_the_copy_has_the_story_in_the_shown_time_zone(open_report, fenced):
+    page = open_report(fenced, width=320)
+    press(page, "Show UTC")
+    text, formatted = copy(page, "Copy summary")
+    story = page.locator(f"{STORY} :is(.words, .when)").filter(visible=True).all_text_contents()
+    assert found_in(text, story) == found_in(formatted, story) == story
+    assert "Times in UTC." in text
+    assert "<table" in formatted
+    assert "pvesr disable" in text
+    assert found_in(text, [*page.locator(".files samp").all_text_contents(), "**", "###"]) == []
+    assert is_own_output(text.encode())
+
+
+def test_an_outage_is_stated_on_a_page_without_one_by_keyboard_on_a_phone(open_report):
+    report = ReportWithActivity(make_document(recording_case("healthy-node")))
+    page = open_report(report, width=320)
+    press(page, "State the outage")
+    dialog = page.locator("dialog")
+    dialog.get_by_label("What was out").select_option("*")
+    dialog.get_by_label(CHANGE).press("Space")
+    check_access(page)
+    answer(page, Start="9:05", End="9:30", Headline="The web shop was down.")
+    assert page.title() == "The web shop was down. (stated by the administrator)"
+    assert "No failure" not in page.locator("main").inner_text()
+    assert CHANGE in page.locator(".sequence").inner_text()
+    assert page.locator(":focus").inner_text() == "State another outage"
+    assert page.evaluate("document.documentElement.scrollWidth") <= 320
+    box = page.get_by_role("button", name="Save").bounding_box()
+    assert box["x"] + box["width"] <= 320
+    check_access(page)
+    page.emulate_media(color_scheme="dark")
+    assert violations(page, COLOR_RULES) == []
+
+
+def test_the_other_activity_is_filtered_by_guest_and_node(edit, small):
+    page = edit(small)
+    fold = page.locator(".activity")
+    fold.locator("summary").press("Enter")
+    fold.get_by_label("Node").select_option("node:alpha")
+    assert fold.locator("li:visible").count() == 2
+    control(fold.locator("li", has_text=LOGIN))
+    assert CHANGE in fold.locator("li:visible").inner_text()
+    assert fold.locator(":focus").inner_text() == "Include"
+
+
+RANDOM_EDIT = """([choices, text]) => {
+  const pick = list => list[Math.floor(choices.pop() * list.length)];
+  const all = selector => [...document.querySelectorAll(selector)].filter(each => !each.closest("[hidden]"));
+  if (choices.pop() < 0.1) {
+    const field = document.querySelector("[name=version]");
+    field.value = pick(["report", "brief"]);
+    field.dispatchEvent(new Event("change"));
+  }
+  pick(all(choices.pop() < 0.7 ? ".control" : ".tasks button:not([data-do=stateOutage]), [data-do=undo]")).click();
+  const dialog = document.querySelector("dialog");
+  if (!dialog) return;
+  for (const field of all("dialog :is(textarea, input:not([type=date]), select)")) {
+    if (field.matches("select")) field.value = pick([...field.options]).value;
+    else if (field.type === "checkbox") field.checked = choices.pop() < 0.5;
+    else if (field.pattern) field.value = `${Math.floor(choices.pop() * 24)}:15`;
+    else if (field.required || choices.pop() < 0.7) field.value = text;
+  }
+  pick(all("dialog button").slice(0, -1)).click();
+}"""
+ALL_WORDS = """() => [...document.querySelectorAll("main > :first-child .words")].map(words => words.textContent)"""
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_after_random_edits_the_saved_files_say_what_the_screen_showed(edit, open_report, fenced, seed, tmp_path):
+    generator, page, seen = random.Random(seed), edit(fenced), set()
+    for number in range(20):
+        seen.update(page.evaluate(ALL_WORDS))
+        page.evaluate(RANDOM_EDIT, [[generator.random() for _ in range(40)], f"Typed <i>sentence</i> {number} here."])
+        assert page.locator("dialog").count() == 0
+    screens, sources = {}, {}
+    for version in ("report", "brief"):
+        show_version(page, version)
+        screens[version] = page.locator("main").text_content()
+        sources[version] = save(page, tmp_path / f"{version}.html")
+        saved = open_report(tmp_path / f"{version}.html", script=False)
+        assert saved.evaluate(WITHOUT_CONTROLS) == page.evaluate(WITHOUT_CONTROLS)
+    sentences = [text for text in seen if text.endswith(".")]
+    on_screen = found_in("".join(screens.values()).replace("<", "&lt;"), sentences)
+    assert set(found_in(sources["report"] + sources["brief"], sentences)) <= set(on_screen)
