@@ -14,6 +14,7 @@ from pveforensics.history.storage.signs_of_use import has_kept_writing
 from pveforensics.history.storage.storages import SURE_SOURCES
 from pveforensics.index.by_node import boot_end_after
 from pveforensics.index.finished_tasks import finished_tasks
+from pveforensics.index.recorded import RecordedPeriod, recorded_periods
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
@@ -270,14 +271,15 @@ def _stalled_guests(view: TimelineIndex, guests: Collection[Guest], outage: Inte
     """Return the guests that wrote nothing while pvestatd could not reach their share.
 
     That check also fails if only `showmount` is blocked, in which case the guests keep working. A guest without
-    samples therefore counts only if some VM on the share stopped responding.
+    samples therefore counts only if some VM on the share stopped responding, or the recorder found its mount hung.
     """
     fields, start = outage.fields, outage.start
     if start is None or not _can_block_guests(outage) or _io_on_storage(outage):
         return []
     last = outage.end or (Instant(int(fields[LAPSED_AT])) if LAPSED_AT in fields else None)
     vmids = {guest.vmid for guest in guests}
-    has_hung = not vmids.isdisjoint(find_timed_out(view, outage.node, start, last))
+    timed_out = vmids.intersection(find_timed_out(view, outage.node, start, last))
+    has_hung = bool(timed_out or _find_recorded_hangs(view, outage, start))
     stalled = []
     for guest in guests:
         samples = view.timeline.metric_store.samples(
@@ -287,6 +289,13 @@ def _stalled_guests(view: TimelineIndex, guests: Collection[Guest], outage: Inte
         if (samples or has_hung) and not any(sample.values.get(Quantity.DISK_WRITE) for sample in during):
             stalled.append(guest.sid)
     return stalled
+
+
+def _find_recorded_hangs(view: TimelineIndex, outage: Interval, start: Instant) -> list[RecordedPeriod]:
+    """Return the periods in which the mount of a storage blocked the recorder, and in which its outage began."""
+    periods = (period for period in recorded_periods(view, outage.node)["storage"] if period.first.state == "hung")
+    own = (period for period in periods if period.first.name == outage.subject_name)
+    return [period for period in own if period.first.at.us <= start.us < period.until_us]
 
 
 def _guests_of_node(users: Mapping[str, Guest], records: Mapping[str, GuestRecord], outage: Interval) -> dict[str, str]:

@@ -440,3 +440,15 @@ def test_an_edit_that_a_busy_recorder_noticed_late_has_the_time_of_its_file():
     case = recording_case("firewall-rules-added")
     edits = [change for change in case.history.changes if change.subject.startswith("firewall:")]
     assert sorted(edit.at.iso()[11:16] for edit in edits) == ["16:26"] * 3
+
+
+@pytest.mark.parametrize(("state", "effects"), [("hung", ["hung"]), ("responding", [])])
+def test_a_guest_hangs_with_a_share_only_if_the_recorder_found_its_mount_hung(tmp_path, state, effects):
+    node = alpha().during(START, END, "storage", "nas", state)
+    polls = (START + timedelta(seconds=seconds) for seconds in range(8, 170, 10))
+    errors = (logged(at, "pvestatd[5]: storage 'nas' is not online") for at in polls)
+    started = logged(BOOT + timedelta(minutes=1), "pvedaemon[7]: VM 100 started with PID 800.")
+    folder = bundle(tmp_path, node.lines(BOOT, LAST) + started + "".join(errors))
+    (folder / "alpha/etc/pve/nodes/alpha/qemu-server/100.conf").write_text("scsi0: nas:100/vm-100-disk-0.raw\n")
+    case = analyze_recording(folder)
+    assert [row.effect for row in case.outages if row.subject == "vm:100"] == effects
