@@ -68,17 +68,18 @@ class UnavailableCells(NamedTuple):
         return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
 
 
-def write_rows(totals: Iterable[SubjectTotal]) -> list[UnavailableCells]:
-    """Return a row for the totals that are alike, with the guests first."""
+def write_rows(totals: Iterable[SubjectTotal], *, shows_seconds: bool = False) -> list[UnavailableCells]:
+    """Return a row for the totals that are alike, with the guests first. Their times agree as far as they are shown."""
+    margin_us = _NEGLIGIBLE_S * SECOND if shows_seconds else MINUTE
     by_kind = group_by_key((total.first.kind, total) for total in totals)
     rows = []
     are_worse_unnamed = False
-    for group in _group_alike(_worst_guests_first(by_kind.pop("guest", []))):
+    for group in _group_alike(_worst_guests_first(by_kind.pop("guest", [])), margin_us):
         # A name would single out a guest although others fared worse.
         are_worse_unnamed = are_worse_unnamed or len(group) > MOST_UNGROUPED
         row = _write_row(group)
         rows.append(row._replace(what=count_words(len(group), "guest")) if are_worse_unnamed else row)
-    return rows + [_write_row(group) for kind in KINDS for group in _group_alike(by_kind[kind])]
+    return rows + [_write_row(group) for kind in KINDS for group in _group_alike(by_kind[kind], margin_us)]
 
 
 def _worst_guests_first(totals: Sequence[SubjectTotal]) -> list[SubjectTotal]:
@@ -92,13 +93,13 @@ def _seriousness(total: SubjectTotal) -> tuple[bool, bool, float]:
     return not total.first.planned, total.last.ongoing, total.seconds or 0
 
 
-def _group_alike(totals: Sequence[SubjectTotal]) -> Iterator[_Group]:
+def _group_alike(totals: Sequence[SubjectTotal], margin_us: int) -> Iterator[_Group]:
     """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
     found: list[tuple[Hashable, dict[str, SubjectTotal]]] = []
     for total in totals:
         manner = _describe_effect(total), total.last.ongoing, total.last.condition == STILL_STOPPED
-        alike = (members for other, members in found[-_MOST_PERIODS:] if other == manner and _fits(total, members))
-        if members := next(alike, None):
+        alike = (members for other, members in found[-_MOST_PERIODS:] if other == manner)
+        if members := next((each for each in alike if _fits(total, each, margin_us)), None):
             members[total.first.subject] = total
         else:
             found.append((manner, {total.first.subject: total}))
@@ -117,14 +118,14 @@ def _split_by_nodes(group: _Group) -> Iterator[_Group]:
         yield [by_subject[row.subject] for row in rows]
 
 
-def _fits(total: SubjectTotal, members: Mapping[str, SubjectTotal]) -> bool:
+def _fits(total: SubjectTotal, members: Mapping[str, SubjectTotal], margin_us: int) -> bool:
     """Return whether one row is true of a subject and the members of a group."""
     if total.first.subject in members:
         return False
     reference = next(iter(members.values()))
     starts_us = total.first.start_us, reference.first.start_us
     ends_us = total.last.end_us, reference.last.end_us
-    are_close = max(max(starts_us) - min(starts_us), max(ends_us) - min(ends_us)) <= MINUTE
+    are_close = max(max(starts_us) - min(starts_us), max(ends_us) - min(ends_us)) <= margin_us
     # A node runs its jobs in turn. For other outages that follow each other, a row would cover the time between them.
     may_follow = total.first.planned or total.first.kind in _JOBS
     return are_close and (may_follow or max(starts_us) <= min(ends_us))

@@ -52,7 +52,7 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
         # A daemon that is still down is one that nothing uses, and its start is a follow-up.
         outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
     main_kind = _KINDS_OF_CLASSES.get(view.head.class_, "") if view.head else ""
-    rows, omitted = select_rows(outages, report.tickets_of(view.id), main_kind=main_kind)
+    rows, omitted = select_rows(outages, report.tickets_of(view.id), main_kind=main_kind, shows_seconds=shows_seconds)
     return ImpactTable([_store_row(view, row) for row in rows], omitted, shows_seconds)
 
 

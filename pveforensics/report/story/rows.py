@@ -26,11 +26,11 @@ _INTERNALS = ("service", "replication", "lock", "qdevice")
 
 
 def select_rows(
-    outages: Sequence[OutageRow], tickets: Sequence[Ticket] = (), *, main_kind: str = ""
+    outages: Sequence[OutageRow], tickets: Sequence[Ticket] = (), *, main_kind: str = "", shows_seconds: bool = False
 ) -> tuple[list[UnavailableCells], int]:
     """Return the rows, and how many did not fit. The subjects of tickets are left out last, and then what still lasts."""
     noticeable = _with_subjects_of_tickets(_select_noticeable(outages, main_kind), outages, tickets)
-    table = write_rows(_sum_by_intent(noticeable))
+    table = write_rows(_sum_by_intent(noticeable), shows_seconds=shows_seconds)
 
     def dispensability(row: UnavailableCells) -> tuple[bool, bool]:
         return not any(ticket.is_about(subject) for ticket in tickets for subject in row.subjects), not row.is_ongoing

@@ -83,3 +83,11 @@ def test_a_planned_stop_before_an_outage_is_not_added_to_it():
     outages += [outage(guest, "11:00", "20:00", duration_s=540) for guest in guests]
     rows, _ = select_rows(restore_rows(outages))
     assert [(row.subjects, row.is_planned, row.duration) for row in rows] == [(guests, False, "9 min")]
+
+
+@pytest.mark.parametrize(
+    ("second_end", "shows_seconds", "count"), [("11:16", False, 1), ("11:16", True, 2), ("10:50", True, 1)]
+)
+def test_a_table_with_seconds_shares_a_row_only_if_those_agree(second_end, shows_seconds, count):
+    outages = [outage("vm:100", "09:51", "10:48"), outage("vm:101", "09:51", second_end)]
+    assert len(write_rows(sum_by_subject(restore_rows(outages)), shows_seconds=shows_seconds)) == count
