@@ -118,5 +118,5 @@ def tell_silence(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield why the time of a crash is only known as a long period."""
     if silence := incident.particulars.silence:
         period = f"between {silence.last_line.utc_words()} and its boot {sentence_time(silence.booted)}"
-        text = f"The log of {silence.crash.nodes[0]} has no line {period}, so it can have gone down at any time in between."
+        text = f"The log of {silence.crash.nodes[0]} has no line {period}, so the downtime counts from its last line."
         yield Statement(kinds.SILENCE, text, lines_of([silence.crash]), "no line", silence.last_line)
