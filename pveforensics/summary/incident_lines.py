@@ -1,6 +1,7 @@
 """Selects the lines for the statements at the top of an incident's story, each from the record behind it."""
 
 from collections.abc import Collection, Iterator, Sequence
+from itertools import filterfalse
 
 from msgspec.structs import replace
 
@@ -24,6 +25,11 @@ def lines_of_guests(incident: AssessedIncident, guests: Collection[str]) -> Iter
     # Requested stops get their rows only after all incidents are ranked.
     stops = (stop for stop in incident.planned_downtimes if stop.guest in guests)
     yield from (line for stop in stops for line in select_naming(stop.guest, stop.evidence)[:1])
+
+
+def lines_of_present(failures: Sequence[Finding]) -> list[Evidence]:
+    """Return the lines of failures that last. No line shows what the next replication will do to data on an old node."""
+    return lines_of(filterfalse(has_left_data, failures))
 
 
 def add_lines_of_state(index: CaseIndex, incident: AssessedIncident, summary: IncidentSummary) -> IncidentSummary:

@@ -50,7 +50,7 @@ from pveforensics.summary.impact import (
     is_grave,
     qualify_downtime,
 )
-from pveforensics.summary.incident_lines import lines_of_guests
+from pveforensics.summary.incident_lines import lines_of_guests, lines_of_present
 from pveforensics.summary.quotes import quote_log
 from pveforensics.summary.total_words import describe_guests
 from pveforensics.timebase import MINUTE
@@ -416,7 +416,7 @@ def _remaining_failure(logs: LogContext, incident: AssessedIncident) -> Iterator
     """Yield the worst failure that persists, where the first sentence is about one that does not."""
     group = _remaining_group(incident)
     if group and (clause := write_clause(group, "present", logs)):
-        yield remark(as_sentence(clause), stated_by_failures(group)).shown_by(lines_of(group))
+        yield remark(as_sentence(clause), stated_by_failures(group)).shown_by(lines_of_present(group))
 
 
 def _explanations(view: IncidentView, explanation: Explanation | None, spare: int) -> Iterator[HeadlinePart]:

@@ -62,6 +62,7 @@ from pveforensics.summary.citations import cited
 from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
+from pveforensics.summary.incident_lines import lines_of_present
 from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
 from pveforensics.summary.newer_data import describe_left_data
 from pveforensics.summary.times import Sentence
@@ -479,7 +480,7 @@ def _ongoing_failures(index: CaseIndex, groups: Sequence[Sequence[Finding]]) -> 
         if any(is_mirror(group[0], earlier[0]) for earlier in named[:position]):
             continue
         clause = write_clause(group, "present", index)
-        yield cited(as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}.", lines_of(group))
+        yield cited(as_sentence(clause) if clause else f"Not resolved: {title_of(group[0])}.", lines_of_present(group))
         yield from map(Phrase, _describe_pending_retry(index, group))
     if len(others) > 1:
         yield Phrase(f"{count_words(len(others), 'other problem')} are still unresolved.")

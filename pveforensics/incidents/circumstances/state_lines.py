@@ -70,6 +70,8 @@ def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
 def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     """Return the listing of a lasting downtime, or the stop. A guest that logged none is shown by its next start."""
     own = select_naming(row.subject, row.evidence)
+    if row.start_bound == "earliest" and own and own[0].derived:
+        own = own[1:]  # The last sample of the running guest only bounds the start.
     if row.effect != "down":
         return own
     if row.ongoing:
