@@ -66,6 +66,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         outages=twins.convert(case.outages),
         reported=twins.convert(case.reported),
         story=twins.convert(case.story),
+        sequences=twins.convert(case.sequences),
         annotations=twins.convert(case.annotations),
         prevention_done=twins.convert(case.prevention_done),
         log_excerpts=twins.convert(case.log_excerpts),
@@ -102,7 +103,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
 
 def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the incident summary and the actions of the case that was restored from it."""
-    return replace_parts(document, case, ("summary", "at_end", "impact", "story", "steps", "repairs"))
+    return replace_parts(document, case, ("summary", "at_end", "impact", "story", "sequences", "steps", "repairs"))
 
 
 def replace_parts(document: schema.Document, case: model.Case, keys: Iterable[str]) -> schema.Document:

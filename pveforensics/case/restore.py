@@ -12,6 +12,7 @@ import msgspec
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.model.case import Annotation
+from pveforensics.model.sequence import EventSequence
 from pveforensics.model.tickets import TicketOutcome
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.timebase import SECOND, Instant, Meaning, TimeBasis, parse_moment
@@ -101,6 +102,7 @@ def restore_summary(case: model.Case, document: schema.Document) -> model.Case:
         at_end=restorer.twin(model.AtEnd, document.at_end),
         impact=restorer.twins(model.ImpactRow, document.impact),
         story=restorer.twins(model.StoryRow, document.story),
+        sequences=restorer.twins(EventSequence, document.sequences),
     )
 
 

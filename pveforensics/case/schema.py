@@ -582,6 +582,30 @@ class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     repeat: bool = False
 
 
+class SequenceRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    at: Time = None
+    kind: str = "action"
+    text: str = ""
+    short: str = ""
+    node: str = ""
+    actor: str | None = None
+    guests: list[str] = []
+    count: int = 1
+    basis: str = "logged"
+    result: str = "unknown"
+    mark: str = ""
+    evidence: list[str] = []
+
+
+class EventSequence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    incident: str = ""
+    rows: list[SequenceRow] = []
+    activity: list[SequenceRow] = []
+    start: Time = None
+    end: Time = None
+    omitted: int = 0
+
+
 class Annotation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     at: Time = None
     text: str = ""
@@ -668,6 +692,7 @@ class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     topic: str = "by_role"
     kind: str = ""
     basis: str = "unknown"
+    in_list: bool = False
 
 
 class Lead(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -890,6 +915,7 @@ class StoryStatement(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
     phrases: list[StoryPhrase] = []
     label: str = ""
+    short: str = ""
     at: Time = None
     node: str = ""
     guests: list[str] = []
@@ -1009,6 +1035,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     outages: list[OutageRow] = []
     reported: list[TicketOutcome] = []
     story: list[StoryRow] = []
+    sequences: list[EventSequence] = []
     annotations: list[Annotation] = []
     log_excerpts: list[LogExcerpt] = []
     metrics: list[LeadUp] = []

@@ -21,6 +21,7 @@ from pveforensics.migration.citations import add_citations
 from pveforensics.migration.older_keys import OlderKeys, add_missing_keys, without_nulls
 from pveforensics.migration.periods import add_periods
 from pveforensics.migration.sentences import keep_original_summary, update_narratives, with_one_headline
+from pveforensics.migration.sequences import add_sequences
 from pveforensics.migration.summaries import add_downtimes, add_outages, add_outcomes, complete_summary
 
 MOST_BYTES = 1 << 30  # This program never writes a report that unpacks to more.
@@ -98,6 +99,8 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
         document = add_outcomes(document, lacking)
     if older.stories is None:
         document = update_narratives(document, older)
+    if older.sequences is None:
+        document = add_sequences(document)
     document = with_one_headline(document)
     return add_citations(document) if older.summary.citations is None else document
 

@@ -74,6 +74,7 @@ class OlderKeys(Struct, frozen=True):
     downtimes: Any = None
     outages: Any = None
     stories: Any = None
+    sequences: Any = None
 
 
 def without_nulls(stored: Mapping[str, Any]) -> dict[str, Any]:

@@ -86,6 +86,8 @@ def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str
         return f"A reboot of {thing}"
     if all(action.is_overdue_shutdown for action in actions):
         return f"A shutdown of {thing}"
+    if first.verb is Verb.BACK_UP and all(action.has_succeeded is None for action in actions):
+        return f"A backup of {thing}"
     if first.is_idle_stop:
         return f"A stop of {thing}"
     if first.is_unconfirmed_start:

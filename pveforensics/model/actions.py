@@ -143,6 +143,11 @@ class Action(Struct, frozen=True):
     """Whether it recurs at fixed intervals, so that a script asks for it under the name of its actor."""
     options: tuple[str, ...] = ()
     """The options of a guest that an update sets or removes."""
+    error: str = ""
+    error_lines: tuple[Evidence, ...] = ()
+    """The status of a task that failed, and the line that has it."""
+    logged_options: str = ""
+    """The options of an update with their values, as far as these may be shown."""
     is_unconfirmed_reboot: bool = False
     """Whether the log of a node ends before its shutdown does, so that a reset may have followed."""
     phrase: EditPhrase | None = None

@@ -10,6 +10,7 @@ from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
 from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, OutageRow, RequirementRow
+from pveforensics.model.sequence import EventSequence
 from pveforensics.model.summary import DowntimeRow, GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
 from pveforensics.model.tickets import TicketOutcome
 from pveforensics.timebase import Instant
@@ -127,6 +128,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     outages: tuple[OutageRow, ...] = ()
     reported: tuple[TicketOutcome, ...] = ()
     story: tuple[StoryRow, ...] = ()
+    sequences: tuple[EventSequence, ...] = ()
     log_excerpts: tuple[LogExcerpt, ...] = ()
     metrics: tuple[LeadUp, ...] = ()
     guest_story: GuestStory | None = None

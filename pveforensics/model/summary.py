@@ -215,6 +215,11 @@ class NarrativeSentence(Struct, frozen=True, gc=False, kw_only=True):
     link: str = ""
     starts_paragraph: bool = False
     topic: NarrativeTopic = NarrativeTopic.BY_ROLE
+    in_list: bool = False
+    """Whether a row of the timed list has it."""
+    at: Instant | None = None
+    row_text: str = ""
+    """Its words without the time `at`, if it opens such a row."""
 
 
 class FindingRole(Struct, frozen=True, gc=False):

@@ -95,6 +95,7 @@ class ReportContent:
         self.ongoing = frozenset(doc.at_end.ongoing)
         self.lead_id = doc.summary.incident or ""
         self.lead = self.summaries.get(self.lead_id)
+        self.sequences = {sequence.incident: sequence for sequence in doc.sequences}
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
         self.outages = group_by_key((row.incident or "", row) for row in doc.outages)

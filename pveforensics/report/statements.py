@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.model import IncidentCategory, NarrativeRole, Phrase, Purpose, Status
 from pveforensics.model.case import STATEMENT_KINDS
 from pveforensics.report.response import quote_note
-from pveforensics.summary.response import UNKNOWN_FIX
+from pveforensics.summary.stories import kinds as sentence_kinds
 from pveforensics.timebase import MINUTE, SECOND
 
 ANALYSIS_RESULT = "analysis_result"
@@ -72,8 +72,8 @@ def close_repairs(doc: schema.Document, fixed: Collection[str]) -> schema.Docume
 
 
 def _with_known_fix(incident: schema.IncidentSummary) -> schema.IncidentSummary:
-    steps = [replace(step, short=step.short.removesuffix(f" {UNKNOWN_FIX}")) for step in incident.response]
-    return replace(incident, response=steps)
+    narrative = [sentence for sentence in incident.narrative if sentence.kind != sentence_kinds.OPEN_FIX.name]
+    return replace(incident, narrative=narrative)
 
 
 def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Annotation]) -> schema.Summary:

@@ -29,7 +29,8 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     case, assessment = decided
     case = replace(case, downtimes=assessment.table.downtimes, outages=assessment.table.rows)
     planner = RepairPlanner(pack.procedures, observed.view)
-    teller = Storyteller(pack.stories, CircumstanceFinder(observed.view))
+    errors = ErrorMessages(given.alarms, case, pack)
+    teller = Storyteller(pack.stories, CircumstanceFinder(observed.view), errors)
     if case.options.guest is not None:
         from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
 
@@ -38,7 +39,7 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
         case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
     case = warn_about_times(case, given.timeline.ambiguous_hours)
-    return _add_leads(case, assessment, ErrorMessages(given.alarms, case, pack), observed.view)
+    return _add_leads(case, assessment, errors, observed.view)
 
 
 def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:

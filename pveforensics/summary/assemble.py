@@ -28,8 +28,6 @@ from pveforensics.incidents.circumstances.missing_logs import find_missing_logs
 from pveforensics.incidents.endings.left_data import find_left_data
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
-from pveforensics.incidents.incident_view import view_alone
-from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import is_followed_by_planned_work, sum_downtimes_of_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
@@ -48,7 +46,6 @@ from pveforensics.model import (
     IncidentSummary,
     KeyFact,
     Status,
-    StoryRow,
     Summary,
 )
 from pveforensics.model.wording import name_guests
@@ -88,11 +85,11 @@ from pveforensics.summary.planned_stops import describe_routine_work
 from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
+from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
 from pveforensics.summary.status_line import write_status
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.tickets.headline import describe_tickets
 from pveforensics.summary.tickets.nearest import describe_nearest_outages
-from pveforensics.summary.timeline_rows import write_timeline
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.without_failure import (
     admit_accepted_failures,
@@ -163,13 +160,17 @@ def describe_incidents(
         summary = add_lines_of_state(index, incident, summarize_incident(index, incident, times, narrate))
         summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
     known = {incident.id for incident in incidents if incident.long_standing}
+    narratives = {summary.incident: summary.narrative for summary in summaries if summary.incident in narrated}
+    sources = SequenceSources(narratives, teller.errors, case.guest_story.guest if case.guest_story else "")
+    sequences, timeline = write_sequences(index, incidents, opening, sources)
     return replace(
         case,
         incidents=tuple(replace(each, long_standing=each.id in known) for each in case.incidents),
         summary=Summary(incidents=tuple(summaries)),
         notes=(*case.notes, *dict.fromkeys(teller.notes)),
         impact=tuple(row for incident in incidents for row in incident.impact),
-        story=_merge_timelines(index, opening, incidents),
+        story=timeline,
+        sequences=sequences,
     )
 
 
@@ -344,23 +345,6 @@ def _have_different_causes(*incidents: AssessedIncident) -> bool:
         return True
     causes = (each.cause.finding for each in incidents if each.cause.finding not in each.view.group)
     return len({cause.class_ for cause in causes if cause.class_ != "quorum_loss"}) > 1
-
-
-def _merge_timelines(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> tuple[StoryRow, ...]:
-    """Return the rows of all incidents in order of time, with those of the headline that belong to no incident."""
-    rows = list(opening.timeline)
-    for incident in incidents:
-        view, root = incident.view, incident.cause.finding
-        other_work = incident.response.other_work if incident.response else ()
-        rows += write_timeline(
-            index, view, root, incident.milestones, incident.changes, incident.aggravations, other_work
-        )
-    in_incidents = {finding.id for incident in incidents for finding in incident.view.findings}
-    if loose := [finding for finding in opening.findings if finding.id not in in_incidents]:
-        view = view_alone(loose)
-        timeline = write_timeline(index, view, loose[0], find_milestones(index, view))
-        rows += (replace(row, incident="") for row in timeline)
-    return tuple(sorted(rows, key=lambda row: row.at.us if row.at else 0))
 
 
 def _summarize(

@@ -16,7 +16,7 @@ Tense = Literal["past", "perfect", "present", "recovered"]
 _COMMON_START = re.compile(
     r"(?:the|an?|its?|this|one|two|another|all|no|some|several|both|too|at|large"
     r"|power|quorum|storage|interface|disks?|packets|nodes|memory|replication|processes|backups"
-    r"|hook|datastore|source|volume|snapshot|bridge|port|only|stop|thin|guest|node) "
+    r"|hook|datastore|source|volume|snapshot|bridge|port|only|stop|thin|guest|node|just|job|bond) "
 )
 _CAPITALIZED_WORD = re.compile(r"[A-Z][a-z]*")
 _PROPER_NOUNS = frozenset({"Ceph", "Debian", "Linux", "Pacemaker", "Proxmox"})

@@ -7,22 +7,22 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.fix.conclusion import FixKind, IncidentFix
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.steps import key_of_deed
 from pveforensics.model import Evidence, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.citations import first_lines
-from pveforensics.summary.response import in_brief, key_of_deed
+from pveforensics.summary.sequence.step_words import in_brief
 
 _MOST_DEEDS = 3
 
 
 class FixWords(NamedTuple):
-    """The sentence, the actions that it calls the fix of the fault, and the line of each deed that it names."""
+    """The sentence, and the line of each deed that it names."""
 
     text: str = ""
-    actions: Sequence[Action] = ()
     lines: tuple[Evidence, ...] = ()
 
 
@@ -37,10 +37,10 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
         deeds += " again"
     if fix.kind is FixKind.AFTERMATH:
-        return FixWords(_describe_return(fix.changes, deeds), lines=lines)
+        return FixWords(_describe_return(fix.changes, deeds), lines)
     likely = hedge(likely_if(fix.is_likely))
     result = "worked around" if fix.is_workaround else "fixed"
-    return FixWords(f"The fault was {likely}{result} when {deeds}.", [change.action for change in fix.changes], lines)
+    return FixWords(f"The fault was {likely}{result} when {deeds}.", lines)
 
 
 def _group_by_deed(changes: Sequence[JudgedAction]) -> list[list[Action]]:

@@ -79,7 +79,7 @@ def summarize_incident(
         return summary
     fix = word_fix(incident)
     summary = replace(summary, fix=fix.text, lines=replace(summary.lines, fix=fix.lines))
-    summary = add_response(summary, incident.response, incident.totals, fix.actions)
+    summary = add_response(logs, summary, incident.response, incident.totals)
     # Without a logged failure, there is no first sign to detect and no fault to remove.
     has_fault = is_failure(view.head) and not is_only_ticket(view.head)
     is_stop = view.head.class_ == "guest_stopped"

@@ -19,7 +19,7 @@ from pveforensics.incidents.circumstances.final_state import (
     is_in_emergency_mode,
     is_likely_down,
 )
-from pveforensics.incidents.circumstances.last_messages import seconds_of_silence
+from pveforensics.incidents.circumstances.last_messages import recurs_until_end, seconds_of_silence
 from pveforensics.incidents.circumstances.state_lines import lines_of_guest_state, lines_of_node_state
 from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
 from pveforensics.incidents.failures import (
@@ -63,7 +63,7 @@ from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
 from pveforensics.summary.incident_lines import lines_of_present
-from pveforensics.summary.last_messages import describe_repetition, recurs_until_end
+from pveforensics.summary.last_messages import describe_repetition
 from pveforensics.summary.newer_data import describe_left_data
 from pveforensics.summary.times import Sentence
 from pveforensics.timebase import duration_words

@@ -1,21 +1,8 @@
-"""Words the action that set off a failure, and those that made it worse, with their accounts and commands."""
+"""Words the action that set off a failure, for the top of a story."""
 
-from pveforensics.incidents.causes.aggravations import AddedHarm, Aggravation
-from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.action_wording import describe_deed, name_command
 from pveforensics.model.actions import Action, ActionTrace
-from pveforensics.model.wording import guest_label
-
-_HARMS = {
-    AddedHarm.OLD_REPLICA: "The replica of {guest} was outdated because {deed}.",
-    AddedHarm.NO_REPLICA: "{deed}, although {guest} had no replica on {node}.",
-    AddedHarm.REMOVED_REPLICA: "{deed}. That was the last replication job of {guest}.",
-    AddedHarm.REMOVED_OTHER_JOB: "{deed}.",
-    AddedHarm.WRONG_NODE: "{deed}. Afterward, HA could place {guest} on {node}, which lacked its disk.",
-    AddedHarm.NO_NODE: "{deed}. Afterward, HA had no node on which it could recover {guest}.",
-    AddedHarm.SECOND_COPY: "{deed}, while the first instance was still running.",
-}
 
 
 def told_trigger(incident: AssessedIncident) -> Action | None:
@@ -61,18 +48,3 @@ def deed_as_reason(incident: AssessedIncident) -> str:
 def describe_trigger(action: Action) -> str:
     """Return a clause with the account, the node and the command."""
     return describe_deed(action) + name_command([action])
-
-
-def describe_reload(trigger: Trigger | None) -> str:
-    """Return the sentence on the command that applied an edit of the network, with a space before it."""
-    reload = trigger.applied_by if trigger else None
-    if reload is None or not reload.command:
-        return ""
-    return f" The change took effect when {describe_deed(reload, names_node=False)}{name_command([reload])}."
-
-
-def describe_aggravation(aggravation: Aggravation) -> str:
-    """Return the sentences on an action and the harm that it added."""
-    action = aggravation.action
-    deed = f"{describe_deed(action, is_earlier=True)} at {action.at.utc_words()}{name_command([action])}"
-    return _HARMS[aggravation.harm].format(deed=deed, guest=guest_label(aggravation.guest), node=aggravation.node)

@@ -685,6 +685,33 @@
         state: 'expires soon'
   not:
     - 'Mar 14 02:13:40 alpha corosync-qdevice[1788]: Server certificate is expired.'
+- id: cert-custom-loaded
+  kind: service.certificate_loaded
+  says: The web interface loaded a custom certificate instead of that of the node.
+  program: [pveproxy]
+  match: '^Using ''(?P<file>/\S+)'' as certificate for the web interface'
+  versions: PVE 5-9
+  source: 'proxmox/pve-manager:PVE/Service/pveproxy.pm'
+  severity: info
+  samples:
+    - line: "Mar  4 02:14:31 alpha pveproxy[2189]: Using '/etc/pve/local/pveproxy-ssl.pem' as certificate for the web interface."
+      fields:
+        file: '/etc/pve/local/pveproxy-ssl.pem'
+  not:
+    - 'Mar  4 02:14:31 alpha pveproxy[4411]: Clearing outdated entries from certificate cache'
+- id: firewall-reloaded
+  kind: service.firewall_reloaded
+  says: The firewall service was reloaded.
+  program: [systemd]
+  pid: '1'
+  match: '^Reloaded (?:pve-firewall\.service - )?Proxmox VE firewall\.'
+  versions: PVE 6-9
+  source: 'systemd/systemd:src/core/job.c; the description comes from the unit file'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha systemd[1]: Reloaded pve-firewall.service - Proxmox VE firewall.'
+  not:
+    - 'Mar  4 02:14:31 alpha systemd[1]: Reloading pve-firewall.service - Proxmox VE firewall...'
 - id: cert-tls-error
   kind: cert.tls_error
   timeline: true

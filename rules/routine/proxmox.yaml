@@ -16,11 +16,9 @@
 
 - id: routine.proxy-certificate
   program: [pveproxy, pvedaemon]
-  match:
-    - '^Clearing outdated entries from certificate cache'
-    - '^Using ''/etc/pve/local/pveproxy-ssl\.pem'' as certificate for the web interface'
-  says: The web server loaded its custom certificate, or refreshed its cache of the certificates of the other nodes.
-  source: pve-manager, PVE/CertCache.pm and PVE/Service/pveproxy.pm
+  match: '^Clearing outdated entries from certificate cache'
+  says: The web server refreshed its cache of the certificates of the other nodes.
+  source: pve-manager, PVE/CertCache.pm
   samples: ['pveproxy[4411]: Clearing outdated entries from certificate cache']
 
 - id: routine.api-login

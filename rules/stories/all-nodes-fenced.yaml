@@ -5,12 +5,14 @@ facts: fence
 hedges: true
 when: [reset, is_cluster_without_quorum]
 sentences:
-  - role: effect
-    text:
-      - "An HA node without quorum resets itself after about a minute, which is {doubt} why {nodes} went down {reset.at}."
-      - "An HA node without quorum resets itself after about a minute, and the watchdogs reset {nodes} {reset.at}{reason}."
-      - "An HA node without quorum resets itself after about a minute, so the whole cluster went down {reset.at}."
+  - text: "An HA node without quorum resets itself after about a minute, so the whole cluster went down."
     link: resets itself
+    unless: is_doubtful
+    at: reset
+  - role: effect
+    text: "{reset.at}, {nodes} were[[ {doubt}]] reset by their watchdogs[[{reason}]]."
+    link: reset by their watchdogs
+    topic: failure
     cite: [reset, implied_quorum_loss]
 examples:
   - name: both nodes of a pair lose quorum

@@ -6,8 +6,8 @@ when: crash
 sentences:
   - role: trigger
     text:
-      - {text: "The kernel of {nodes} panicked[[ {crash.at}]][[ with the message {error}]][[{reason}]].", when: rule=kernel-panicked}
-      - "The kernel of {nodes} had an oops[[ {crash.at}]][[{reason}]]."
+      - {text: "[[{crash.at}, ]]the kernel of {nodes} panicked[[ with the message {error}]][[{reason}]].", when: rule=kernel-panicked}
+      - "[[{crash.at}, ]]the kernel of {nodes} had an oops[[{reason}]]."
     link: [panicked, had an oops]
   - text: "The fault occurred in the function {function}[[ of the {module} module]][[ (kernel {kernel})]][[ while {process} was running]]."
   - text: "A panic halts the node at once, without shutting down its guests."

@@ -9,8 +9,10 @@ sentences:
       - {text: "{vanished.at}, {nodes} dropped out of the cluster{reason}.", when: cause}
       - "{vanished.at}, {nodes} dropped out of the cluster without announcing a shutdown."
     link: dropped out
-  - text: "HA had to wait for the lock of {nodes} before it could recover guests, and confirmed the fencing {fence_confirmed.at}."
-    link: confirmed the fencing
+  - text: "HA had to wait for the lock of {nodes} before it could recover guests."
+    when: fence_confirmed
+    link: wait for the lock
+    topic: explanation
 examples:
   - name: HA fences the node
     base: three-nodes

@@ -6,7 +6,8 @@ when: [log_end, is_first]
 unless: [cause, reason, has_hint]
 sentences:
   - role: trigger
-    text: "The log of {nodes} ends at {log_end.time} without a shutdown or a reason for stopping."
+    text: "The log of {nodes} ends without a shutdown or a reason for stopping."
+    at: log_end
     unless: has_long_silence
     link: without a shutdown
 examples:

@@ -64,6 +64,7 @@ def find_guest_updates(view: TimelineIndex) -> Iterator[Action]:
             seen.add(identity)
             actor = _requester_of_update(view, at, event, guest.name)
             update = Action(at, event.node, Verb.CHANGE, guest, ActionTrace.TASK, event.evidence[:1], actor)
+            update = replace(update, logged_options=event.fields["options"])
             yield with_options(with_answer(view, update, event.program), event.fields["options"])
 
 

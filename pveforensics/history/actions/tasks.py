@@ -154,6 +154,7 @@ def _request_to_abort(view: TimelineIndex, node: str, at: Instant) -> WebRequest
 def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource: Resource) -> Action:
     """Return the trace that a task leaves on a resource."""
     form = look_up_task(task.type)
+    has_failed = bool(task.status) and not task.has_succeeded
     is_long_freeze = form.freezes and task.end is not None and task.end.seconds_since(at) >= _NOTICED_FREEZE_S
     return Action(
         at,
@@ -165,6 +166,8 @@ def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resou
         actor=task.requester if isinstance(task, GuestRequest) else actor_of(*task.evidence) or "",
         has_succeeded=task.has_succeeded if task.status else None,
         end=task.end,
+        error=task.status if has_failed else "",
+        error_lines=task.evidence[-1:] if has_failed else (),
         part=form.part,
         detail=form.detail,
         is_routine=form.is_routine and not is_long_freeze,

@@ -3,11 +3,21 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.series import EventSeries
 from pveforensics.model import Course, Ending, Event, Finding
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _LEAST_SILENCE_US = 5 * MINUTE
+
+
+def recurs_until_end(logs: LogContext, finding: Finding) -> bool:
+    """Return whether the message of a lasting failure repeats up to the last line of the logs."""
+    start, end = finding.start, finding.end
+    if start is None or end is None or logs.end is None or finding.course is Course.EVENT:
+        return False
+    is_repeated = finding.ending is Ending.LAST_MESSAGE and start.us < end.us
+    return is_repeated and logs.end.us - end.us <= SECOND
 
 
 def is_logged_again(index: CaseIndex, finding: Finding) -> bool:

@@ -36,7 +36,7 @@ def find_earlier_changes(index: CaseIndex, match: TicketMatch) -> list[Action]:
         since_us = first.start_us - _BEFORE_FALL_US
     else:
         since_us = min(first.start_us, match.start_us) - (LATE_US if match.ticket.start else HOUR)
-    found = _find_changes(index, match, since_us, _first_step_us(match) - 1)
+    found = find_actions_on_subject(index, match, since_us, _first_step_us(match) - 1)
     carried_out = (action for action in found if action.has_succeeded is not False or action.verb is Verb.START)
     # A backup that was still running is reported with its period.
     backup = find_running_backup(index, match) if match.ticket.guest else None
@@ -64,7 +64,7 @@ def find_response_to_tickets(index: CaseIndex, tickets: Sequence[TicketMatch]) -
     disruptions = [_as_disruption(index, match) for match in tickets]
     steps: dict[Action, JudgedAction] = {}
     for match, disruption in zip(tickets, disruptions, strict=True):
-        found = _find_changes(index, match, _first_step_us(match), _last_step_us(match))
+        found = find_actions_on_subject(index, match, _first_step_us(match), _last_step_us(match))
         listed = [list_action(action, disruption, Bearing.POSSIBLE) for action in found]
         for step in grade_actions(disruption, listed, Instant(disruption.start_us)):
             steps.setdefault(step.action, step)
@@ -107,7 +107,7 @@ def _own_resources(index: CaseIndex, match: TicketMatch) -> list[Resource]:
     return [*own, *(Resource(ResourceKind.NODE, node) for node in nodes or [""])]
 
 
-def _find_changes(index: CaseIndex, match: TicketMatch, first_us: int, last_us: int) -> list[Action]:
+def find_actions_on_subject(index: CaseIndex, match: TicketMatch, first_us: int, last_us: int) -> list[Action]:
     """Return the actions of a period that touch the subject of a ticket or something that it needs, in order of time."""
     ticket, own = match.ticket, _own_resources(index, match)
     used = () if own[0].kind is ResourceKind.NODE else index.case.history.dependencies.needs_of(own[0], match.start)

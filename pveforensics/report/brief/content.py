@@ -31,7 +31,9 @@ class Brief(StoryReading):
         self._private = private = private or Anonymizer(report)
         story = report.story if incident is None else report.story_of(incident)
         # Each statement keeps its position, by which the editor knows it in the report too.
-        statements = [replace(each, text=private.word(each), phrases=[], command=None) for each in story.statements]
+        statements = [
+            replace(each, text=private.word(each), short="", phrases=[], command=None) for each in story.statements
+        ]
         anonymous = [statement for statement in statements if not statement.is_internal]
         super().__init__(report, replace(story, statements=statements, activity=[], activity_note=""), anonymous)
         self.rows = [replace(row, what=private.label(row.what), last_backup="") for row in story.impact]

@@ -3,6 +3,8 @@
 import re
 from collections.abc import Iterable, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.mentions import numbers_in_text
@@ -55,6 +57,8 @@ class Anonymizer:
 
     def word(self, statement: schema.StoryStatement) -> str:
         """Return the text of a statement. After its first sentence, one that is only about other guests is left out."""
+        if statement.short:
+            statement = self._private.mark(replace(statement, text=statement.short, phrases=[]))
         first, *rest = split_sentences(_name_roles(statement.phrases) or statement.text) or [""]
         text = " ".join([first, *(sentence for sentence in rest if not self._focus.is_about_others(sentence))])
         parts = enumerate(QUOTED.split(text))

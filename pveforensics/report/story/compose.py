@@ -12,6 +12,7 @@ from pveforensics.report.content import AnyDocument, ReportContent
 from pveforensics.report.incidents import incidents_in_full
 from pveforensics.report.phrases import time_us
 from pveforensics.report.statements import head_with_statement
+from pveforensics.report.story.annotations import tell_annotations
 from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
 from pveforensics.report.story.hazard import tell_hazard
 from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
@@ -23,11 +24,12 @@ from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
 from pveforensics.report.story.repair import choose_repair, tell_repair
 from pveforensics.report.story.scope import tell_missing_logs, tell_scope
+from pveforensics.report.story.sequence import tell_sequence
 from pveforensics.report.story.statements import StoryPart
-from pveforensics.report.story.steps import name_steps, tell_annotations, tell_steps
 from pveforensics.report.story.viewpoint import GuestFocus, Viewpoint
 
 _ORDER = {part.value: position for position, part in enumerate(StoryPart)}
+_ORDER[StoryPart.STEPS.value] = _ORDER[StoryPart.EVENTS.value]  # The rows of both form one list.
 
 
 class ToldReport(ReportContent):
@@ -54,7 +56,8 @@ class ToldReport(ReportContent):
             view = Viewpoint(self, self.summaries.get(incident), self.focus)
             story = _write_story(view)
             marked = list(map(self.private_names.mark, story.statements))
-            self._stories[incident] = replace(story, statements=marked)
+            activity = list(map(self.private_names.mark, story.activity))
+            self._stories[incident] = replace(story, statements=marked, activity=activity)
         return self._stories[incident]
 
     def clock_for(self, story: schema.Story) -> ReportClock:
@@ -92,6 +95,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
     at = view.incident.start or view.incident.end
     table = write_table(view)
     clock = _choose_clock(view.report, view.id, at, shows_seconds=table.shows_seconds)
+    sequence = tell_sequence(view)
     repair = choose_repair(view)
     alerts = [*tell_alerts(view), *tell_hazard(view, repair)]
     narration = narrate(view, shows_seconds=table.shows_seconds)
@@ -99,6 +103,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
     follow_ups = choose_follow_ups(view, has_question=has_question)
     other_matters = tell_other_matters(view, clock, repair.ids)
     statements = (
+        *sequence.rows,
         *narration,
         *tell_state(view, has_rows=bool(table.rows)),
         *alerts,
@@ -107,7 +112,6 @@ def _write_story(view: Viewpoint) -> schema.Story:
         *tell_effects(view, table, has_alert=bool(alerts)),
         *tell_other_downtimes(view),
         *tell_other_outages(view, clock, {matter.incident for matter in other_matters}),
-        *tell_steps(view),
         *tell_annotations(view),
         *(state_follow_up(view, goal, repair) for goal in follow_ups),
         *tell_scope(view),
@@ -121,7 +125,9 @@ def _write_story(view: Viewpoint) -> schema.Story:
         outcome=word_outcome(view),
         statements=sorted(statements, key=lambda statement: _ORDER[statement.part]),
         impact=table.rows,
-        steps_title=name_steps(view),
+        steps_title=sequence.title,
+        activity=sequence.activity,
+        activity_note=sequence.note,
         repairs=repair.ids,
         proofs=find_proofs(view),
     )

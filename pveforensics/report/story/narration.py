@@ -6,13 +6,11 @@ from pveforensics.case import schema
 from pveforensics.incidents.causes.certainty import basis_of_failure
 from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic
 from pveforensics.model.case import FIX
-from pveforensics.report.clock import timestamp
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_with_lines, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.stories import kinds
 
-_MOST_PLANNED_STOPS = 3
 _BASES = {basis.value: basis for basis in StoryBasis}
 
 
@@ -61,13 +59,14 @@ def _tell_events(
     # The story of a rule does not know whether the headline had room for the same quotation or consequence.
     news = (sentence for sentence in narrative if sentence.text not in remarks)
     yield from (_state_event(each) for each in news if _is_event(view, each, has_change=has_change))
-    for text in filter(None, (*_planned_stops(view), view.incident.earlier)):
-        yield state(StoryPart.EVENTS, StatementKind.EVENT, StoryBasis.DERIVED, text)
+    if view.incident.earlier:
+        yield state(StoryPart.IMPACT, StatementKind.EVENT, StoryBasis.DERIVED, view.incident.earlier)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:
     """Return whether a sentence adds to the top and the table."""
-    if sentence.role == NarrativeRole.UNKNOWN or sentence.topic in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST):
+    is_elsewhere = sentence.in_list or sentence.topic in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST)
+    if sentence.role == NarrativeRole.UNKNOWN or is_elsewhere:
         return False
     if sentence.topic in (NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE):
         return view.is_led_by_guest
@@ -106,13 +105,6 @@ def _split_headline(view: Viewpoint) -> tuple[list[str], list[list[str]]]:
 def _as_shown(headline: list[str], *, shows_seconds: bool) -> list[str]:
     """Return the sentences with the durations that a reader sees, so that `summary.headline` has the same."""
     return headline if shows_seconds else list(map(round_durations, headline))
-
-
-def _planned_stops(view: Viewpoint) -> list[str]:
-    """Return the last stops of guests beside a known problem, whose headline has no room for them."""
-    loose = [row for row in view.report.doc.story if not row.incident] if view.is_old_news else []
-    stops = (f"At {timestamp(row.at)}, {row.text}" for row in loose[-_MOST_PLANNED_STOPS:])
-    return list(filter(view.concerns_reader, stops))
 
 
 def _select_change(view: Viewpoint) -> list[str]:

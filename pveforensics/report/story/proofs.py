@@ -6,11 +6,11 @@ from enum import StrEnum
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import LIKELY, NarrativeTopic, Status
+from pveforensics.model.sequence import RowMark
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.rulepack.reasons import is_specific, is_trouble
-from pveforensics.summary.stories import kinds
 from pveforensics.timebase import SECOND
 
 _WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
@@ -28,7 +28,7 @@ TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
 
 
 _Lines = Sequence[schema.Evidence]
-_Step = schema.StoryRow | schema.ResponseStep
+_Step = schema.StoryRow | schema.ResponseStep | schema.SequenceRow
 
 
 class ProvenClaim(StrEnum):
@@ -103,8 +103,10 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     shown = _select_logged(report, of_failure)[:1]
-    events = _select_events(incident, has_error=bool(shown))
-    of_opening = _lines_of(report, events[:1])
+    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
+    rows = report.sequences.get(incident.incident, schema.EventSequence()).rows
+    triggers = [row for row in rows if row.mark == RowMark.TRIGGER]
+    of_opening = _lines_of(report, triggers[:1] or events[:1])
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
     origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
@@ -113,16 +115,10 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         reasons = _find_reasons(report, incident, shown[0])
     else:
         reasons = _find_other_errors(report, incident, _lines_of(report, events))
-    if not of_opening or events[0].topic == NarrativeTopic.FAILURE:
+    if not of_opening or (not triggers and events[0].topic == NarrativeTopic.FAILURE):
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _lines_of(report, origins)
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
-
-
-def _select_events(incident: schema.IncidentSummary, *, has_error: bool) -> list[schema.NarrativeSentence]:
-    """Return the sentences that can show a cause. An error proves more than an action that merely came before it."""
-    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
-    return [event for event in events if event.kind != kinds.EARLIER_ACTION.name] if has_error else events
 
 
 def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:

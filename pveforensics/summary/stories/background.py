@@ -2,7 +2,6 @@
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
-from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import describe_earlier_fault
@@ -17,12 +16,11 @@ from pveforensics.incidents.failures import (
     quoted_reason,
     runs_twice,
 )
+from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import LIKELY, Event, Finding, NarrativeTopic
-from pveforensics.model.action_wording import describe_deed
-from pveforensics.model.actions import Action
+from pveforensics.model import LIKELY, Event, Finding
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.scope import UnloggedLinkLoss
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
@@ -34,11 +32,9 @@ from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.general import stated_reason
 from pveforensics.summary.stories.plot import find_earlier_fault, with_equals
 from pveforensics.summary.stories.statements import Statement
-from pveforensics.summary.times import opening_time, sentence_time
-from pveforensics.summary.triggers import describe_aggravation, describe_reload, describe_trigger, told_trigger
+from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import duration_words
 
-_MOST_AGGRAVATIONS = 3
 _TEST_OF_SHARED_SWITCH = "To determine the cause, check the uptime, log and power of any switch that the nodes share."
 
 
@@ -127,18 +123,6 @@ def _describe_diverged_replica(failover: Finding, fields: Mapping[str, str]) -> 
     return f"{stay} until it returned to its original disks on {fields['node_before']}. Its replication {failure}."
 
 
-def tell_ended_instance(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield which instance of a guest that had been started twice ended, and when."""
-    doubled = [finding for finding in incident.view.findings if finding.rule == "running-on-two-nodes"]
-    instances = matches_of(doubled, "twice")
-    if len(instances) != 1 or instances[0].end is None:
-        return
-    fields, end = instances[0].fields, instances[0].end
-    node = fields.get("surplus") or fields["other"]
-    text = f"The instance of {list_guests([fields['guest']])} on {node} ended {sentence_time(end)}."
-    yield Statement(kinds.RELATED_EVENT, text, lines_of(doubled))
-
-
 def tell_overwritten_data(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield that the writes which a failover left behind are gone. Only a listing rules out that they were saved."""
     losses = [finding for finding in incident.view.findings if finding.rule == "newer-data-was-overwritten"]
@@ -171,33 +155,10 @@ def _tell_lead_up(
             yield Statement(kind, text, lines_of(group))
 
 
-def tell_trigger(incident: AssessedIncident, *, is_at_top: bool) -> Iterator[Statement]:
-    """Yield the action that set off the first fault. The top of the story may have it as the change."""
-    if action := told_trigger(incident):
-        text = f"{opening_time(action.at)}, {describe_trigger(action)}.{describe_reload(incident.trigger)}"
-        topic = NarrativeTopic.CHANGE if is_at_top else NarrativeTopic.BY_ROLE
-        yield Statement(kinds.TRIGGER, text, action.evidence, action.author, action.at).with_topic(topic)
-
-
-def tell_opening_stop(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield the stop or reboot of a guest with which the outage began, unless it is the trigger."""
-    stop = incident.response.opening_stop if incident.response else None
-    if stop and stop != told_trigger(incident):
-        text = f"{opening_time(stop.at)}, {describe_deed(stop, names_node=False)}."
-        yield Statement(kinds.STOP, text, stop.evidence, stop.author, stop.at)
-
-
-def tell_aggravations(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield the earlier actions that made the outage worse, or that explain a loss of data."""
-    for aggravation in incident.aggravations[:_MOST_AGGRAVATIONS]:
-        kind = kinds.OLD_DATA if aggravation.harm.is_about_data else kinds.AGGRAVATION
-        yield Statement(kind, describe_aggravation(aggravation), aggravation.action.evidence, aggravation.action.author)
-
-
-def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collection[str]) -> Iterator[Statement]:
-    """Yield why guests stayed down after their node was up again, unless that has been `described` of each of them."""
+def tell_holdup(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield why guests stayed down after their node was up again, unless the row of a failed start has the reason."""
     holdup = incident.holdup
-    if holdup is None or all(guest in described for guest in holdup.guests):
+    if holdup is None or is_failed_start(holdup.obstacle):
         return
     obstacle = holdup.obstacle
     if obstacle.class_ == "quorum_loss":
@@ -207,8 +168,7 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident, described: Collect
     else:
         reason = stated_reason(obstacle)
     # The guests return one by one, and some time after the obstacle is gone, so only their rows date that.
-    wait = f"{list_guests(holdup.guests)} stayed down"
-    text = f"Although {holdup.node} had booted {sentence_time(holdup.booted)}, {wait}{reason}."
+    text = f"After the boot of {holdup.node}, {list_guests(holdup.guests)} stayed down{reason}."
     lines = lines_of([obstacle])
     yield Statement(kinds.HOLDUP, text, lines, "stayed down", holdup.until)
 
@@ -221,13 +181,6 @@ def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:
     text = f"{list_guests(removals)} had been removed from HA earlier, so HA did not restart {pronoun}."
     lines = [line for removal in removals.values() for line in removal.evidence[:1]]
     yield Statement(kinds.STAYED_DOWN, text, lines, "removed from HA")
-
-
-def tell_requester(requests: Sequence[Action]) -> Iterator[Statement]:
-    """Yield who asked for the planned shutdowns that the previous sentence reports."""
-    if requests:
-        lines = [line for request in requests for line in request.evidence[:1]]
-        yield Statement(kinds.TRIGGER, f"This was requested by {requests[0].actor}.", lines, "requested by")
 
 
 def tell_related(logs: LogContext, incident: AssessedIncident) -> Iterator[Statement]:
@@ -312,6 +265,12 @@ def tell_open_end(incident: AssessedIncident) -> Iterator[Statement]:
     if incident.is_unconfirmed and not (incident.ongoing or incident.is_main_failure_over):
         state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(incident.view.head.nodes)}"
         yield Statement(kinds.QUESTION, f"Whether the job has recovered. The file {state} would show it.")
+
+
+def tell_open_fix(incident: AssessedIncident) -> Iterator[Statement]:
+    """Yield that the last successful attempt is not the fix, because trying again removes no cause."""
+    if incident.response and incident.response.fix.kind is FixKind.UNSEEN_CORRECTION:
+        yield Statement(kinds.OPEN_FIX, "What removed the fault.")
 
 
 def _describe_open_reason(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:

@@ -11,7 +11,8 @@ from pveforensics.metrics.samples import Quantity
 from pveforensics.model import cite_sample
 from pveforensics.model.wording import list_guests, list_nodes
 from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.stories.statements import Statement, state_event
+from pveforensics.timebase import Meaning
 
 
 def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
@@ -27,9 +28,10 @@ def tell_failed_hook(incident: AssessedIncident) -> Iterator[Statement]:
 def tell_full_storages(storages: Iterable[FullStorage]) -> Iterator[Statement]:
     """Yield that the storage of a guest had filled up when the guest failed without an error of its own."""
     for storage, sample, guest in storages:
-        remark = f" It held a disk of {list_guests([guest])}." if guest else ""
-        text = f"By {sample.at.utc_words()}, storage {storage.name} on {storage.node} had filled up.{remark}"
-        yield Statement(kinds.FULL_STORAGE, text, [cite_sample(sample, Quantity.DISK_USED)], at=sample.at)
+        remark = f", which held a disk of {list_guests([guest])}," if guest else ""
+        clause = f"Storage {storage.name} on {storage.node}{remark} had filled up"
+        lines = [cite_sample(sample, Quantity.DISK_USED)]
+        yield state_event(kinds.FULL_STORAGE, sample.at.meant_as(Meaning.DETECTED), clause, lines, ())
 
 
 def tell_unaffected_clients(clients: UnaffectedClients | None) -> Iterator[Statement]:

@@ -5,16 +5,18 @@ from collections.abc import Callable, Iterator, Sequence
 from functools import partial
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.findings.matched_facts import conditions_hold, fill_placeholders, resolve_optional, write_names
 from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.model import Evidence, NarrativeRole, SentenceBasis
 from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
 from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.stories.kinds import kind_in_story
+from pveforensics.summary.stories.kinds import QUOTE, kind_in_story
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.stories.values import word_value
-from pveforensics.summary.times import sentence_time
+from pveforensics.summary.times import row_opening, sentence_time
 from pveforensics.timebase import Instant
 
 KnownFacts = Callable[[str], StoryFact | None]
@@ -77,9 +79,24 @@ def _fill_sentence(
     at = next(filter(None, (fact.at for fact in _look_up((template.at, *dated), facts))), None)
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
-    statement = Statement(kind_in_story(story, template), text, evidence, link, at, template.paragraph)
+    is_quote = named == ["error"]
+    kind = kind_in_story(story, template)
+    statement = Statement(
+        kind._replace(name=QUOTE.name) if is_quote else kind, text, evidence, link, at, template.paragraph
+    )
+    statement = replace(statement, row_text=_word_row(pattern, fill, facts))
     statement = statement.resting_on(*_bases_of(template, placeholders, bases))
-    return FilledSentence(statement, template, used, is_quote=named == ["error"])
+    return FilledSentence(statement, template, used, is_quote=is_quote)
+
+
+def _word_row(pattern: str, fill: Callable[[str], str | None], facts: KnownFacts) -> str:
+    """Return a sentence that opens with a time without that time, which makes it a row. Any other is no row."""
+    opening, _, rest = pattern.partition(", ")
+    placeholder = FACT.fullmatch(opening)
+    fact = facts(placeholder["name"]) if placeholder and placeholder["form"] == "at" else None
+    if fact is None or fact.at is None:
+        return ""
+    return as_sentence(", ".join(filter(None, (row_opening(fact.at), fill(rest)))))
 
 
 def _bases_of(

@@ -15,18 +15,16 @@ from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_f
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.start_times import first_seen_in
-from pveforensics.model import STEADY_FROM, Course, Ending, Finding, NarrativeRole, SentenceBasis
+from pveforensics.model import STEADY_FROM, Course, Ending, Finding, NarrativeRole, NarrativeTopic, SentenceBasis
 from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
 from pveforensics.summary.headline_parts import HeadlineFact
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.statements import Statement
-from pveforensics.summary.times import opening_time, sentence_time
+from pveforensics.summary.stories.statements import Statement, state_event
+from pveforensics.summary.times import sentence_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
-
-_TOGETHER_US = 5 * SECOND
 
 _Group = Sequence[Finding]
 
@@ -81,8 +79,7 @@ class GeneralForm:
     def tell_earlier(self, group: _Group) -> Iterator[Statement]:
         """Yield a fault that was in progress when the first step of the chain was taken."""
         if at := first_seen_in(self._logs, self._view, group):
-            clause = in_mid_sentence(describe(group, self._logs), self._logs.nodes)
-            yield Statement(kinds.EARLIER_FAULT, as_sentence(f"{opening_time(at)}, {clause}"), lines_of(group), at=at)
+            yield state_event(kinds.EARLIER_FAULT, at, describe(group, self._logs), lines_of(group), self._logs.nodes)
 
     def tell_hints(self, findings: _Group) -> Iterator[Statement]:
         """Yield the known bugs that match these findings, and what else points to the cause of the first fault."""
@@ -95,16 +92,21 @@ class GeneralForm:
         """Return the sentence about a group of equal findings, which opens with their time if that is known."""
         logs = self._logs
         at = self._time_of(group)
-        clause = self._clause_of(group, at)
+        # Those that came later have rows of their own.
+        group = [each for each in group if at is None or start_us(each) - at.us < MINUTE] or group
+        clause = self._clause_of(group, at) + reason
         lines = lines_of(group)
-        if at is not None:
-            lines = [*logs.lines_at(at, lines), *lines]
-            clause = f"{_period_of_stops(group) or _opening_of(group, at)}, {in_mid_sentence(clause, logs.nodes)}"
-        text = as_sentence(f"{clause}{reason}")
+        if at is None:
+            # The time that would have confused the order is in the other activity.
+            is_dated = not reason and all(each.start and logs.is_from_logs(each) for each in group)
+            kind = kinds.FAILURE._replace(topic=NarrativeTopic.DETAIL) if is_dated else kinds.FAILURE
+            statement = Statement(kind, as_sentence(clause), lines)
+        else:
+            statement = state_event(kinds.FAILURE, at, clause, [*logs.lines_at(at, lines), *lines], logs.nodes)
         headline = group[0].headline
         phrases = map(name_guests, (headline.says, headline.many, headline.now, headline.now_many))
-        link = next((phrase for phrase in phrases if phrase and phrase in text), "")
-        statement = Statement(kinds.FAILURE, text, lines, link, at).in_role(role).resting_on(basis_of_failure(group[0]))
+        link = next((phrase for phrase in phrases if phrase and phrase in statement.text), "")
+        statement = replace(statement, link=link).in_role(role).resting_on(basis_of_failure(group[0]))
         return statement.resting_on(basis_of_reason(self._incident, group)) if reason else statement
 
     def _time_of(self, group: _Group) -> Instant | None:
@@ -147,22 +149,7 @@ class GeneralForm:
         yield from (Statement(kinds.LOST_LOCK, text, lines) for text in describe_lost_locks(minutes))
 
 
-def _period_of_stops(group: _Group) -> str:
-    """Return the words that open a sentence on nodes that were stopped one after another, or else nothing."""
-    starts = [stop.start for stop in group if stop.class_ == "planned_shutdown" and stop.start]
-    if len(starts) < len(group) or max(starts).us - min(starts).us <= _TOGETHER_US:
-        return ""
-    return f"Between {min(starts).utc_words()} and {max(starts).utc_words()}"
-
-
-def _opening_of(group: _Group, at: Instant) -> str:
-    """Return the words that date some findings. The time of the first guest is not that of one that followed later."""
-    first_guests = {guest for finding in group if start_us(finding) - at.us < MINUTE for guest in finding.guests}
-    has_later_guest = any(not first_guests.issuperset(finding.guests) for finding in group)
-    return f"Starting {sentence_time(at)}" if has_later_guest and at.meaning is Meaning.ITSELF else opening_time(at)
-
-
-def describe_own_reason(incident: AssessedIncident, group: _Group) -> str:
+def describe_reason(incident: AssessedIncident, group: _Group) -> str:
     """Return the words that give a cause which has no sentence of its own, or nothing."""
     explanation, head = incident.cause.reason, incident.view.head
     if head not in group:
@@ -173,14 +160,6 @@ def describe_own_reason(incident: AssessedIncident, group: _Group) -> str:
     if explanation is not None and not is_told and (explanation.is_complete or not is_weighed_only):
         return f"{explanation.conjunction} {name_guests(explanation.clause)}"
     return ""
-
-
-def describe_reason(incident: AssessedIncident, group: _Group) -> str:
-    """Return the words that join a failure to its cause, with the certainty of that step."""
-    own_reason = describe_own_reason(incident, group)
-    if own_reason or incident.view.head not in group or incident.cause.finding in group:
-        return own_reason
-    return hedge(basis_of_reason(incident, group), ", {adverb}") + " as a result"
 
 
 def basis_of_reason(incident: AssessedIncident, group: _Group) -> SentenceBasis:

@@ -25,12 +25,9 @@ class SentenceKind(NamedTuple):
 # What came before the failure
 TRIGGER = SentenceKind("trigger", Role.TRIGGER, Basis.LOGGED)
 EARLIER_FAULT = SentenceKind("earlier_fault", Role.TRIGGER, Basis.LOGGED)
-EARLIER_ACTION = SentenceKind("earlier_action", Role.MECHANISM, Basis.LOGGED)
-EARLIER_REBOOT = SentenceKind("earlier_reboot", Role.MECHANISM, Basis.LOGGED, Topic.PRELUDE)
 NEW_KERNEL = SentenceKind("new_kernel", Role.MECHANISM, Basis.LOGGED)
 DISK_ERRORS = SentenceKind("disk_errors", Role.MECHANISM, Basis.LOGGED)
 FULL_STORAGE = SentenceKind("full_storage", Role.MECHANISM, Basis.LOGGED)
-STOP = SentenceKind("stop", Role.MECHANISM, Basis.LOGGED)
 UNREQUESTED_STOP = SentenceKind("unrequested_stop", Role.MECHANISM, Basis.DERIVED)
 
 # The failure and its cause
@@ -50,10 +47,8 @@ SHARED_SERVER = SentenceKind("shared_server", Role.MECHANISM, Basis.LIKELY)
 
 # Why it spread or lasted
 CONTRIBUTING_FAULT = SentenceKind("contributing_fault", Role.CONTRIBUTING, Basis.DERIVED)
-AGGRAVATION = SentenceKind("aggravation", Role.CONTRIBUTING, Basis.DERIVED)
 HOLDUP = SentenceKind("holdup", Role.MECHANISM, Basis.DERIVED)
 LOST_ALERT = SentenceKind("lost_alert", Role.MECHANISM, Basis.LOGGED)
-FAILED_START = SentenceKind("failed_start", Role.EFFECT, Basis.LOGGED)
 STAYED_DOWN = SentenceKind("stayed_down", Role.EFFECT, Basis.DERIVED)
 OLD_DATA = SentenceKind("old_data", Role.EFFECT, Basis.DERIVED)
 RELAPSE = SentenceKind("relapse", Role.EFFECT, Basis.DERIVED)
@@ -65,6 +60,7 @@ END = SentenceKind("end", Role.RECOVERY, Basis.DERIVED)
 OBSERVATION = SentenceKind("observation", Role.EFFECT, Basis.DERIVED, Topic.EXPLANATION)
 QUESTION = SentenceKind("question", Role.UNKNOWN, Basis.UNKNOWN)
 NEXT_TEST = SentenceKind("next_test", Role.UNKNOWN, Basis.UNKNOWN, Topic.NEXT_TEST)
+OPEN_FIX = SentenceKind("open_fix", Role.UNKNOWN, Basis.UNKNOWN)
 
 # What a page adds to the narrative. `report/story/` words these, and places the sentences above as events or causes.
 OF_PAGES: Mapping[str, Basis] = {
@@ -80,6 +76,10 @@ OF_PAGES: Mapping[str, Basis] = {
 
 CAUSES = frozenset(kind.name for kind in (CAUSE, SHARED_POWER, SHARED_SWITCH, SHARED_SERVER))
 """The sentences that a cause which the administrator states replaces."""
+
+FIRST_EXPLANATIONS = CAUSES | {OLD_DATA.name, FAILED_HOOK.name}
+LAST_EXPLANATIONS = frozenset(kind.name for kind in (RELATED_EVENT, SERVER, UNAFFECTED_PEERS))
+"""Where the explanations exceed their limit, the first of these stay longest, and the last go first."""
 
 CONSEQUENCE = "consequence"
 """The name for a sentence of a story that says more than the consequence of its rule."""

@@ -1,10 +1,8 @@
 """Words the particulars of an incident: the object behind it, and why it lasted or cannot be dated."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.causes.common_parts import CommonPart
-from pveforensics.incidents.circumstances.particulars import NewKernel
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import join_names
@@ -13,33 +11,7 @@ from pveforensics.model.wording import list_guests, list_nodes, sort_names
 from pveforensics.summary.response import describe_delivery
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement
-from pveforensics.summary.times import opening_time, sentence_time
-
-
-def tell_cron_run(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield what cron started before the stops. Only the order is stated, because a script shows no details."""
-    if run := incident.particulars.cron_run:
-        text = f"{opening_time(run.at)}, cron ran `{run.command}` on {run.node}."
-        yield Statement(kinds.EARLIER_ACTION, text, run.evidence, "cron ran", run.at)
-
-
-def tell_new_kernels(incident: AssessedIncident) -> Iterator[Statement]:
-    """Yield one sentence for each change of the kernel, as an order of events."""
-    by_versions = group_by_key(((new.boot.old, new.boot.new), new) for new in incident.particulars.new_kernels)
-    for alike in by_versions.values():
-        changes = (change for new in alike for change in (new.boot, new.installation) if change)
-        lines = [line for change in changes for line in change.evidence[:1]]
-        yield Statement(kinds.NEW_KERNEL, _describe_new_kernel(alike), lines, "booted", alike[0].boot.at)
-
-
-def _describe_new_kernel(alike: Sequence[NewKernel]) -> str:
-    boot, installation = alike[0]
-    if len(alike) > 1 or boot.at is None:
-        return f"{list_nodes(new.boot.node for new in alike)} booted kernel {boot.new} instead of {boot.old}."
-    if installation is None or installation.at is None:
-        return f"{opening_time(boot.at)}, {boot.node} booted kernel {boot.new} instead of {boot.old}."
-    installed = f"Kernel {boot.new} was installed {sentence_time(installation.at)}"
-    return f"{installed}, and {boot.node} booted it {sentence_time(boot.at)} instead of {boot.old}."
+from pveforensics.summary.times import sentence_time
 
 
 def tell_server(incident: AssessedIncident) -> Iterator[Statement]:

@@ -1,19 +1,21 @@
 """Sentences with their times, and how the passages of a narrative are merged in order of time."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic, SentenceBasis
 from pveforensics.model.hedges import limit_basis, lowest_basis
-from pveforensics.summary.stories.kinds import SentenceKind
+from pveforensics.summary.clauses import as_sentence, in_mid_sentence
+from pveforensics.summary.stories.kinds import FIRST_EXPLANATIONS, LAST_EXPLANATIONS, SentenceKind
+from pveforensics.summary.times import opening_time, row_opening
 from pveforensics.timebase import SECOND, Instant
 
 _MOST_LINES = 3
 _OUTLIVES_LAST_LINE_S = 90
-_OMITTED = (NarrativeTopic.DETAIL, NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE, NarrativeTopic.CHANGE)
-_SAME_TIME = {"At": "At the same time", "At about": "At about the same time", "By": "By then"}
+_MOST_EXPLANATIONS = 3
+_EXPLAINING = (NarrativeTopic.BY_ROLE, NarrativeTopic.EXPLANATION)
 
 
 class Statement(Struct, frozen=True):
@@ -25,6 +27,9 @@ class Statement(Struct, frozen=True):
     link: str = ""
     at: Instant | None = None
     starts_paragraph: bool = False
+    row_text: str = ""
+    """Its words for a row of the list, which has the time in front of them."""
+    in_list: bool = False
 
     @property
     def role(self) -> NarrativeRole:
@@ -62,7 +67,38 @@ class Statement(Struct, frozen=True):
             evidence=lines,
             link=link,
             starts_paragraph=self.starts_paragraph,
+            in_list=self.in_list or bool(self.row_text),
+            at=self.at if self.row_text else None,
+            row_text=self.row_text,
         )
+
+
+def state_event(
+    kind: SentenceKind, at: Instant, clause: str, lines: Sequence[Evidence], names: Container[str]
+) -> Statement:
+    """Return the statement on something that happened at a time. `names` keep their case in the middle of it."""
+    rest = in_mid_sentence(clause, names)
+    qualifier = row_opening(at)
+    row_text = as_sentence(f"{qualifier}, {rest}" if qualifier else clause)
+    return Statement(kind, as_sentence(f"{opening_time(at)}, {rest}"), lines, at=at, row_text=row_text)
+
+
+def continue_rows(passage: Iterable[Statement]) -> Iterator[Statement]:
+    """Yield a passage in which each sentence that follows a timed one belongs to its row, unless it stands alone."""
+    has_row = False
+    for statement in passage:
+        has_row = has_row or bool(statement.row_text)
+        is_sequel = statement.topic in (NarrativeTopic.BY_ROLE, NarrativeTopic.HEADLINE) and not _is_recovery(statement)
+        yield replace(statement, in_list=True) if has_row and is_sequel else statement
+
+
+def limit_explanations(statements: Sequence[Statement]) -> list[Statement]:
+    """Return the statements with at most three that follow the list. The others become details for the appendix."""
+    own = (each for each in statements if not (each.in_list or each.row_text or each.role is NarrativeRole.UNKNOWN))
+    explanations = [each for each in own if each.topic in _EXPLAINING and not _is_recovery(each)]
+    explanations.sort(key=lambda each: (each.kind.name not in FIRST_EXPLANATIONS, each.kind.name in LAST_EXPLANATIONS))
+    surplus = explanations[_MOST_EXPLANATIONS:]
+    return [each.with_topic(NarrativeTopic.DETAIL) if each in surplus else each for each in statements]
 
 
 def merge_by_time(passages: Iterable[Sequence[Statement]]) -> list[Statement]:
@@ -96,16 +132,3 @@ def _second_of(at: Instant, previous_s: int) -> int:
 
 def _is_recovery(statement: Statement) -> bool:
     return statement.role is NarrativeRole.RECOVERY
-
-
-def without_repeated_times(statements: Iterable[Statement]) -> Iterator[Statement]:
-    """Yield the statements, with words such as "At the same time" for a time that opened the previous one too."""
-    previous = ""
-    for statement in statements:
-        opening, _, rest = statement.text.partition(", ")
-        preposition = opening.removesuffix(f" {statement.at.utc_words()}") if statement.at else ""
-        is_repeated = opening == previous and preposition in _SAME_TIME
-        yield replace(statement, text=f"{_SAME_TIME[preposition]}, {rest}") if is_repeated else statement
-        # A page omits what its top has, so no other statement can refer to that time.
-        may_be_omitted = _is_recovery(statement) or statement.topic in _OMITTED
-        previous = "" if may_be_omitted else opening

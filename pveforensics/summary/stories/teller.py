@@ -6,39 +6,33 @@ from msgspec.structs import replace
 
 from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import basis_of_failure, doubt_about
-from pveforensics.incidents.causes.requesters import find_stop_requests
 from pveforensics.incidents.causes.unlogged_links import find_suspect_link
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, Circumstances
 from pveforensics.incidents.failures import lines_of, role_of_requirement
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
-from pveforensics.model.actions import Verb
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
-from pveforensics.summary.cause import name_change, tell_cause
+from pveforensics.summary.cause import tell_cause
+from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FailureBases, FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, basis_of_reason
-from pveforensics.summary.stories.guests import GuestPart
+from pveforensics.summary.stories.guests import tell_still_down
 from pveforensics.summary.stories.later_stops import tell_later_stops
-from pveforensics.summary.stories.maintenance import tell_chores
 from pveforensics.summary.stories.preludes import (
     tell_earlier_disk_errors,
-    tell_failed_moves,
-    tell_first_stop,
-    tell_opening_action,
-    tell_opening_shutdowns,
-    tell_repetition,
+    tell_failure_under_repair,
+    tell_new_kernels,
     tell_unrequested_stops,
 )
-from pveforensics.summary.stories.setbacks import tell_failure_under_repair, tell_relapses
-from pveforensics.summary.stories.statements import Statement, merge_by_time, without_repeated_times
+from pveforensics.summary.stories.statements import Statement, continue_rows, limit_explanations, merge_by_time
 from pveforensics.summary.tickets.narrative import tell_answers, tell_report
-from pveforensics.summary.triggers import deed_as_reason, told_trigger
 
 _LABELED_ROLES = (NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN)
 _MOST_OBSTACLES = 3
@@ -49,10 +43,16 @@ _Group = Sequence[Finding]
 class Storyteller:
     """Holds what stories need apart from the case. A stored report lacks it, and gets the general form."""
 
-    def __init__(self, stories: Iterable[StoryTemplate] = (), finder: CircumstanceFinder | None = None) -> None:
+    def __init__(
+        self,
+        stories: Iterable[StoryTemplate] = (),
+        finder: CircumstanceFinder | None = None,
+        errors: ErrorMessages | None = None,
+    ) -> None:
         ordered = sorted(stories, key=lambda story: story.id)
         self._by_rule = group_by_key((rule, story) for story in ordered for rule in story.rules)
         self._finder = finder or CircumstanceFinder()
+        self.errors = errors
         self.notes: list[str] = []
 
     def write_narrative(
@@ -63,7 +63,7 @@ class Storyteller:
             return tell_report(index, incident, self._finder)
         by_text: dict[str, NarrativeSentence] = {}
         found = self._finder.circumstances_of(index, incident)
-        for statement in _Narration(self, index, incident, found, headline).write():
+        for statement in limit_explanations(list(_Narration(self, index, incident, found, headline).write())):
             # A requested stop has a list of steps, which has the start of the guest.
             if not (incident.is_undone_stop and incident.response and statement.role is NarrativeRole.RECOVERY):
                 by_text.setdefault(statement.text, statement.finish())
@@ -81,29 +81,23 @@ class Storyteller:
             facts = attempt(self.notes, None, gather_facts, story.facts, context, loss=loss)
             bases = FailureBases(basis_of_failure(group[0]), basis_of_reason(incident, group))
             sentences = list(fill_story(story, facts, lines_of(group), bases)) if facts else []
+            sentences = [_with_own_capital(sentence, describe(group, index), index) for sentence in sentences]
             if any(sentence.statement.role not in (*_LABELED_ROLES, NarrativeRole.RECOVERY) for sentence in sentences):
                 return sentences
         return []
 
 
+def _with_own_capital(sentence: FilledSentence, clause: str, index: CaseIndex) -> FilledSentence:
+    """Return a sentence whose row has the clause of its rule as that was written, if the row begins with it."""
+    row, lowered = sentence.statement.row_text, in_mid_sentence(clause, index.nodes)
+    if not row.startswith(lowered):
+        return sentence
+    return sentence._replace(statement=replace(sentence.statement, row_text=clause + row.removeprefix(lowered)))
+
+
 def _with_topic(passage: Iterable[Statement], topic: NarrativeTopic) -> list[Statement]:
     """Return a passage with another topic for its statements on the failure itself."""
     return [each.with_topic(topic) if each.topic is NarrativeTopic.FAILURE else each for each in passage]
-
-
-def _is_stopped_by_trigger(incident: AssessedIncident) -> bool:
-    """Return whether the first fault is only that the trigger has stopped a daemon."""
-    action = told_trigger(incident)
-    is_first = incident.cause.finding not in incident.view.group
-    return (
-        is_first and action is not None and action.verb is Verb.STOP and incident.cause.finding.rule == "pmxcfs-stopped"
-    )
-
-
-def _precedes_trigger(stops: Sequence[Statement], incident: AssessedIncident) -> bool:
-    """Return whether a guest had been stopped before the trigger, as by a backup that somebody then killed."""
-    trigger = incident.trigger
-    return trigger is not None and any(stop.at and stop.at < trigger.action.at for stop in stops)
 
 
 class _Narration:
@@ -135,9 +129,7 @@ class _Narration:
         events = [statement for statement in self._tell_events() if statement.evidence]
         if events:
             events[0] = replace(events[0].in_role(NarrativeRole.TRIGGER), starts_paragraph=False)
-        yield from without_repeated_times(events)
-        yield from tell_chores(self._index, self._incident)
-        yield from particulars.tell_new_kernels(self._incident)
+        yield from events
         labeled = self._labeled
         if self._incident.trigger and self._incident.trigger.is_certain:
             labeled = [statement for statement in labeled if statement.role is not NarrativeRole.UNKNOWN]
@@ -148,6 +140,7 @@ class _Narration:
         labeled += background.tell_open_failure_under_repair(self._index, self._incident)
         labeled += background.tell_suspect_link(find_suspect_link(self._index, self._incident))
         labeled += background.tell_open_end(self._incident)
+        labeled += background.tell_open_fix(self._incident)
         yield from (claim for claim in labeled if claim.role is NarrativeRole.CONTRIBUTING and claim.evidence)
         yield from tell_cause(self._index, self._incident, is_reason_said=self._is_reason_said)
         yield from (question for question in labeled if question.role is NarrativeRole.UNKNOWN)
@@ -169,59 +162,35 @@ class _Narration:
         return [question for question in general if question.topic is not NarrativeTopic.NEXT_TEST] + own_tests
 
     def _tell_events(self) -> list[Statement]:
-        index, incident = self._index, self._incident
+        index, incident, found = self._index, self._incident, self._found
         chain = self._tell_chain()
-        guests = GuestPart(incident, self._covered, self._found.managed_guests)
-        if SharedPart.GUESTS not in self._replaced:
-            self._cover(failure for failures in guests.failed_starts.values() for failure in failures)
         consequences = [self._tell(group) for group in plot.find_consequences(index, incident, self._covered.values())]
-        restarts = list(background.tell_holdup(index, incident, guests.failed_starts))
-        restarts += particulars.tell_lost_qdevice(incident)
-        still_down: list[Statement] = []
-        if SharedPart.GUESTS not in self._replaced:
-            restarts += guests.tell_failed_starts()
-            still_down += guests.tell_still_down(self._described_guests)
-        restarts += particulars.tell_unmanaged_guests(incident)
-        restarts += background.tell_removals_from_ha(self._found.removals_from_ha)
-        restarts += clues.tell_left_out(index, incident)
-        restarts += background.tell_old_replica(index, incident, self._covered)
-        aggravations = group_by_key((each.role, each) for each in background.tell_aggravations(incident))
-        restarts += aggravations[NarrativeRole.EFFECT]
-        self._labeled += aggravations[NarrativeRole.CONTRIBUTING]
-        # A trigger comes first even if its effect is dated by an earlier sign of life.
-        events = list(tell_failure_under_repair(index, incident))
-        if incident.late_ticket:
-            events = _with_topic(events, NarrativeTopic.BY_ROLE)
-        events += background.tell_trigger(incident, is_at_top=bool(name_change(index, incident)))
-        setbacks = list(tell_relapses(index, incident))
-        stops = list(tell_first_stop(incident)) or list(background.tell_opening_stop(incident))
-        stops = stops or list(tell_failed_moves(incident, self._covered))
-        stops += tell_opening_shutdowns(index, incident, self._covered)
-        setbacks += tell_blocked_starts(index, incident)
-        if _precedes_trigger(stops, incident):
-            events, stops = [*stops, *events], []
-        circumstances = [
-            [*tell_opening_action(index, incident)],
-            [*tell_repetition(index, incident)],
+        delays = [*background.tell_holdup(index, incident), *particulars.tell_lost_qdevice(incident)]
+        delays += particulars.tell_unmanaged_guests(incident)
+        delays += background.tell_removals_from_ha(found.removals_from_ha)
+        delays += clues.tell_left_out(index, incident)
+        delays += background.tell_old_replica(index, incident, self._covered)
+        preludes = [
+            [*tell_earlier_disk_errors(index, incident, self._covered)],
+            [*tell_new_kernels(index, incident)],
             [*tell_unrequested_stops(incident, self._covered)],
-            [*clues.tell_full_storages(self._found.full_storages)],
-            [*particulars.tell_cron_run(incident)],
+            [*clues.tell_full_storages(found.full_storages)],
         ]
         effects = list(particulars.tell_server(incident))
         effects += (clue for clue in self._clues_of_peers if clue.role is NarrativeRole.MECHANISM)
-        events += merge_by_time([*circumstances, stops, *chain, effects, *consequences, setbacks, restarts])
-        # Why a guest stays down concludes the first fault, so it precedes the paragraph about a second one.
-        end = next((position for position in range(1, len(events)) if events[position].starts_paragraph), len(events))
-        disk_errors = tell_earlier_disk_errors(index, incident, self._covered)
-        afterward = (
+        blocked = list(tell_blocked_starts(index, incident))
+        has_own_guest_part = SharedPart.GUESTS in self._replaced
+        return [
+            *tell_failure_under_repair(index, incident),
+            *merge_by_time([*preludes, *chain, effects, *consequences, blocked, delays]),
+            *(() if has_own_guest_part else tell_still_down(incident, found.managed_guests, self._described_guests)),
+            *self._next_obstacles,
             *particulars.tell_interrupted_backups(incident),
-            *background.tell_ended_instance(incident),
             *background.tell_overwritten_data(incident),
             *background.tell_related(index, incident),
             *particulars.tell_silence(incident),
             *particulars.tell_alert(incident),
-        )
-        return [*events[:end], *still_down, *self._next_obstacles, *events[end:], *afterward, *disk_errors]
+        ]
 
     def _tell_chain(self) -> list[list[Statement]]:
         """Return the passages from the first fault to the main failure. Each story may cover earlier ones."""
@@ -230,10 +199,6 @@ class _Narration:
         first = plot.with_equals(view, self._incident.cause.finding)
         between = [self._tell(group) for group in plot.find_steps_between(view, [*self._covered.values(), *first])]
         opening = self._tell(first)
-        if deed_as_reason(self._incident) or _is_stopped_by_trigger(self._incident):
-            opening = opening[1:]  # The sentence on the trigger has this stop.
-        elif opening:
-            opening += background.tell_requester(find_stop_requests(self._index, first))
         if self._incident.graver_effects:
             main += self._tell(self._incident.graver_effects)
         for obstacle in list(filter(role_of_requirement, view.findings))[:_MOST_OBSTACLES]:
@@ -261,7 +226,7 @@ class _Narration:
             passage = list(self._general.tell(group))
         if self._incident.later_fault in group:
             passage[0] = replace(passage[0], starts_paragraph=True)
-        return _with_topic(passage, self._topic_of(group))
+        return _with_topic(continue_rows(passage), self._topic_of(group))
 
     def _mark_repeated_quote(self, sentence: FilledSentence, group: _Group) -> FilledSentence:
         """Mark a quotation that the headline has too, although it may have shortened it."""

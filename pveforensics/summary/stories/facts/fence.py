@@ -5,7 +5,7 @@ from pveforensics.incidents.causes.fences import WITHOUT_QUORUM, describe_lost_l
 from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.model.hedges import hedge
-from pveforensics.summary.stories.general import describe_own_reason, describe_reason
+from pveforensics.summary.stories.general import describe_reason
 from pveforensics.timebase import MINUTE
 
 FACTS = {
@@ -51,4 +51,4 @@ def _happened_together(context: StoryContext) -> bool:
 def _reason_behind_mechanism(context: StoryContext) -> str:
     leading = claimed_causes(context.finding)[:1]
     restates_mechanism = any(mechanism_clause(context.index, context.group, cause.cause) for cause in leading)
-    return "" if restates_mechanism else describe_own_reason(context.incident, context.group)
+    return "" if restates_mechanism else describe_reason(context.incident, context.group)

@@ -3,8 +3,7 @@
 from pveforensics.incidents.causes.fences import was_ha_disarmed
 from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
-from pveforensics.model import LIKELY
-from pveforensics.summary.stories.general import describe_own_reason, describe_reason
+from pveforensics.summary.stories.general import describe_reason
 from pveforensics.timebase import MINUTE, SECOND
 
 FACTS = {
@@ -23,14 +22,12 @@ def find_facts(context: StoryContext) -> StoryFacts:
     is_once_per_node = sorted(loss.node for loss in losses) == sorted(nodes_of(context.group))
     if not starts or not is_once_per_node or max(starts).us - min(starts).us > MINUTE:
         return {}
-    is_link_doubtful = (context.incident.cause.confidence or 0) < LIKELY
-    describe = describe_reason if is_link_doubtful else describe_own_reason
     is_in_turns = any(loss.end and loss.end < max(starts) for loss in losses)
     is_simultaneous = min(starts).us // SECOND == max(starts).us // SECOND
     return {
         "quorum_lost": context.fact_of(context.group),
         "last_turn": StoryFact(at=max(starts)) if is_in_turns else None,
         "last_loss": None if is_simultaneous else StoryFact(at=max(starts)),
-        "reason": describe(context.incident, context.group),
+        "reason": describe_reason(context.incident, context.group),
         "is_disarmed": was_ha_disarmed(context.index, min(starts)),
     }

@@ -1,0 +1,178 @@
+"""The rows for what was done in an incident. Their objects choose them, and the trigger and the fix only mark them."""
+
+from collections.abc import Hashable, Iterator, Mapping, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.action_results import STARTUP_US, STOPS, JudgedAction
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.disruptions import ROUNDING_US
+from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.fix.conclusion import FixKind
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
+from pveforensics.incidents.sequence.subjects import IncidentSubjects
+from pveforensics.model import Finding
+from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
+from pveforensics.model.changes import ChangeRole
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.sequence import RowKind, RowMark
+from pveforensics.timebase import MINUTE
+
+_LIMITS_OF_STEPS = 8, 20
+"""The changes of state need the rest of the list."""
+
+
+def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: IncidentSubjects) -> list[Entry]:
+    """Return the rows in order of time, and then those of the decisive changes that no action shows."""
+    decisive = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
+    edits = {known.change: _action_of(index, known) for known in decisive}
+    marks = dict.fromkeys(filter(None, edits.values()), RowMark.TRIGGER) | _find_marks(incident)
+    judged = {step.action: step for step in incident.response.steps} if incident.response else {}
+    # The response adds its conclusions to an action, which then no longer equals that of the history.
+    known = set(map(_identify, judged))
+    others = [*marks, *_find_known_actions(incident), *subjects.find_actions()]
+    others += [boot for action in (*others, *judged) for boot in _find_next_boot(index, action, subjects.end_us)]
+    others += [start for action in (*others, *judged) for start in _find_starts_at_boot(index, action)]
+    reversals = [reversal for action in (*others, *judged) for reversal in subjects.find_reversal(action)]
+    for action in (*others, *reversals):
+        if (identity := _identify(action)) not in known:
+            known.add(identity)
+            judged.setdefault(action, without_verdict(action))
+    in_order = sorted(judged.values(), key=lambda step: step.action.at.us)
+    stops = {action: list(_find_entailed_stops(index, action)) for action in judged}
+    entailed = {stop for own in stops.values() for stop in own}
+    own = [step for step in in_order if step.action not in entailed]
+    entries = [
+        _with_error(index, incident, _finish(step, incident, marks, stops))
+        for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)
+    ]
+    return [*entries, *(_entry_of_change(known) for known in decisive if edits[known.change] is None)]
+
+
+def _identify(action: Action) -> Hashable:
+    return action.at.us, action.resource, action.evidence[:1]
+
+
+def _action_of(index: CaseIndex, known: CandidateChange) -> Action | None:
+    change = known.change
+    guest = Resource(ResourceKind.GUEST, change.guest) if change.guest else None
+    nearby = index.actions.on_resource(guest, known.at.us - MINUTE, known.at.us + MINUTE)
+    return next((each for each in nearby if each.change == change or set(each.evidence) & set(change.evidence)), None)
+
+
+def _entry_of_change(known: CandidateChange) -> Entry:
+    change = known.change
+    return Entry(
+        at=known.at,
+        kind=RowKind.ACTION,
+        source=change,
+        evidence=change.evidence,
+        weight=Weight.ESSENTIAL,
+        nodes=(change.node,) if change.node else (),
+        guests=(change.guest,) if change.guest else (),
+        mark=RowMark.TRIGGER,
+    )
+
+
+def _find_marks(incident: AssessedIncident) -> dict[Action, RowMark]:
+    """Return the certain trigger, and the changes that removed the fault."""
+    marks = {incident.trigger.action: RowMark.TRIGGER} if incident.trigger and incident.trigger.is_certain else {}
+    fix = incident.response.fix if incident.response else None
+    if fix is None or fix.kind is not FixKind.CHANGE:
+        return marks
+    mark = RowMark.LIKELY_FIX if fix.is_likely else RowMark.FIX
+    return marks | {change.action: RowMark.WORKAROUND if change.is_workaround else mark for change in fix.changes}
+
+
+def _find_known_actions(incident: AssessedIncident) -> Iterator[Action]:
+    """Yield the actions that other decisions about the incident rest on, however old they are."""
+    trigger = incident.trigger
+    yield from filter(None, (trigger.action, trigger.applied_by) if trigger else ())
+    yield from filter(None, (incident.correction, incident.response.opening_stop if incident.response else None))
+    yield from (aggravation.action for aggravation in incident.aggravations)
+
+
+def _is_of_whole_node(action: Action) -> bool:
+    return action.resource is not None and action.resource.kind is ResourceKind.NODE and not action.part
+
+
+def _follow_on_node(index: CaseIndex, power: Action) -> Iterator[Action]:
+    """Yield what the system did to the guests of a node after its boot or shutdown began, and before the next one."""
+    for action in actions_between(index, power.at.us + 1, power.at.us + STARTUP_US):
+        if action.node == power.node and _is_of_whole_node(action):
+            return
+        if action.node == power.node and action.guest and action.is_of_system and action.has_succeeded is not False:
+            yield action
+
+
+def _find_entailed_stops(index: CaseIndex, shutdown: Action) -> Iterator[Action]:
+    if _is_of_whole_node(shutdown) and shutdown.verb is not Verb.BOOT:
+        yield from (action for action in _follow_on_node(index, shutdown) if action.verb in STOPS)
+
+
+def _find_next_boot(index: CaseIndex, reboot: Action, end_us: int) -> Iterator[Action]:
+    """Yield the boot with which a reboot ended. The history has it only as a part of that reboot."""
+    if not _is_of_whole_node(reboot) or reboot.verb is not Verb.REBOOT:
+        return
+    boot = index.series(f"node:{reboot.node}", "running").starts.first_after(reboot.at)
+    if boot and boot.start and boot.start.us <= end_us:
+        yield Action(boot.start, reboot.node, Verb.BOOT, reboot.resource, ActionTrace.EFFECT, boot.evidence[:1])
+
+
+def _find_starts_at_boot(index: CaseIndex, boot: Action) -> Iterator[Action]:
+    """Yield all that a boot started, so that the row also shows which guest it left out."""
+    if boot.verb is Verb.BOOT:
+        yield from (action for action in _follow_on_node(index, boot) if action.actor == START_AT_BOOT)
+
+
+def _finish(
+    step: Sequence[JudgedAction],
+    incident: AssessedIncident,
+    marks: Mapping[Action, RowMark],
+    stops: Mapping[Action, Sequence[Action]],
+) -> Entry:
+    """Return the row of a step with its mark, and with what it brought about."""
+    entry = entry_of_step(step)
+    actions = entry.actions
+    aggravation = next((known for known in incident.aggravations if known.action in actions), None)
+    stopped = [stop for action in actions for stop in stops.get(action, ())]
+    mark = marks.get(actions[0], RowMark.NONE)
+    is_decisive = bool(mark or aggravation) or (incident.trigger is not None and incident.trigger.action in actions)
+    is_of_bystanders = actions[0].actor == START_AT_BOOT and all(
+        row.subject not in entry.guests for row in incident.rows
+    )
+    is_move = actions[0].is_automatic and actions[0].verb is Verb.MIGRATE and not step[0].result.is_credited
+    is_incidental = is_move or is_of_bystanders
+    weight = Weight.ESSENTIAL if is_decisive else Weight.SUPPORTING if is_incidental else entry.weight
+    return replace(entry, source=Deeds(step, stopped, aggravation=aggravation), mark=mark, weight=weight)
+
+
+def _with_error(index: CaseIndex, incident: AssessedIncident, entry: Entry) -> Entry:
+    """Return the row of a failed task with the findings about its first attempt, whose error it then cites first."""
+    task = entry.actions[0]
+    if task.has_succeeded is not False or not task.guest or not isinstance(entry.source, Deeds):
+        return entry
+    during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
+    own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
+    failures = [each for each in own if _reports(each, task)]
+    lines = (*task.error_lines, *(line for failure in failures[:1] for line in failure.proof[:1]), *entry.evidence)
+    is_of_incident = any(failure in incident.view.findings for failure in failures)
+    return replace(
+        entry,
+        source=entry.source._replace(failures=failures),
+        evidence=tuple(dict.fromkeys(lines)),
+        weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
+    )
+
+
+def _reports(finding: Finding, task: Action) -> bool:
+    """Return whether a finding from the time of a task is about its failure. HA logs a failed start in its own words."""
+    if not {*task.evidence, *task.error_lines}.isdisjoint(finding.evidence):
+        return finding.class_ == "task_failure" or is_failed_start(finding)
+    if is_failed_start(finding):
+        return task.verb in (Verb.START, Verb.REBOOT)
+    return finding.class_ == "task_failure" and task.verb is not Verb.START

@@ -1,0 +1,139 @@
+"""A row before it has words: the records that it stands for, and how much it matters."""
+
+from collections.abc import Callable, Iterable, Sequence
+from enum import Enum, IntEnum, auto
+from typing import NamedTuple, TypeVar
+
+from msgspec import Struct
+
+from pveforensics.findings.errors.error_messages import ErrorMessage
+from pveforensics.incidents.action_results import JudgedAction
+from pveforensics.incidents.causes.aggravations import Aggravation
+from pveforensics.incidents.comebacks import Comeback
+from pveforensics.incidents.milestones import Milestone
+from pveforensics.model import Event, Evidence, Finding, NarrativeSentence, StoryRow
+from pveforensics.model.actions import Action, Login
+from pveforensics.model.changes import Change
+from pveforensics.model.sequence import RowKind, RowMark
+from pveforensics.timebase import SECOND, Instant
+
+TOGETHER_US = 3 * SECOND
+"""Nodes and daemons log one event within this time."""
+_MOST_OPEN_GROUPS = 20
+
+_Item = TypeVar("_Item")
+
+
+class Weight(IntEnum):
+    """How much a row matters. A list that is too long loses the last of these first."""
+
+    ESSENTIAL = 0
+    IMPORTANT = 1
+    SUPPORTING = 2
+    REPEATED = 3
+    ROUTINE = 4
+
+
+class Edge(Enum):
+    """Which point of a failure a row reports."""
+
+    START = auto()
+    DROPOUT = auto()
+    """A node left the membership after the loss of its links, which has a row of its own."""
+    LOSS = auto()
+    """Only its peers show that a node became unreachable."""
+    LOSS_BEFORE_FENCE = auto()
+    """Only the order to fence a node shows that it had been lost."""
+    RECOVERY = auto()
+    SHOWN_WORKING = auto()
+    """A later success or command output shows that it is over."""
+    LAST_MESSAGE = auto()
+
+
+class FailureEdge(NamedTuple):
+    """The start or the end of equal findings."""
+
+    edge: Edge
+    findings: Sequence[Finding]
+
+
+class Milestones(NamedTuple):
+    """One milestone that several nodes or guests may have reached together."""
+
+    reached: Sequence[Milestone]
+
+
+class Deeds(NamedTuple):
+    """The actions that one sentence describes."""
+
+    steps: Sequence[JudgedAction]
+    stopped_guests: Sequence[Action] = ()
+    """The stops that the shutdown of a node brought with it."""
+    failures: Sequence[Finding] = ()
+    """The findings that report these actions to have failed."""
+    aggravation: Aggravation | None = None
+
+
+class Comebacks(NamedTuple):
+    """The returns of a kind that no action brought about."""
+
+    returns: Sequence[Comeback]
+
+
+EntrySource = FailureEdge | Milestones | Deeds | Comebacks | Event | Change | Login | ErrorMessage | StoryRow | None
+"""A `StoryRow` is the event that heads a report without an incident. With None, the `sentences` are all there is."""
+
+
+class Entry(Struct, frozen=True, kw_only=True, eq=False):
+    """One row. `why` says what its time rests on, unless a line states it."""
+
+    at: Instant
+    kind: RowKind
+    source: EntrySource
+    evidence: tuple[Evidence, ...]
+    weight: Weight = Weight.IMPORTANT
+    nodes: tuple[str, ...] = ()
+    guests: tuple[str, ...] = ()
+    finding: Finding | None = None
+    why: str = ""
+    count: int = 1
+    last: Instant | None = None
+    """When it last occurred, if it stands for repeats."""
+    is_repeat: bool = False
+    """Whether an earlier row counts it."""
+    mark: RowMark = RowMark.NONE
+    login: Login | None = None
+    """The login that came just before a change without an actor."""
+    sentences: Sequence[NarrativeSentence] = ()
+    """What the rule or its story says about it. Only the first can have a time."""
+
+    @property
+    def edge(self) -> Edge | None:
+        """The point of a failure that it reports, if any."""
+        return self.source.edge if isinstance(self.source, FailureEdge) else None
+
+    @property
+    def findings(self) -> Sequence[Finding]:
+        """The findings whose start or end it is."""
+        return self.source.findings if isinstance(self.source, FailureEdge) else ()
+
+    @property
+    def actions(self) -> list[Action]:
+        """The actions that it describes."""
+        return [step.action for step in self.source.steps] if isinstance(self.source, Deeds) else []
+
+
+def group_simultaneous(
+    dated: Iterable[tuple[Instant, _Item]], are_equal: Callable[[_Item, _Item], bool]
+) -> list[tuple[Instant, list[_Item]]]:
+    """Group equal items that are only seconds apart, under the time of the first."""
+    groups: list[tuple[Instant, list[_Item]]] = []
+    for at, item in sorted(dated, key=lambda pair: pair[0].us):
+        # Only the last groups are searched, which keeps the time linear in the number of items.
+        recent = (group for first, group in reversed(groups[-_MOST_OPEN_GROUPS:]) if at.us - first.us <= TOGETHER_US)
+        group = next((group for group in recent if are_equal(group[0], item)), None)
+        if group is None:
+            groups.append((at, [item]))
+        else:
+            group.append(item)
+    return groups

@@ -1,0 +1,66 @@
+"""The rows for returns and other lines that are neither actions nor the edges of findings."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.comebacks import Comeback, ComebackKind
+from pveforensics.incidents.sequence.entries import Comebacks, Entry, Weight, group_simultaneous
+from pveforensics.model import Event, Finding
+from pveforensics.model.sequence import RowKind
+from pveforensics.resources import read_table
+from pveforensics.timebase import MINUTE, Instant
+
+LOGGED_EVENTS = read_table(__file__, "logged_events.toml")
+_MOST_COMEBACKS = 6
+
+
+def find_comeback_entries(comebacks: Sequence[Comeback]) -> Iterator[Entry]:
+    """Yield one row for the returns of a kind within a minute. Of a long series, the last ones matter."""
+    groups: list[list[Comeback]] = []
+    latest: dict[tuple[ComebackKind, str], list[Comeback]] = {}
+    for back in comebacks:
+        key = back.kind, back.ended_on
+        if key not in latest or back.at.us - latest[key][0].at.us > MINUTE:
+            latest[key] = []
+            groups.append(latest[key])
+        latest[key].append(back)
+    for group in groups[-_MOST_COMEBACKS:]:
+        last = group[-1]
+        own_node = last.evidence[0].node if last.kind is ComebackKind.ONE_INSTANCE else last.name
+        nodes = (last.disruption.resource.node or own_node,)
+        source = Comebacks(group)
+        yield Entry(at=last.at, kind=RowKind.RECOVERY, source=source, evidence=last.evidence, nodes=nodes)
+
+
+def find_restored_links(index: CaseIndex, failures: Sequence[Finding], end_us: int) -> Iterator[Entry]:
+    """Yield when each NIC whose loss these findings cite had its link again. A boot ends a finding, but not the loss."""
+    cited = (event for failure in failures for event in index.events_cited_by(failure))
+    losses = [(event.last or event.at, event) for event in cited if event.kind == "nic_link_down"]
+    last_losses = {(loss.node, loss.fields.get("ifname")): at for at, loss in sorted(filter(all, losses), key=_time)}
+    returns = []
+    for (node, nic), lost in last_losses.items():
+        later = index.event_series(node, "nic_link_up").by_time.touching(lost.us if lost else 0, end_us)
+        returns += [(event.at, event) for event in later if event.at and event.fields.get("ifname") == nic][:1]
+    for at, group in group_simultaneous(returns, lambda one, other: one.fields["ifname"] == other.fields["ifname"]):
+        yield _entry_of_events(at, group, RowKind.RECOVERY, Weight.ESSENTIAL)
+
+
+def _time(pair: tuple[Instant | None, Event]) -> int:
+    return pair[0].us if pair[0] else 0
+
+
+def find_logged_events(index: CaseIndex, first_us: int, last_us: int) -> Iterator[Entry]:
+    """Yield the lines of a period that are about a service, and that `logged_events.toml` has words for."""
+    kinds = [kind for kind, entry in LOGGED_EVENTS.items() if "service" in entry]
+    for node in index.nodes:
+        for kind in kinds:
+            events = index.event_series(node, kind).by_time.touching(first_us, last_us)
+            yield from (
+                _entry_of_events(each.at, [each], RowKind.STATE, Weight.IMPORTANT) for each in events if each.at
+            )
+
+
+def _entry_of_events(at: Instant, events: Sequence[Event], kind: RowKind, weight: Weight) -> Entry:
+    lines = tuple(line for event in events for line in event.evidence[:1])
+    nodes = tuple(dict.fromkeys(event.node for event in events))
+    return Entry(at=at, kind=kind, source=events[0], evidence=lines, nodes=nodes, weight=weight)

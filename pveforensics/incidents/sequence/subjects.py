@@ -1,0 +1,184 @@
+"""The objects and the period of an incident, and the one rule by which an action belongs to its list."""
+
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
+from functools import cached_property
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import Span
+from pveforensics.history.actions.resources import METADATA
+from pveforensics.incidents.action_index import INTERRUPTIONS
+from pveforensics.incidents.bearing import Bearing, BearingTest
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.triggers import NOTICED_US
+from pveforensics.incidents.disruptions import ROUNDING_US
+from pveforensics.incidents.failures import is_failure, nodes_of
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
+from pveforensics.incidents.tickets.actions import find_actions_on_subject
+from pveforensics.model import ImpactRow, OutageRow, Status
+from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.timebase import FOREVER_US, MINUTE
+
+LOOK_BACK_US = 30 * MINUTE
+"""How long before an incident its rows begin, and how long after it a change can be taken back."""
+
+_OPERATIONS = frozenset(
+    (*INTERRUPTIONS, Verb.START, Verb.RESUME, Verb.PAUSE, Verb.HIBERNATE, Verb.MIGRATE, Verb.RESTORE, Verb.ROLL_BACK)
+)
+_STOPPING = (_OPERATIONS - {Verb.START, Verb.RESUME}) | {Verb.ABORT, Verb.BACK_UP}
+_WORK = _OPERATIONS | {Verb.ABORT, Verb.BACK_UP, Verb.BOOT, Verb.CREATE, Verb.RELOAD, Verb.RESTART, Verb.RUN}
+"""Every other verb leaves a lasting change."""
+_CUT_OFF = "network_failure"
+"""The guests of such a finding are its victims, so their own changes do not belong to it."""
+_POWER_VERBS = (Verb.REBOOT, Verb.SHUT_DOWN, Verb.BOOT)
+
+
+def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
+    """Return the onset of an incident, and its end or else that of the logs."""
+    logs_end_us = index.end.us if index.end else 0
+    rows: Sequence[OutageRow | ImpactRow] = (*incident.rows, *incident.impact, *incident.planned_downtimes)
+    starts = (incident.view.start, incident.at, *(row.start for row in rows))
+    ends = (incident.view.end, incident.end, incident.totals.end, *(row.end for row in rows))
+    onset_us = min((start.us for start in starts if start), default=logs_end_us)
+    if incident.shown_status in (Status.ONGOING, Status.UNKNOWN) or any(row.ongoing for row in rows):
+        return onset_us, FOREVER_US
+    return onset_us, max((end.us for end in ends if end), default=onset_us)
+
+
+def is_only_file_time(action: Action) -> bool:
+    """Return whether nothing but the time of a file shows an action. Programs and boots write such files too."""
+    has_content = action.change is not None and bool(action.change.key or action.change.kind == "package")
+    return action.trace is ActionTrace.FILE_TIME and not has_content
+
+
+class IncidentSubjects:
+    """Finds the actions on what failed in one incident, on what that needs, and on the guests that were out."""
+
+    def __init__(self, index: CaseIndex, incident: AssessedIncident) -> None:
+        self._index = index
+        self._incident = incident
+        self.onset_us, self.end_us = period_of(index, incident)
+        failures = [fault for fault in incident.faults if is_failure(fault) or fault.class_ == "guest_stopped"]
+        self._test = BearingTest(failures, index.case.history)
+        own = (failure for failure in failures if failure.headline.about == "guests" and failure.class_ != _CUT_OFF)
+        guests = (Resource(ResourceKind.GUEST, guest) for failure in own for guest in failure.guests)
+        self._failed = list(dict.fromkeys((*self._test.failed, *guests)))
+
+    def find_actions(self) -> Iterator[Action]:
+        """Yield what belongs to the list by its object. The response has judged the rest of what was done meanwhile."""
+        for match in self._incident.tickets if self._incident.rests_on_tickets else ():
+            on_subject = find_actions_on_subject(self._index, match, self.onset_us - LOOK_BACK_US, self.end_us)
+            yield from (action for action in on_subject if action.part != METADATA)
+        if self._incident.long_standing:
+            return
+        operations = list(self._find_operations())
+        yield from operations
+        yield from self._find_work_on_nodes({action.node for action in operations})
+        yield from self._find_preludes()
+
+    def find_reversal(self, change: Action) -> Iterator[Action]:
+        """Yield the next change of the same thing, which can follow the recovery."""
+        if change.resource is None or change.verb in _WORK or change.has_succeeded is False:
+            return
+        later = self._index.actions.on_resource(change.resource, change.at.us + 1, self.end_us + LOOK_BACK_US)
+        alike = (action for action in later if _setting_of(action) == _setting_of(change) and action.verb not in _WORK)
+        yield from [action for action in alike if not is_only_file_time(action)][:1]
+
+    @cached_property
+    def _downtimes(self) -> dict[str, list[Span]]:
+        """The periods in which each guest was out, from the stop with which they began."""
+        incident = self._incident
+        of_guests = (row for row in incident.rows if row.kind == "guest" and not row.is_reported)
+        periods = [(row.subject, row.stopped_at or row.start, row.end) for row in of_guests]
+        periods += ((row.guest, row.start, row.end) for row in (*incident.impact, *incident.planned_downtimes))
+        spans = ((guest, (start.us, end.us if end else self.end_us)) for guest, start, end in periods if start)
+        return group_by_key(dict.fromkeys(spans))
+
+    def _find_operations(self) -> Iterator[Action]:
+        """Yield what took each guest down, what was tried while it was out, and what brought it back."""
+        for guest, downtimes in self._downtimes.items():
+            resource = Resource(ResourceKind.GUEST, guest)
+            for start_us, end_us in downtimes:
+                for action in self._index.actions.on_resource(resource, start_us - LOOK_BACK_US, end_us + ROUNDING_US):
+                    # A guest can be seen to end only after the task that stopped it.
+                    lag_us = STEP_PAUSE_US if action.verb in INTERRUPTIONS else 0
+                    was_in_progress = action.at.us <= start_us <= action.last_us + lag_us
+                    is_removal = action.verb is Verb.REMOVE and not action.part
+                    is_operation = action.verb in _OPERATIONS or is_removal
+                    is_meanwhile = action.at.us >= start_us and is_operation
+                    if is_meanwhile or (was_in_progress and action.verb in _STOPPING):
+                        yield action
+
+    def _find_work_on_nodes(self, hosts: set[str]) -> Iterator[Action]:
+        """Yield the shutdowns, boots and changes of maintenance mode of the nodes that had a part in it.
+
+        Of those before the onset, only a shutdown or a maintenance mode that was still in effect belongs.
+        """
+        for node in sorted(hosts.union(nodes_of(self._incident.view.problems))):
+            resource = Resource(ResourceKind.NODE, node)
+            actions = self._index.actions.on_resource(resource, self.onset_us - LOOK_BACK_US, self.end_us)
+            earlier = [action for action in actions if action.at.us < self.onset_us]
+            modes = [action for action in earlier if action.verb not in _POWER_VERBS]
+            yield from (mode for mode in modes[-1:] if mode.verb is Verb.ENABLE)
+            for shutdown in (action for action in earlier if action.verb in INTERRUPTIONS):
+                boot = self._index.returns_of(node).after(shutdown.at.us)
+                if boot is None or boot.us >= self.onset_us:
+                    yield shutdown
+            yield from actions[len(earlier) :]
+
+    def _find_preludes(self) -> Iterator[Action]:
+        """Yield what was done before the first failure to what then failed, or to something that this needs."""
+        failed_us = min((fault.start.us for fault in self._test.failures if fault.start), default=self.onset_us)
+        resources = [*self._failed, *self._needed_storages]
+        period = self.onset_us - LOOK_BACK_US, failed_us + ROUNDING_US
+        for action in self._index.actions.around_resources(resources, *period):
+            if action.is_of_system and action.has_succeeded is not False:
+                continue
+            belongs = self._precedes_on_guest if action.guest else self._precedes_on_need
+            if belongs(action, failed_us):
+                yield action
+
+    @cached_property
+    def _needed_storages(self) -> list[Resource]:
+        """The storages with the disks of the guests that failed themselves."""
+        by_guest = self._index.case.history.guest_storages
+        names = {name for failed in self._failed for name in by_guest.get(failed.name, ())}
+        return [Resource(ResourceKind.STORAGE, name) for name in sorted(names)]
+
+    @cached_property
+    def _last_run_us(self) -> int:
+        """When a failed replication job last worked, as far as that is known, or FOREVER_US for other failures."""
+        if not self._incident.view.head.jobs:
+            return FOREVER_US
+        return max((outage.last_worked.at.us for outage in self._incident.outages if outage.last_worked), default=0)
+
+    def _precedes_on_guest(self, action: Action, failed_us: int) -> bool:
+        """Return whether work on a guest failed or lasted until it failed, or changed it after its last start."""
+        if action.resource not in self._failed:
+            return self._test.bearing_of(action) >= Bearing.NEEDED
+        if action.verb in _WORK or action.is_of_snapshot:
+            has_just_failed = action.has_succeeded is False and action.last_us >= failed_us - NOTICED_US
+            is_since_last_run = action.verb in _OPERATIONS and action.at.us >= self._last_run_us
+            return action.last_us + ROUNDING_US >= failed_us or has_just_failed or is_since_last_run
+        starts_us = self._index.case.history.guest_starts_us.get(action.guest, ())
+        has_started_since = bisect_left(starts_us, action.at.us) < bisect_left(starts_us, failed_us - ROUNDING_US)
+        is_tested = has_started_since and not action.is_ha_request
+        return not (is_tested or is_only_file_time(action) or action.has_unknown_content)
+
+    def _precedes_on_need(self, action: Action, failed_us: int) -> bool:
+        """Return whether an action changed a need, or interrupted it just before. A restart shows its harm at once."""
+        is_needed = (
+            action.resource in (*self._failed, *self._needed_storages)
+            or self._test.bearing_of(action) >= Bearing.NEEDED
+        )
+        if not is_needed or action.part == METADATA or action.verb in _POWER_VERBS:
+            return False
+        if is_only_file_time(action):
+            return self._test.is_named(action) or self._test.is_in_error(action)
+        return action.verb not in _WORK or action.last_us >= failed_us - NOTICED_US
+
+
+def _setting_of(action: Action) -> object:
+    return action.is_ha_request or action.options or action.part

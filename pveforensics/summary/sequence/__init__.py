@@ -1,0 +1,1 @@
+"""Words the rows that `incidents/sequence/` has built and chosen."""

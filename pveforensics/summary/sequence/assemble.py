@@ -1,0 +1,123 @@
+"""Writes the lists of a case, and the timeline of its JSON report from the same entries."""
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from typing import NamedTuple
+
+from pveforensics.findings.errors.error_messages import ErrorMessages
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.fix.conclusion import IncidentFix
+from pveforensics.incidents.incident_view import view_alone
+from pveforensics.incidents.milestones import find_milestones
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.assemble import Listing, SequenceBuilder
+from pveforensics.incidents.sequence.chart_labels import choose_key_entries, choose_labeled
+from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
+from pveforensics.incidents.sequence.state_entries import find_state_entries
+from pveforensics.model import IncidentCategory, NarrativeSentence, StoryRow
+from pveforensics.model.sequence import EventSequence, RowKind
+from pveforensics.model.wording import without_parentheses
+from pveforensics.summary.opening import Opening
+from pveforensics.summary.sequence.rows import write_rows
+from pveforensics.summary.sequence.state_words import word_state, word_state_clause
+from pveforensics.timebase import FOREVER_US, Instant
+
+_LINES_PER_ROW = 3
+
+
+class WrittenSequences(NamedTuple):
+    """The lists, and the changes of state in all incidents."""
+
+    sequences: tuple[EventSequence, ...]
+    timeline: tuple[StoryRow, ...]
+
+
+class SequenceSources(NamedTuple):
+    """What the lists need apart from the incidents: their narratives, the messages, and the guest of `--guest`."""
+
+    narratives: Mapping[str, Sequence[NarrativeSentence]]
+    errors: ErrorMessages | None = None
+    guest: str = ""
+
+
+def write_sequences(
+    index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening, sources: SequenceSources
+) -> WrittenSequences:
+    """Return a list for each incident that has a narrative, and one for the bundle unless a failure leads."""
+    states = {each.id: find_state_entries(index, each.view, each.cause.finding, each.milestones) for each in incidents}
+    loose = _find_loose_states(index, opening, incidents)
+    every_state = [state for own in states.values() for state in own]
+    builder = SequenceBuilder(index, sources.errors, sources.guest, every_state)
+    lead = opening.incident or opening.planned_work
+    sequences = []
+    for incident in incidents:
+        if incident.id in sources.narratives and incident.category is not IncidentCategory.RISK:
+            narrative = sources.narratives[incident.id]
+            listing = builder.list_incident(incident, states[incident.id], narrative, leads=incident is lead)
+            fix = incident.response.fix if incident.response else IncidentFix()
+            sequences.append(_write_sequence(index, incident.id, listing, fix))
+    if lead is None or lead.long_standing or lead.category is IncidentCategory.RISK:
+        stated = [*_entries_of_headline(opening.timeline), *(each for each in loose if each.weight < Weight.REPEATED)]
+        sequences.append(_write_sequence(index, "", builder.list_latest(stated), IncidentFix()))
+    timeline = [*opening.timeline, *_write_timeline(index, "", loose)]
+    timeline += (row for incident, own in states.items() for row in _write_timeline(index, incident, own))
+    return WrittenSequences(tuple(sequences), tuple(sorted(timeline, key=lambda row: row.at.us if row.at else 0)))
+
+
+def _find_loose_states(index: CaseIndex, opening: Opening, incidents: Collection[AssessedIncident]) -> list[Entry]:
+    """Return the changes of state of the findings that the headline rests on, and that belong to no incident."""
+    in_incidents = {finding.id for incident in incidents for finding in incident.view.findings}
+    loose = [finding for finding in opening.findings if finding.id not in in_incidents]
+    if not loose:
+        return []
+    view = view_alone(loose)
+    return find_state_entries(index, view, loose[0], find_milestones(index, view))
+
+
+def _entries_of_headline(rows: Sequence[StoryRow]) -> Iterator[Entry]:
+    for row in rows:
+        if row.at and row.evidence and row.text:
+            yield Entry(
+                at=row.at,
+                kind=RowKind.STATE,
+                source=row,
+                evidence=row.evidence,
+                nodes=row.nodes,
+                guests=row.guests,
+                why=row.why,
+            )
+
+
+def _write_sequence(index: CaseIndex, incident: str, listing: Listing, fix: IncidentFix) -> EventSequence:
+    first_us, last_us = listing.period
+    start = Instant(max(first_us, index.start.us)) if index.start else None
+    return EventSequence(
+        incident=incident,
+        rows=write_rows(index, listing.rows, fix),
+        activity=write_rows(index, listing.activity),
+        start=start,
+        end=index.end if last_us >= FOREVER_US else Instant(last_us),
+        omitted=listing.omitted,
+    )
+
+
+def _write_timeline(index: CaseIndex, incident: str, states: Sequence[Entry]) -> Iterator[StoryRow]:
+    labeled = choose_labeled(states)
+    key_entries = choose_key_entries(states, labeled)
+    for state in states:
+        clause = "Last logged occurrence" if state.edge is Edge.LAST_MESSAGE else word_state_clause(index, state)
+        yield StoryRow(
+            at=state.at,
+            incident=incident,
+            finding=state.finding.id if state.finding else "",
+            text=word_state(index, state),
+            nodes=state.nodes,
+            guests=() if state.findings else state.guests,
+            basis="inferred" if state.why else "logged",
+            why=state.why,
+            evidence=state.evidence[:_LINES_PER_ROW],
+            key=state in key_entries,
+            label=without_parentheses(clause) if state in labeled else "",
+            bound=bound_of(state.at.meaning),
+            repeat=state.is_repeat,
+        )

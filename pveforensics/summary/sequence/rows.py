@@ -1,0 +1,122 @@
+"""Turns an entry of any kind into a row with its words."""
+
+from collections.abc import Sequence
+
+from pveforensics.common.masking import mask_secrets
+from pveforensics.findings.errors.error_messages import ErrorMessage
+from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.fix.conclusion import IncidentFix
+from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry
+from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
+from pveforensics.model import Event, SentenceBasis, StoryRow
+from pveforensics.model.actions import ActionTrace, Login
+from pveforensics.model.changes import Change
+from pveforensics.model.response import ActionResult
+from pveforensics.model.sequence import SequenceRow
+from pveforensics.model.wording import list_nodes, with_actor
+from pveforensics.summary.clauses import as_sentence
+from pveforensics.summary.quotes import quote_within
+from pveforensics.summary.sequence.comebacks import word_comebacks
+from pveforensics.summary.sequence.state_words import word_recurrence, word_state
+from pveforensics.summary.sequence.step_words import RowWords, word_repeats, word_step
+from pveforensics.summary.stories import kinds
+from pveforensics.timebase import SECOND
+
+_QUOTED_WORDS = 24
+_QUOTED_CHARACTERS = 240
+
+
+def write_rows(logs: LogContext, entries: Sequence[Entry], fix: IncidentFix = IncidentFix()) -> tuple[SequenceRow, ...]:
+    """Return the rows of one list. `fix` is what is known about the end of its fault."""
+    return tuple(_write_row(entry, _word_entry(logs, entry, entries, fix)) for entry in entries)
+
+
+def _write_row(entry: Entry, words: RowWords) -> SequenceRow:
+    # The row of a failed task quotes its error itself.
+    own = (each for each in entry.sentences if not (each.row_text or (entry.actions and each.kind == kinds.QUOTE.name)))
+    remarks = "".join(f" {text}" for text in dict.fromkeys(sentence.text for sentence in own))
+    text = words.text + remarks + _word_earlier_login(entry)
+    short = words.short + remarks
+    source = entry.source
+    result = source.steps[0].result if isinstance(source, Deeds) else ActionResult.UNKNOWN
+    return SequenceRow(
+        at=entry.at,
+        kind=entry.kind,
+        text=text,
+        short="" if short == text else short,
+        node=next(iter(entry.nodes), ""),
+        actor=_name_actor(entry) or None,
+        guests=entry.guests,
+        count=entry.count,
+        basis="inferred" if _is_inferred(entry) else "logged",
+        result=ActionResult.ENDED if isinstance(source, Comebacks) else result,
+        mark=entry.mark,
+        evidence=entry.evidence,
+    )
+
+
+def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWords:
+    source = entry.source
+    if entry.sentences and entry.sentences[0].row_text:
+        text = entry.sentences[0].row_text + word_recurrence(entry)
+    elif isinstance(source, Deeds):
+        return word_step(entry, others, fix)
+    elif isinstance(source, Comebacks):
+        returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
+        text = word_comebacks(source.returns, returns)
+    elif isinstance(source, Event):
+        text = LOGGED_EVENTS[source.kind]["text"].format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
+    elif isinstance(source, Change):
+        text = as_sentence(with_actor(source.what, source.actor) + ("" if source.is_time_exact else " by this time"))
+    elif isinstance(source, Login):
+        text = f"{source.user} logged in to {source.node} {_name_origin(source)}{word_repeats(entry)}."
+    elif isinstance(source, ErrorMessage):
+        repeats = f" Similar lines followed until {entry.last.utc_words()}." if entry.last else ""
+        text = f"{name_writer(source, opens_sentence=True)} logged {quote_message(source)}.{repeats}"
+    else:
+        text = source.text if isinstance(source, StoryRow) else word_state(logs, entry)
+    return RowWords(text, text)
+
+
+def _name_origin(login: Login) -> str:
+    return f"from {login.address}" if login.address else "at a console"
+
+
+def _word_earlier_login(entry: Entry) -> str:
+    login = entry.login
+    if login is None:
+        return ""
+    gap_s = entry.at.us // SECOND - login.start.us // SECOND
+    when = f"{gap_s} s earlier" if gap_s else "in that second"
+    return f" {login.user} had logged in to {login.node} {_name_origin(login)} {when}."
+
+
+def _name_actor(entry: Entry) -> str:
+    source = entry.source
+    if isinstance(source, Change):
+        return source.actor or ""
+    login = source if isinstance(source, Login) else entry.login
+    return login.user if login else next((action.actor for action in entry.actions), "")
+
+
+def _is_inferred(entry: Entry) -> bool:
+    if any(sentence.basis is not SentenceBasis.LOGGED for sentence in entry.sentences if sentence.row_text):
+        return True
+    if first := next(iter(entry.actions), None):
+        return first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME
+    return bool(entry.why) or entry.at.meaning.is_latest
+
+
+def name_writer(message: ErrorMessage, *, opens_sentence: bool = False) -> str:
+    """Return the program and the node of a message."""
+    general = {"kernel": "the kernel", "": "a program"}.get(message.program, "")
+    program = (general.capitalize() if opens_sentence else general) or message.program
+    return program if message.node in ("", UNKNOWN_NODE) else f"{program} on {message.node}"
+
+
+def quote_message(message: ErrorMessage) -> str:
+    """Quote whole words of a masked message, because a part of a secret or a name would not be recognized."""
+    text = mask_secrets(message.text)
+    fitting = len(text[:_QUOTED_CHARACTERS].split()) - 1 if len(text) > _QUOTED_CHARACTERS else _QUOTED_WORDS
+    return quote_within(text, min(fitting, _QUOTED_WORDS))
