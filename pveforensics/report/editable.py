@@ -27,7 +27,6 @@ def story_attributes(reading: StoryReading) -> Attributes:
         "data-day": local_time(clock, day),
         "data-zone": None if day is None else clock.zone_name(day),
         "data-end": local_time(clock, reading.report.end_of_logs),
-        "data-seconds": _flag(is_set=story.shows_seconds),
         "data-outcome": as_one_line(story.outcome.name),
         "data-status": Status.RECOVERED.value if story.outcome.is_over else story.outcome.status,
         "data-no-outage": _flag(is_set=not has_outage),

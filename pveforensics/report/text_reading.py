@@ -133,7 +133,10 @@ class TextReading(TeamReading):
         """Return up to `most` rows of the list after their times. The marked ones are left out last."""
         shown = sorted(self.sequence, key=lambda row: not (row.label or is_credited(row)))[:most]
         return [
-            (plain_prose(timestamp(row.at), self.list_clock), StoryPassage(_marked(row), self.clock, time_us(row.at)))
+            (
+                plain_prose(timestamp(row.at), self.sequence_clock),
+                StoryPassage(_marked(row), self.clock, time_us(row.at)),
+            )
             for row in self.sequence
             if row in shown
         ]

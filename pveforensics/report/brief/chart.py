@@ -61,7 +61,7 @@ def draw_brief(brief: Brief) -> BriefChart | None:
         return None
     marks = find_marks(brief.steps)
     # The ticks of a short axis are less than a minute apart.
-    exact_clock = brief.list_clock.with_rounding(is_rounded=False)
+    exact_clock = brief.sequence_clock
     window = _window(brief, marks)
     canvas = Canvas(NARROW, (row.what for row in brief.rows), window, exact_clock)
 

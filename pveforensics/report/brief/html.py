@@ -37,6 +37,7 @@ def render_body(brief: Brief, *, is_draft: bool = False) -> Markup:
             chart=draw_brief(brief),
             prose=functools.partial(_local_prose, brief.clock, near=brief.near),
             story_prose=functools.partial(_local_prose, brief.events_clock, near=brief.near),
+            row_time=functools.partial(_local_prose, brief.sequence_clock, near=brief.near),
             cell=functools.partial(_local_prose, brief.list_clock, near=brief.near),
         )
     )

@@ -67,6 +67,11 @@ class StoryReading:
         return self.clock.for_list([*edges_of(self.rows), *(time_us(row.at) for row in self.sequence)])
 
     @cached_property
+    def sequence_clock(self) -> ReportClock:
+        """The clock of the rows, whose order would not be evident without seconds."""
+        return self.list_clock.with_rounding(is_rounded=False)
+
+    @cached_property
     def events_clock(self) -> ReportClock:
         """The clock of the sentences under "What happened"."""
         return self.clock.for_list(time for event in self.events for time in times_in(event.text, self.clock))
@@ -93,7 +98,7 @@ class TeamReading(StoryReading):
 
     @cached_property
     def activity_clock(self) -> ReportClock:
-        """The clock of the other activity, whose order would not be evident without seconds."""
+        """The same for the other activity, which can span more days."""
         return self.clock.with_rounding(is_rounded=False).for_list(time_us(row.at) for row in self.activity)
 
 

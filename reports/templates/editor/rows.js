@@ -35,7 +35,7 @@ const placeRows = (story, edits) => {
   }
   if (!hasMoved) return;
   dateRows(clock, [...list.children]);
-  dateRows({ ...clock, hasSeconds: true }, [...others.children]);
+  dateRows(clock, [...others.children]);
   const count = others.children.length;
   fold.querySelector("summary > span").textContent = `${count} ${count === 1 ? "event" : "events"}.`;
 };

@@ -85,7 +85,7 @@ const statusFields = (clock, label) => {
 };
 
 const proposeHeadline = (clock, subject, start, end) => {
-  const write = at => writeTime({ ...clock, hasSeconds: false }, at);
+  const write = at => writeTime(clock, at);
   if (start && end) return `${subject} was unavailable from ${write(start)} to ${write(end)}.`;
   if (start) return `${subject} became unavailable at ${write(start)}.`;
   return `${subject} was unavailable${end ? ` until ${write(end)}` : ""}.`;

@@ -8,7 +8,6 @@ const inUtc = time => `${new Date(time).toISOString().slice(0, 19)}+00:00`;
 const clockOf = ({ dataset }) => ({
   day: dataset.day ?? inUtc(Date.now()),
   zone: dataset.zone ?? "UTC",
-  hasSeconds: "seconds" in dataset,
 });
 const utcClock = clock => ({ ...clock, day: inUtc(clock.day), zone: "UTC" });
 const typedTime = (clock, day, time) => {
@@ -35,7 +34,7 @@ const inBothZones = (local, utc) => {
 };
 
 const timeWithZone = (clock, time) => {
-  const write = (each, at) => `${writeTime({ ...each, hasSeconds: false }, at)} ${each.zone}`;
+  const write = (each, at) => `${writeTime(each, at)} ${each.zone}`;
   return inBothZones(write(clock, time), write(utcClock(clock), inUtc(time)));
 };
 
@@ -46,7 +45,7 @@ const dateRows = (clock, rows) => {
     const hasDates = list.some(time => dayOf(time) !== dayOf(each.day));
     return list.map((time, position) => {
       const isRough = "added" in dated[position].dataset && time.slice(17, 19) === "00";
-      return writeTime({ ...each, hasSeconds: each.hasSeconds && !isRough }, time, hasDates);
+      return writeTime({ ...each, hasSeconds: !isRough }, time, hasDates);
     });
   };
   const local = writeAll(clock, times), utc = writeAll(utcClock(clock), times.map(inUtc));
