@@ -15,6 +15,14 @@
   for (const way of lookup.querySelectorAll(".on-server")) way.hidden = !casePath;
   for (const way of lookup.querySelectorAll(".in-shell")) way.hidden = Boolean(casePath);
 
+  // A page without an outage offers the form at its top, because this fold is in the appendix.
+  addEventListener("drawn", () => {
+    if (!casePath) return;
+    const link = Object.assign(document.createElement("a"), { href: `${casePath}#again` });
+    link.textContent = "analyze again with its time";
+    document.querySelector(".offer")?.append(" or ", link, ".");
+  });
+
   const writeLink = () => {
     if (!casePath) return;
     const query = new URLSearchParams({ outage: subject.value, at: at.value.trim(), ended: ended.value.trim() });

@@ -5,9 +5,10 @@ import shlex
 import pytest
 from msgspec.structs import replace
 from small_cases import several_outages
-from support.shared_cases import shared_case
+from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
 from pveforensics.resources import demo_bundle
 from pveforensics.timebase import parse_moment
 
@@ -87,3 +88,12 @@ def test_without_script_the_fold_has_only_the_command(open_report):
     lookup = open_lookup(open_report(several_outages(), script=False))
     assert lookup.locator("select:visible, input:visible, li:visible").count() == 0
     assert options_in_command(lookup)["--outage"] == "GUEST_OR_NODE"
+
+
+def test_a_page_without_an_outage_links_to_the_form_only_as_the_report_of_a_case(contexts):
+    html = report_html(make_document(recording_case("healthy-node")))
+    with contexts().new_page() as page:
+        page.route("**", lambda route: route.fulfill(body=html, content_type="text/html"))
+        for path, targets in (("cases/abc/report.html", ["/cases/abc#again"]), ("out/abc", []), ("report.html", [])):
+            page.goto(f"http://localhost/{path}")
+            assert [link.get_attribute("href") for link in page.locator(".offer a").all()] == targets

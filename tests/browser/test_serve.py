@@ -161,6 +161,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
 
     press(page, page.get_by_role("button", name="Copy summary"))
     page.get_by_text("Copied").wait_for()
+    cluster = page.request.get(case_url).json()["cluster"]
     ticket = page.evaluate("navigator.clipboard.readText()")
     assert ticket == page.request.get(f"{case_url}/ticket.md").text()
     assert case_url in ticket
@@ -187,7 +188,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     page.get_by_text("Copied.").wait_for()
     with page.expect_download() as download:
         page.get_by_role("button", name="Save").click()
-    assert download.value.suggested_filename == "incident-brief-INC-7.html"
+    assert download.value.suggested_filename == f"{cluster}-incident-brief-INC-7.html"
 
     page.goto(site.url)
     check_accessibility(page)

@@ -31,7 +31,8 @@ const reportFile = ({ report, brief }) => {
 const saveFile = version => {
   const pages = compose(session.outage, session.edits), page = pages[version];
   const ticket = textOf(itemOf(page, "ticket")).match(/[\w-]+/g);
-  const name = ["incident", version, ...ticket ?? [dayOf(clockOf(pages.report.firstChild).day)]].join("-");
+  const origin = SETTINGS.origin.match(/[\w-]+/g) ?? [];
+  const name = [...origin, "incident", version, ...ticket ?? [dayOf(clockOf(pages.report.firstChild).day)]].join("-");
   const file = new Blob([version === "brief" ? briefFile(pages) : reportFile(pages)], { type: "text/html" });
   make("a", { href: URL.createObjectURL(file), download: `${name}.html` }).click();
 };
