@@ -2,6 +2,7 @@
 
 import re
 
+from pveforensics.common.masking import mask_secrets
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.headline_parts import MOST_WORDS
 
@@ -13,6 +14,8 @@ _LONGEST_INTRODUCTION = 3
 
 _SENTENCE_END = re.compile(r"(?<!\bvs)(?<!\be\.g)(?<!\bi\.e)\. (?=[A-Z])")
 _BEFORE_REASON = re.compile(r"\b(?:because(?! of\b):?|[Cc]ause(?:d by)?:)[\s…]+")
+_QUOTED_WORDS = 24
+_QUOTED_CHARACTERS = 240
 
 
 def quote_within(text: str, most_words: int) -> str:
@@ -65,3 +68,10 @@ def _quote_without_cut(message: str, spare: int) -> str:
             if len(f"{introduction} {text}".split()) <= spare:
                 return f"{introduction} {quote_within(text, spare)}."
     return ""
+
+
+def quote_message(message: str) -> str:
+    """Quote whole words of a masked message, because a part of a secret or a name would not be recognized."""
+    text = mask_secrets(message)
+    fitting = len(text[:_QUOTED_CHARACTERS].split()) - 1 if len(text) > _QUOTED_CHARACTERS else _QUOTED_WORDS
+    return quote_within(text, min(fitting, _QUOTED_WORDS))

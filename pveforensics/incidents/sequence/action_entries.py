@@ -1,21 +1,17 @@
 """The rows for what was done in an incident. Their objects choose them, and the trigger and the fix only mark them."""
 
-from collections.abc import Hashable, Iterator, Mapping, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.action_results import STARTUP_US, STOPS, JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
-from pveforensics.incidents.disruptions import ROUNDING_US
-from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
 from pveforensics.incidents.sequence.subjects import IncidentSubjects
-from pveforensics.model import Finding
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -30,11 +26,11 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     """Return the rows in order of time, and then those of the decisive changes that no action shows."""
     decisive = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
     edits = {known.change: _action_of(index, known) for known in decisive}
-    marks = dict.fromkeys(filter(None, edits.values()), RowMark.TRIGGER) | _find_marks(incident)
+    marks = _find_marks(incident, filter(None, edits.values()))
     judged = {step.action: step for step in incident.response.steps} if incident.response else {}
     # The response adds its conclusions to an action, which then no longer equals that of the history.
     known = set(map(_identify, judged))
-    others = [*marks, *_find_known_actions(incident), *subjects.find_actions()]
+    others = [*marks, *filter(None, edits.values()), *_find_known_actions(incident), *subjects.find_actions()]
     others += [boot for action in (*others, *judged) for boot in _find_next_boot(index, action, subjects.end_us)]
     others += [start for action in (*others, *judged) for start in _find_starts_at_boot(index, action)]
     reversals = [reversal for action in (*others, *judged) for reversal in subjects.find_reversal(action)]
@@ -46,10 +42,7 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     stops = {action: list(_find_entailed_stops(index, action)) for action in judged}
     entailed = {stop for own in stops.values() for stop in own}
     own = [step for step in in_order if step.action not in entailed]
-    entries = [
-        _with_error(index, incident, _finish(step, incident, marks, stops))
-        for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)
-    ]
+    entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)]
     return [*entries, *(_entry_of_change(known) for known in decisive if edits[known.change] is None)]
 
 
@@ -78,9 +71,10 @@ def _entry_of_change(known: CandidateChange) -> Entry:
     )
 
 
-def _find_marks(incident: AssessedIncident) -> dict[Action, RowMark]:
-    """Return the certain trigger, and the changes that removed the fault."""
-    marks = {incident.trigger.action: RowMark.TRIGGER} if incident.trigger and incident.trigger.is_certain else {}
+def _find_marks(incident: AssessedIncident, causes: Iterable[Action]) -> dict[Action, RowMark]:
+    """Return the certain trigger, or else the edits that are the `causes`, and the changes that removed the fault."""
+    trigger = incident.trigger
+    marks = dict.fromkeys([trigger.action] if trigger and trigger.is_certain else causes, RowMark.TRIGGER)
     fix = incident.response.fix if incident.response else None
     if fix is None or fix.kind is not FixKind.CHANGE:
         return marks
@@ -149,30 +143,3 @@ def _finish(
     is_incidental = is_move or is_of_bystanders
     weight = Weight.ESSENTIAL if is_decisive else Weight.SUPPORTING if is_incidental else entry.weight
     return replace(entry, source=Deeds(step, stopped, aggravation=aggravation), mark=mark, weight=weight)
-
-
-def _with_error(index: CaseIndex, incident: AssessedIncident, entry: Entry) -> Entry:
-    """Return the row of a failed task with the findings about its first attempt, whose error it then cites first."""
-    task = entry.actions[0]
-    if task.has_succeeded is not False or not task.guest or not isinstance(entry.source, Deeds):
-        return entry
-    during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
-    own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
-    failures = [each for each in own if _reports(each, task)]
-    lines = (*task.error_lines, *(line for failure in failures[:1] for line in failure.proof[:1]), *entry.evidence)
-    is_of_incident = any(failure in incident.view.findings for failure in failures)
-    return replace(
-        entry,
-        source=entry.source._replace(failures=failures),
-        evidence=tuple(dict.fromkeys(lines)),
-        weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
-    )
-
-
-def _reports(finding: Finding, task: Action) -> bool:
-    """Return whether a finding from the time of a task is about its failure. HA logs a failed start in its own words."""
-    if not {*task.evidence, *task.error_lines}.isdisjoint(finding.evidence):
-        return finding.class_ == "task_failure" or is_failed_start(finding)
-    if is_failed_start(finding):
-        return task.verb in (Verb.START, Verb.REBOOT)
-    return finding.class_ == "task_failure" and task.verb is not Verb.START

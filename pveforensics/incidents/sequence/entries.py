@@ -72,6 +72,8 @@ class Deeds(NamedTuple):
     failures: Sequence[Finding] = ()
     """The findings that report these actions to have failed."""
     aggravation: Aggravation | None = None
+    output: ErrorMessage | None = None
+    """What a script of a failed task printed."""
 
 
 class Comebacks(NamedTuple):

@@ -12,7 +12,7 @@ from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.triggers import NOTICED_US
 from pveforensics.incidents.disruptions import ROUNDING_US
-from pveforensics.incidents.failures import is_failure, nodes_of
+from pveforensics.incidents.failures import is_failed_start, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.incidents.tickets.actions import find_actions_on_subject
@@ -32,6 +32,7 @@ _WORK = _OPERATIONS | {Verb.ABORT, Verb.BACK_UP, Verb.BOOT, Verb.CREATE, Verb.RE
 """Every other verb leaves a lasting change."""
 _CUT_OFF = "network_failure"
 """The guests of such a finding are its victims, so their own changes do not belong to it."""
+_ENDED = "service_failure"
 _POWER_VERBS = (Verb.REBOOT, Verb.SHUT_DOWN, Verb.BOOT)
 
 
@@ -162,17 +163,21 @@ class IncidentSubjects:
             has_just_failed = action.has_succeeded is False and action.last_us >= failed_us - NOTICED_US
             is_since_last_run = action.verb in _OPERATIONS and action.at.us >= self._last_run_us
             return action.last_us + ROUNDING_US >= failed_us or has_just_failed or is_since_last_run
+        if action.is_ha_request:
+            return bool(action.detail)  # Otherwise, an earlier guest with this ID was removed.
         starts_us = self._index.case.history.guest_starts_us.get(action.guest, ())
-        has_started_since = bisect_left(starts_us, action.at.us) < bisect_left(starts_us, failed_us - ROUNDING_US)
-        is_tested = has_started_since and not action.is_ha_request
-        return not (is_tested or is_only_file_time(action) or action.has_unknown_content)
+        is_tested = bisect_left(starts_us, action.at.us) < bisect_left(starts_us, failed_us - ROUNDING_US)
+        own = [failure for failure in self._test.failures if action.guest in failure.guests]
+        # Most options take effect with the next start, so they do not end a running guest.
+        has_only_ended = bool(own) and all(each.impact.effect == "down" and each.class_ == _ENDED for each in own)
+        is_blind = is_only_file_time(action) or action.has_unknown_content
+        return not (is_tested or is_blind or (has_only_ended and not any(map(is_failed_start, own))))
 
     def _precedes_on_need(self, action: Action, failed_us: int) -> bool:
         """Return whether an action changed a need, or interrupted it just before. A restart shows its harm at once."""
-        is_needed = (
-            action.resource in (*self._failed, *self._needed_storages)
-            or self._test.bearing_of(action) >= Bearing.NEEDED
-        )
+        is_of_whole_storage = action.resource in self._needed_storages and not action.part
+        is_own = is_of_whole_storage or action.resource in self._failed
+        is_needed = is_own or self._test.bearing_of(action) >= Bearing.NEEDED
         if not is_needed or action.part == METADATA or action.verb in _POWER_VERBS:
             return False
         if is_only_file_time(action):

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from pveforensics.common.masking import mask_secrets
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.fix.conclusion import IncidentFix
@@ -16,15 +15,12 @@ from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import SequenceRow
 from pveforensics.model.wording import list_nodes, with_actor
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.quotes import quote_within
+from pveforensics.summary.quotes import quote_message
 from pveforensics.summary.sequence.comebacks import word_comebacks
 from pveforensics.summary.sequence.state_words import word_recurrence, word_state
 from pveforensics.summary.sequence.step_words import RowWords, word_repeats, word_step
 from pveforensics.summary.stories import kinds
 from pveforensics.timebase import SECOND
-
-_QUOTED_WORDS = 24
-_QUOTED_CHARACTERS = 240
 
 
 def write_rows(logs: LogContext, entries: Sequence[Entry], fix: IncidentFix = IncidentFix()) -> tuple[SequenceRow, ...]:
@@ -73,7 +69,7 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
         text = f"{source.user} logged in to {source.node} {_name_origin(source)}{word_repeats(entry)}."
     elif isinstance(source, ErrorMessage):
         repeats = f" Similar lines followed until {entry.last.utc_words()}." if entry.last else ""
-        text = f"{name_writer(source, opens_sentence=True)} logged {quote_message(source)}.{repeats}"
+        text = f"{name_writer(source, opens_sentence=True)} logged {quote_message(source.text)}.{repeats}"
     else:
         text = source.text if isinstance(source, StoryRow) else word_state(logs, entry)
     return RowWords(text, text)
@@ -113,10 +109,3 @@ def name_writer(message: ErrorMessage, *, opens_sentence: bool = False) -> str:
     general = {"kernel": "the kernel", "": "a program"}.get(message.program, "")
     program = (general.capitalize() if opens_sentence else general) or message.program
     return program if message.node in ("", UNKNOWN_NODE) else f"{program} on {message.node}"
-
-
-def quote_message(message: ErrorMessage) -> str:
-    """Quote whole words of a masked message, because a part of a secret or a name would not be recognized."""
-    text = mask_secrets(message.text)
-    fitting = len(text[:_QUOTED_CHARACTERS].split()) - 1 if len(text) > _QUOTED_CHARACTERS else _QUOTED_WORDS
-    return quote_within(text, min(fitting, _QUOTED_WORDS))

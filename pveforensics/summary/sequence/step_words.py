@@ -23,7 +23,7 @@ from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, name_guests, sort_names
 from pveforensics.rulepack.reasons import is_bare_timeout
-from pveforensics.summary.quotes import quote_error
+from pveforensics.summary.quotes import quote_error, quote_message
 from pveforensics.timebase import HOUR, MINUTE, Instant, Meaning
 
 _MOST_NAMES = 3
@@ -90,6 +90,8 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
         yield _describe_part(steps)
     elif steps[0].result is not ActionResult.ENDED and not is_fix:
         yield _what_followed(steps, _word_reason(deeds, others)) or _explain_replication_run(steps, others)
+    if deeds.output:
+        yield f"The task had logged {quote_message(deeds.output.text)}."
     if key := agreed_fields(matches_of(deeds.failures[:1], "task")).get("detached_as"):
         yield f"That disk is now detached, and the configuration lists it as {key}."
     if stopped := {stop.guest for stop in deeds.stopped_guests}:

@@ -1,0 +1,54 @@
+"""Chooses the changes of state that the list has. The other findings of an incident are symptoms."""
+
+from collections.abc import Iterator, Sequence
+from itertools import zip_longest
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
+from pveforensics.incidents.sequence.state_entries import lacks_own_words
+from pveforensics.model.sequence import RowKind
+
+
+def choose_states(incident: AssessedIncident, states: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the failures that matter with their returns, and the milestones."""
+    head = incident.view.head
+    has_recovery = any(state.kind is RowKind.RECOVERY and head in state.findings for state in states)
+    listed: set[str] = set()
+    for state in _without_interim_stages(states):
+        ids = {finding.id for finding in state.findings}
+        if state.kind is RowKind.FAILURE:
+            weight = _weigh_failure(incident, state)
+            listed.update(ids if weight is not None else ())
+        elif state.edge is Edge.LAST_MESSAGE:
+            weight = state.weight if head.id in ids and not (incident.ongoing or has_recovery) else None
+        elif ids:
+            is_return = state.weight <= Weight.IMPORTANT or not listed.isdisjoint(ids)
+            weight = min(state.weight, Weight.IMPORTANT) if is_return and not lacks_own_words(state) else None
+        else:
+            weight = state.weight
+        if weight is not None and not state.is_repeat:
+            yield replace(state, weight=weight)
+
+
+def _without_interim_stages(states: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the entries with only the last of the stages of a fence that follow one another."""
+    for state, following in zip_longest(states, states[1:]):
+        stages = [each for each in (state, following) if each and each.kind is RowKind.STATE and not each.guests]
+        if len(stages) < 2 or any(stage.weight is not Weight.SUPPORTING or stage.findings for stage in stages):
+            yield state
+
+
+def _weigh_failure(incident: AssessedIncident, state: Entry) -> Weight | None:
+    """Return the weight of a failure in the list, or None if it is not listed.
+
+    Apart from those of the story, the list has shutdowns, losses of quorum and failed tasks of the guests that were out.
+    """
+    finding = state.findings[0]
+    if state.weight is Weight.ESSENTIAL or any(each in incident.view.group for each in state.findings):
+        return Weight.ESSENTIAL
+    is_of_guest = finding.class_ == "task_failure" and any(row.subject in finding.guests for row in incident.rows)
+    is_loss = finding.class_ == "quorum_loss" and state.weight is Weight.IMPORTANT
+    is_listed = bool(state.sentences) or is_of_guest or is_loss or finding.class_ == "planned_shutdown"
+    return Weight.IMPORTANT if is_listed else None

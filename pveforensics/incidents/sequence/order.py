@@ -1,0 +1,60 @@
+"""Puts rows in order, and shortens a list to its limit."""
+
+from collections.abc import Iterable, Sequence
+from enum import IntEnum, auto
+
+from pveforensics.incidents.sequence.entries import Entry, Milestones, Weight
+from pveforensics.incidents.sequence.state_entries import order_of
+from pveforensics.model import Event
+from pveforensics.model.actions import SYSTEMD
+from pveforensics.model.sequence import RowKind
+from pveforensics.timebase import SECOND
+
+MOST_ROWS = 15
+USUAL_ROWS = 10
+
+
+class _Turn(IntEnum):
+    """The place of a row among those of one second."""
+
+    EARLIER = auto()
+    """It was only noticed then, or is the login from which something was done."""
+    ACTION = auto()
+    PRECONDITION = auto()
+    """It is a boot, the link of a NIC or a stage of a fence."""
+    EFFECT = auto()
+    RETRY = auto()
+
+
+def in_order(entries: Iterable[Entry]) -> list[Entry]:
+    """Return the rows in order of time. Within a second, a cause precedes its effect."""
+    return sorted(entries, key=lambda entry: (entry.at.us // SECOND, _turn_of(entry), order_of(entry)))
+
+
+def _turn_of(entry: Entry) -> _Turn:
+    was_earlier = entry.at.meaning.is_latest and entry.kind in (RowKind.FAILURE, RowKind.ACTION)
+    if was_earlier or entry.kind is RowKind.LOGIN:
+        return _Turn.EARLIER
+    if entry.kind is RowKind.ACTION:
+        is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
+        return _Turn.RETRY if is_retry else _Turn.ACTION
+    is_boot = isinstance(entry.source, Milestones) and entry.source.reached[0].is_boot
+    is_precondition = is_boot or isinstance(entry.source, Event) or entry.weight is Weight.SUPPORTING
+    return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
+
+
+def shorten(entries: Sequence[Entry]) -> list[Entry]:
+    """Return the rows that the list has room for.
+
+    Among those of one weight, the work of HA and the boots gives way first, and then whatever is in the middle.
+    """
+    last = len(entries) - 1
+
+    def rank(position: int) -> tuple[Weight, bool, int]:
+        entry = entries[position]
+        is_routine = any(action.is_of_system and action.has_succeeded is not False for action in entry.actions)
+        return entry.weight, is_routine, min(position, last - position)
+
+    needed = sum(entry.weight <= Weight.IMPORTANT for entry in entries)
+    room = min(MOST_ROWS, max(needed, USUAL_ROWS))
+    return [entries[position] for position in sorted(sorted(range(len(entries)), key=rank)[:room])]

@@ -1,0 +1,52 @@
+"""Gives the row of a failed task what is known about its error."""
+
+from msgspec.structs import replace
+
+from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
+from pveforensics.findings.time_order import start_us
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.disruptions import ROUNDING_US
+from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.index.evidence import pid_of_line
+from pveforensics.model import Finding
+from pveforensics.model.actions import Action, Verb
+
+
+def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessages | None, entry: Entry) -> Entry:
+    """Return a row with the findings and the output of its first attempt, whose error it then cites first."""
+    task = next(iter(entry.actions), None)
+    if task is None or task.has_succeeded is not False or not task.guest or not isinstance(entry.source, Deeds):
+        return entry
+    during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
+    own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
+    failures = [each for each in own if _reports(each, task)]
+    output = _find_output(errors, task) if errors and failures else None
+    proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
+    is_of_incident = any(failure in incident.view.findings for failure in failures)
+    return replace(
+        entry,
+        source=entry.source._replace(failures=failures, output=output),
+        evidence=tuple(dict.fromkeys((*task.error_lines, *proofs, *entry.evidence))),
+        weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
+    )
+
+
+def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:
+    """Return an unknown error that the process of a task logged while that ran, such as the message of a hook script."""
+    processes = {(line.node, pid_of_line(line.text)) for line in task.error_lines}
+    during = errors.first_logged(task.at.us, task.last_us + ROUNDING_US)
+    own = (
+        each for each in during for line in each.evidence if (line.node, pid_of_line(line.text) or None) in processes
+    )
+    return next((message for message in own if not message.signature and task.error not in message.text), None)
+
+
+def _reports(finding: Finding, task: Action) -> bool:
+    """Return whether a finding from the time of a task is about its failure. HA logs a failed start in its own words."""
+    if not {*task.evidence, *task.error_lines}.isdisjoint(finding.evidence):
+        return finding.class_ == "task_failure" or is_failed_start(finding)
+    if is_failed_start(finding):
+        return task.verb in (Verb.START, Verb.REBOOT)
+    return finding.class_ == "task_failure" and task.verb is not Verb.START
