@@ -11,6 +11,7 @@ A file with at most 1,200 routine lines has all of them restored. Of other files
 - Corosync retransmits in the two minutes before a cluster stack event, and all lines of a burst.
 - All lines about a guest that had a lock conflict, has a lock in its configuration, or had its process terminated.
 - Task results that show where a guest was running at a boot or at the end of the logs, and the subsequent start.
+- The starts of containers in the two hours after a boot.
 - The first task of each guest, its migrations and its starts on another node, up to the latest 2,000 such lines in the
   bundle.
 - The last completed backup of each guest before a node went down, lost quorum or logged an event for that guest, plus

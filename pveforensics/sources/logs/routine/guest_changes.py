@@ -21,6 +21,7 @@ _CHANGES = (
     (b"starting", STOPPING_TASKS),
     (b"end", STOPPING_TASKS),
     (b"starting", REBOOTING_TASKS),
+    (b"end", REBOOTING_TASKS),  # A container has no start task of its own then.
 )
 """The edges of tasks that change the state or the node of a guest, or leave it unknown until a later line."""
 

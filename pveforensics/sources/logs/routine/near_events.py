@@ -8,6 +8,7 @@ import numpy as np
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Mask, Numbers, storms_of
+from pveforensics.sources.logs.routine.guest_changes import AROUND_US
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.readings import MatchedLine
 from pveforensics.sources.task_types import CONSOLE_TASKS
@@ -63,6 +64,7 @@ APART_US = 2 * MINUTE
 """A pause longer than this separates two storms."""
 
 _CONSOLE = re.compile(f":(?:{'|'.join(sorted(CONSOLE_TASKS))}):".encode())
+_CONTAINER = re.compile(rb"Started pve-container@")
 
 
 class NewsOfLog:
@@ -108,13 +110,16 @@ class NewsOfLog:
         edges = [at for boot in boots for at in boot]
         self._action_periods += [TimeSpan(at - BEFORE_US, at + NEAR_US) for at in edges]
         self._mail_periods += [TimeSpan(at - BEFORE_US, at + MAILED_US) for at in edges]
+        # All tasks that start guests are kept here too. Without its task, a start would pass for a restart from inside.
+        self._boot_periods = [TimeSpan(boot.until, boot.until + AROUND_US) for boot in boots]
 
     def near_lines(self, log: RoutineLog, index: SignatureIndex) -> set[int]:
         """Return the positions of the routine log lines that are close enough to an event to matter.
 
         These are actions, such as task starts, close to an event or a boot. Opening a console does not count as one.
         Also included are rapidly repeated messages (storms) close to a cluster event, the ports of guests close to a
-        network event, the mails that may report an event, and all lines in the day before a lock error without a VMID.
+        network event, the mails that may report an event, the starts of containers after a boot, and all lines in the
+        day before a lock error without a VMID.
         """
         signatures = log.columns.signature
         kinds = np.array([signature.kind for signature in index.signatures])
@@ -128,6 +133,8 @@ class NewsOfLog:
         is_mail = (kinds == _MAIL)[signatures]
         others |= is_mail & _are_within(log, self._mail_periods)
         others[self._first_after_events(log, is_mail)] = True
+        units = np.flatnonzero((kinds == "service.started")[signatures] & _are_within(log, self._boot_periods))
+        others[[position for position, _ in log.search(_CONTAINER, units)]] = True
         return {*actions.tolist()} - consoles | {*np.flatnonzero(others).tolist()}
 
     def _first_after_events(self, log: RoutineLog, is_mail: Mask) -> Numbers:
