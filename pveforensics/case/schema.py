@@ -604,6 +604,7 @@ class EventSequence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
     omitted: int = 0
+    unread: int = 0
 
 
 class Annotation(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -61,3 +61,5 @@ class EventSequence(Struct, frozen=True, kw_only=True, gc=False):
     end: Instant | None = None
     omitted: int = 0
     """How many rows the limit of `activity` has left out."""
+    unread: int = 0
+    """About how many actions and logins of the period were not read, because a log is large."""

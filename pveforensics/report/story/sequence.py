@@ -70,4 +70,7 @@ def _describe_period(sequence: schema.EventSequence) -> str:
         f" from {timestamp(sequence.start)} to {timestamp(sequence.end)}" if sequence.start and sequence.end else ""
     )
     omission = f" The limit leaves out {count_words(sequence.omitted, 'row')}." if sequence.omitted else ""
+    if sequence.unread:
+        entries = count_words(sequence.unread, "routine action")
+        omission += f" The logs are large, so the analysis skipped about {entries} of this period."
     return f"These were also logged{period}. Their order shows no cause.{omission}"

@@ -1,6 +1,8 @@
 """Writes the lists of a case, and the timeline of its JSON report from the same entries."""
 
+from bisect import bisect_right
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from operator import attrgetter
 from typing import NamedTuple
 
 from pveforensics.findings.errors.error_messages import ErrorMessages
@@ -15,12 +17,13 @@ from pveforensics.incidents.sequence.chart_labels import choose_key_entries, cho
 from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
 from pveforensics.incidents.sequence.state_entries import find_state_entries
 from pveforensics.model import IncidentCategory, NarrativeSentence, StoryRow
+from pveforensics.model.actions import OmittedActivity
 from pveforensics.model.sequence import EventSequence, RowKind
 from pveforensics.model.wording import without_parentheses
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.sequence.rows import write_rows
 from pveforensics.summary.sequence.state_words import word_state, word_state_clause
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, Instant
 
 _LINES_PER_ROW = 3
 
@@ -98,7 +101,14 @@ def _write_sequence(index: CaseIndex, incident: str, listing: Listing, fix: Inci
         start=start,
         end=index.end if last_us >= FOREVER_US else Instant(last_us),
         omitted=listing.omitted,
+        unread=_count_unread(index.case.history.omitted_activity, first_us, last_us),
     )
+
+
+def _count_unread(omitted: Sequence[OmittedActivity], first_us: int, last_us: int) -> int:
+    """Return the sum of the omissions that touch a period. They are in order, and each lies within an hour."""
+    first, end = (bisect_right(omitted, us, key=attrgetter("first.us")) for us in (first_us - HOUR, last_us))
+    return sum(each.count for each in omitted[first:end] if each.last.us >= first_us)
 
 
 def _write_timeline(index: CaseIndex, incident: str, states: Sequence[Entry]) -> Iterator[StoryRow]:

@@ -9,12 +9,15 @@ from unittest import mock
 import pytest
 from hypothesis import HealthCheck, Phase, example, given, settings
 from hypothesis import strategies as st
+from support.checks.case_facts import sequence_of
 from support.variations import rounds
 
+from pveforensics.case.document import make_document
 from pveforensics.history.jobs import unfinished_tasks
 from pveforensics.model import Options
 from pveforensics.model.actions import Verb
 from pveforensics.pipeline import analyze
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.logs.routine import activity, select_lines
 from pveforensics.timebase import SECOND, merge_spans
@@ -475,6 +478,17 @@ def test_all_activity_of_the_last_day_and_of_an_earlier_outage_is_read_and_the_r
     assert activity_between(case, 5 * DAY, 6 * DAY) == (0, count_work(simulation, 5 * DAY, 6 * DAY))
     assert sum(activity_between(case, 0, 28 * DAY)) == count_work(simulation, 0, 28 * DAY)
     assert {each.node for each in case.history.omitted_activity} == {"alpha"}
+
+
+@pytest.mark.parametrize(("day", "is_stated"), [(20, True), (27.5, False)])
+def test_a_report_states_the_activity_of_its_period_that_was_not_read(tmp_path, pack, day, is_stated):
+    simulation = four_weeks_of_work()
+    onset = int(day * DAY)
+    complain(simulation, range(onset, onset + 600, 10))
+    case = analyzed(simulation, tmp_path, pack, at=f"{BEGIN + datetime.timedelta(seconds=onset):%F %T}")
+    _, omitted = activity_between(case, onset - HOUR // 2, 28 * DAY)
+    assert (sequence_of(case).unread, omitted > 0) == (omitted, is_stated)
+    assert (f" {omitted} " in ToldReport(make_document(case)).story.activity_note) == is_stated
 
 
 def test_the_last_day_is_that_before_until(tmp_path, pack):
