@@ -10,11 +10,14 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from support.checks.case_facts import leading_rows, sequence_of
+from support.recordings.busy_clusters import FIRST_CLONE, OTHER_ADMIN, with_clones
 from support.recordings.cuts import CUTS
 from support.recordings.known_changes import LISTED_SEED, read_known_changes
 from support.recordings.rewrite_trials import (
     PAIRS,
     analyze_episode,
+    facts_of,
     find_recordings,
     read_baseline,
     run_trial,
@@ -125,6 +128,22 @@ def test_an_old_failure_does_not_hide_the_removal_of_a_guest():
     assert "CT 251" in summary.headline
     assert summary.status == "ongoing"  # The rewrite leaves pvestatd stopped.
     assert [incident.status for incident in summary.incidents if incident.category == "outage"] == ["recovered"]
+
+
+@pytest.mark.parametrize("recording", ["fenced-after-corosync-stop", "data-disk-not-mounted"])
+def test_the_list_has_the_same_rows_with_400_guests_and_six_hours_of_other_work(recording):
+    baseline = unchanged(recording)
+    busy = REWRITES["work"].apply(with_clones(baseline.episode, 400), random.Random(LISTED_SEED))
+    case = analyze_episode(busy)
+    sequence = sequence_of(case)
+    rows = [
+        (*fact, tuple(guest for guest in guests if not FIRST_CLONE <= int(guest[3:]) < FIRST_CLONE + 400))
+        for *fact, guests, _count in facts_of(case, busy.fault)["sequence"]
+    ]
+    assert rows == [row[:-1] for row in baseline.facts["sequence"]]
+    assert len(rows) <= 15
+    assert len(leading_rows(case)) > 100
+    assert any(OTHER_ADMIN in row.text for row in sequence.activity)
 
 
 def test_a_changed_fact_is_found():

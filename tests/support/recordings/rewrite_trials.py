@@ -15,7 +15,14 @@ from pveforensics.model.wording import guest_label
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from support.checks.case_facts import cause_rule, leading_impact, leading_incident, leading_rows, main_failure
+from support.checks.case_facts import (
+    cause_rule,
+    leading_impact,
+    leading_incident,
+    leading_rows,
+    main_failure,
+    sequence_of,
+)
 from support.checks.less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
 from support.recordings.cuts import CUTS, MeasuredOutage, RecordingToCut, read_measured_outages
 from support.recordings.index import RECORDINGS, names_with_file, recording_file, recording_path
@@ -118,13 +125,21 @@ def facts_of(case, fault):
             for step in steps
             if step.actor != VAIN_ADMIN or step.result in ("ended", "prepared")
         ],
+        "sequence": [sequence_fact(row) for row in sequence_of(case).rows],
     }
+
+
+def sequence_fact(row):
+    """Return what a row of the timed list states, without its words."""
+    return row.at and row.at.iso()[:19], str(row.kind), str(row.mark), row.node, row.actor, row.guests, row.count
 
 
 def _find_changes(episode, before, names, seed):
     """Return the facts that some rewrites change although they must not, or None if one of them does not apply."""
     chance = random.Random(f"{seed} {episode.fault} {names}")
     allowed = {fact for name in names for fact in REWRITES[name].may_change}
+    if not all(REWRITES[name].keeps_sequence for name in names):
+        allowed.add("sequence")
     if "delay" in names and episode.response and (before["start"] or "") >= episode.response.isoformat()[:19]:
         allowed.add("start")  # The first trace of this fault is the response to it, which moves.
     for name in names:
@@ -154,7 +169,7 @@ def _explained_changes(case, before, after, names):
     allowed = set()
     if after["status"] == "recovered" != before["status"]:
         # Each of these outages was repaired. More lines may prove that, and with it the results of the steps.
-        allowed |= {"status", "steps"}
+        allowed |= {"status", "steps", "sequence"}
     if before["status"] == "ongoing":
         # The recording ends too soon after its repair, so any other status is closer to the truth.
         allowed.add("status")
