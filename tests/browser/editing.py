@@ -74,7 +74,7 @@ def remove(page, item):
 
 
 def include(page, text):
-    page.locator("main > div > .activity").evaluate("fold => { fold.open = true; }")
+    page.locator("main > div > .activity > details").evaluate("fold => { fold.open = true; }")
     control(page.locator(".activity li", has_text=text))
 
 

@@ -88,7 +88,7 @@ def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report
     assert "because" in headline
     assert "because" not in page.title()
     assert page.evaluate(IS_UNSAVED)
-    page.locator(".activity > summary").press("Enter")
+    page.locator(".activity summary").press("Enter")
     shown = page.evaluate(WITHOUT_CONTROLS)
 
     source = save(page, tmp_path / "saved.html")

@@ -35,13 +35,13 @@
 
   // A printout has the title in its page header, and that of the report can name an account.
   const show = page => {
-    const before = currentPage(), fold = before.querySelector(":scope > div > .activity");
+    const before = currentPage(), fold = before.querySelector(":scope > div > .activity > details");
     before.replaceWith(page);
     document.title = titleOf(page);
     if (page === unedited || !page.querySelector("[data-story]")) return;
     dispatchEvent(new Event("drawn"));
     if (!fold?.open) return;
-    page.querySelector(".activity").open = true;
+    page.querySelector(".activity > details").open = true;
     for (const select of all(page, ".activity select")) {
       select.value = fold.querySelector(`[name=${select.name}]`)?.value ?? "";
       select.selectedIndex = Math.max(select.selectedIndex, 0);
