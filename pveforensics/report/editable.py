@@ -1,8 +1,9 @@
 """What the editor in the browser must know about a story. `reports/templates/editor/` has the editor itself."""
 
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 
 from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Status
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.phrases import as_sentence, time_us
@@ -12,6 +13,8 @@ from pveforensics.report.story.reading import StoryReading
 from pveforensics.report.story.statements import StatementKind, split_sentences
 
 _ABOUT_DATA = (StatementKind.HAZARD, StatementKind.DATA_LOSS)
+_BEFORE_REASON = LazyPattern(r".*?(?=(?:, likely|, possibly|,)? because )|.*?\d:\d\d.*?(?=(?:, \w+ly)? after \D)")
+"""A headline is stored as text, and ends with its reason. An "after" that precedes the time is part of the failure."""
 
 Attributes = dict[str, str | None]
 """The attributes of an element. Those that are None are left out."""
@@ -39,6 +42,7 @@ def item_attributes(reading: StoryReading, statement: schema.StoryStatement) -> 
         "data-key": f"s{reading.story.statements.index(statement)}",
         "data-kind": statement.kind,
         "data-about": as_one_line(statement.incident) or None,
+        "data-in-repair": _flag(is_set=statement.in_repair),
         "data-warning": _flag(is_set=_is_about_data(reading, statement)),
     }
 
@@ -52,11 +56,17 @@ def row_attributes(reading: StoryReading, row: schema.StoryStatement, key: str =
     }
 
 
-def plain_headline(reading: StoryReading) -> str:
-    """Return a title without a cause or a status, which stays true when the administrator states either."""
+def title_attributes(reading: StoryReading, word: Callable[[str], str] = str) -> Attributes:
+    """Return the attributes of the headline, with the forms that stay true under a stated cause or status.
+
+    `word` prepares a text for the readers of the page.
+    """
     summary = reading.report.summaries.get(reading.story.incident)
-    title = next(iter(split_sentences(summary.title if summary else "")), "")
-    return title and as_one_line(plain_prose(as_sentence(title), reading.clock, reading.near))
+    timeless = next(map(as_sentence, split_sentences(summary.title if summary else "")), "")
+    dated = _BEFORE_REASON.match(reading.title.text)
+    forms = {"data-without-status": timeless, "data-without-cause": f"{dated[0]}." if dated else ""}
+    shown = {name: plain_prose(word(text), reading.clock, reading.near) for name, text in forms.items() if text}
+    return {"data-key": "title", **{name: as_one_line(text) for name, text in shown.items()}}
 
 
 def local_time(clock: ReportClock, us: int | None) -> str | None:

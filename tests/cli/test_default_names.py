@@ -24,6 +24,10 @@ SAVED_BRIEF = (
     '<!doctype html>\n<html lang="en">\n<head>\n<meta name="generator" content="pveforensics">\n'
     '<title xmlns="http://www.w3.org/1999/xhtml">A power cut.</title>\n<style></style>\n'
 )
+SAVED_PAGE = (
+    '<!doctype html>\n<html lang="en"><head>\n<meta name="generator" content="pveforensics">\n'
+    '<meta name="pveforensics-format" content="pveforensics.page/1"><title>A power cut.</title>\n<style></style>\n'
+)
 
 
 @pytest.fixture
@@ -120,10 +124,11 @@ def test_a_name_that_was_typed_is_replaced(desk):
 
 
 @pytest.mark.parametrize("option", ["-o", "--brief", "--markdown"])
-def test_a_page_that_was_saved_from_the_editor_is_never_replaced(desk, option):
-    (desk / "incident-brief.html").write_text(SAVED_BRIEF)
+@pytest.mark.parametrize("saved", [SAVED_BRIEF, SAVED_PAGE], ids=["of 0.11.0", "with its format"])
+def test_a_page_that_was_saved_from_the_editor_is_never_replaced(desk, option, saved):
+    (desk / "incident-brief.html").write_text(saved)
     done = run("analyze", "heron/site", option, "incident-brief.html", cwd=desk)
-    assert (done.returncode, pages(desk)) == (2, {"incident-brief.html": SAVED_BRIEF})
+    assert (done.returncode, pages(desk)) == (2, {"incident-brief.html": saved})
     assert "saved from the editor" in done.stderr
 
 

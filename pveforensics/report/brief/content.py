@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.report.brief.log_lines import label_line, select_lines
 from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.editable import plain_headline
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.proofs import ProvenClaim
@@ -40,10 +39,9 @@ class Brief(StoryReading):
         self.columns = filled_columns(self.rows, ("start", "until", "duration"))
         self.advises_change = any(each.kind in (StatementKind.CHANGE, StatementKind.NEXT_STEP) for each in anonymous)
 
-    @property
-    def plain_title(self) -> str:
-        """The headline for a brief in which the administrator has stated the cause or the status."""
-        return self._private.word(self.report.private_names.mark(replace(self.title, text=plain_headline(self))))
+    def anonymize(self, text: str) -> str:
+        """Return a sentence that is no statement of the story without its accounts."""
+        return self._private.word(self.report.private_names.mark(replace(self.title, text=text)))
 
     @cached_property
     def guest_metrics(self) -> schema.LeadUp | None:

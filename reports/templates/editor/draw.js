@@ -1,7 +1,7 @@
 // Applies the edits to a copy of a story, for the report and for the brief. Whatever they withdraw is deleted from it.
 const REPLACED_BY_CAUSE = "[data-kind=cause], [data-kind=question], [data-kind=test]";
 const REPLACED_BY_FIX = "[data-kind=fix]";
-const REPLACED_BY_RECOVERY = "[data-kind=next_step], [data-key=repair]";
+const OF_REPAIR = "[data-key=repair], [data-kind=next_step], [data-in-repair]"; // The brief has only its goals.
 const KEPT_FOR_OWN_OUTAGE = `[data-stated], .timed li, .status *, [data-kind=gap], [data-key=title],
   [data-key=subject], [data-no-outage] [data-key=chart]`;
 const END_OF_LOGS = "the end of the logs";
@@ -30,7 +30,7 @@ const isWithdrawn = (item, edits, stated) => {
   return (edits.isOwnOutage && !item.matches(KEPT_FOR_OWN_OUTAGE))
     || (stated.hasCause && item.matches(REPLACED_BY_CAUSE))
     || (stated.hasFix && item.matches(REPLACED_BY_FIX))
-    || (stated.isRecovered && item.matches(REPLACED_BY_RECOVERY))
+    || ((edits.shown.repair === false || (stated.isRecovered && !edits.shown.repair)) && item.matches(OF_REPAIR))
     || (stated.contradictsStatus && item.matches("[data-kind=remark]"));
 };
 
@@ -62,17 +62,19 @@ const addComment = (warning, text) => {
 // What the logs showed stays after the stated status, with its time.
 const drawStatus = (page, { name, at }, { outcome, clock, end }) => {
   const status = itemOf(page, "status"), box = status.parentElement;
-  const atEnd = () => make("span", {}, `At ${END_OF_LOGS}`, ...end ? [" (", timeWithZone(clock, end), ")"] : [], ":");
+  const atEnd = start => [`${start} ${END_OF_LOGS}`, ...end ? [" (", timeWithZone(clock, end), ")"] : [], ":"];
   box.className = `status ${name}`;
+  Object.assign(status.dataset, { name, at: at ?? "" });
   status.replaceChildren(STATUSES[name], ...at ? [" at ", timeWithZone(clock, at)] : [], ".");
   removeAll(box, ":scope > .cite, .logged");
   const logged = make("span", { className: "logged" }, sourceNote(SETTINGS.stated));
-  if (outcome || box.querySelector("[data-kind]")) logged.append(" ", atEnd(), outcome ? ` ${outcome}.` : "");
+  const hasState = outcome || box.querySelector("[data-kind]");
+  if (hasState) logged.append(" ", make("br"), ...atEnd("At"), outcome ? ` ${outcome}.` : "");
   status.after(logged);
   if (name !== "recovered") return;
   for (const alert of all(page, ".alert[data-kind=still_affected]")) {
     alert.className = "other";
-    alert.querySelector("b").replaceChildren(atEnd());
+    alert.querySelector("b").replaceChildren(...atEnd("Affected at"));
   }
   for (const cell of all(page, "[data-key] td.bad")) {
     cell.className = "";
@@ -97,9 +99,9 @@ const followInChart = (page, changedRows) => {
 const drawItems = (page, edits, stated, mask) => {
   const withdrawn = [], title = itemOf(page, "title");
   for (const item of all(page, "[data-key]")) {
-    const { key, plain } = item.dataset;
-    const followsEdits = item === title && plain && (stated.hasCause || stated.contradictsStatus);
-    const texts = edits.texts[key] ?? (followsEdits ? { Text: plain } : null);
+    const { key, withoutStatus, withoutCause } = item.dataset;
+    const shorter = (stated.contradictsStatus && withoutStatus) || (stated.hasCause && withoutCause);
+    const texts = edits.texts[key] ?? (shorter && { Text: shorter });
     if (isWarning(item)) {
       if (key in edits.comments) addComment(item, mask(edits.comments[key]));
     } else if (isWithdrawn(item, edits, stated)) {
@@ -109,7 +111,8 @@ const drawItems = (page, edits, stated, mask) => {
       if (textOf(item)) withdrawn.push(item.cloneNode(true));
       const masked = Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, mask(text)]));
       reword(item, masked, item === title && edits.isOwnOutage ? SETTINGS.stated : "edited", stated.clock);
-      delete item.dataset.plain;
+      delete item.dataset.withoutCause;
+      if (key in edits.texts || stated.contradictsStatus) delete item.dataset.withoutStatus;
     }
   }
   if (edits.status) drawStatus(page, edits.status, stated);

@@ -8,7 +8,7 @@ const makeHead = page => [
 
 const briefFile = ({ brief }) => {
   removeAll(brief, "[hidden]");
-  delete itemOf(brief, "title").dataset.plain;
+  for (const name of ["withoutCause", "withoutStatus"]) delete itemOf(brief, "title").dataset[name];
   const head = makeHead(brief).map(element => element.outerHTML).join("\n");
   return `${FRAME_START}${head}${FRAME_MIDDLE}${brief.outerHTML}${FRAME_END}\n`;
 };

@@ -78,10 +78,10 @@ const rewordTask = ({ story, original }, item) => {
   return [isTitle ? "Headline" : "Edit", isRow(item) ? [...fields, mark] : fields, answers];
 };
 
-const statusFields = (clock, label) => {
-  const { status } = session.edits;
+const statusFields = (story, label) => {
+  const status = itemOf(story, "status").dataset;
   const choices = ["recovered", "ongoing", "unknown"].map(name => [name, STATUSES[name]]);
-  return [selectField(choices, status?.name), timeFields(clock, label, status?.at)];
+  return [selectField(choices, status.name), timeFields(clockOf(story), label, status.at || null)];
 };
 
 const proposeHeadline = (clock, subject, start, end) => {
@@ -111,7 +111,7 @@ const TASKS = {
   },
   stateStatus(view) {
     if ("noOutage" in view.story.dataset) return TASKS.stateOutage(view);
-    const [name, time] = statusFields(clockOf(view.story), "Time, if known");
+    const [name, time] = statusFields(view.story, "Time, if known");
     const canReset = session.edits.status && !session.edits.isOwnOutage;
     const answers = {
       OK: edits => { edits.status = { name: name.value, at: time.at }; },
@@ -124,7 +124,7 @@ const TASKS = {
     const clock = clockOf(story), rows = all(story, ".timed li:not([data-added])");
     rows.sort((one, other) => Date.parse(one.dataset.at) - Date.parse(other.dataset.at));
     const subject = selectField([["", "Select a guest or node"], ...Object.entries(SUBJECTS), ["*", "Something else"]]);
-    const start = timeFields(clock, "Start"), [name, end] = statusFields(clock, "End");
+    const start = timeFields(clock, "Start"), [name, end] = statusFields(story, "End");
     const headline = textField("", { required: true, rows: 2 }), activity = make("fieldset", { hidden: true });
     subject.required = true;
     subject.addEventListener("input", () => {
