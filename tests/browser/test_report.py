@@ -208,6 +208,11 @@ def test_a_recovered_outage_prints_on_two_pages_with_the_answer_on_the_first(ope
     assert len(pages) <= 2
 
 
+def test_a_story_that_is_longer_than_a_page_begins_on_the_first(open_report):
+    page = open_report(recording_case("seven-outages"), script=False)
+    assert without_spaces(page.locator(".impact thead").first.inner_text()) in printed_pages(page)[0]
+
+
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
 def test_the_appendix_is_printed_only_if_it_is_open(open_report, script):
     page = open_report(several_outages(), script=script)
