@@ -168,7 +168,7 @@ class TextReading(TeamReading):
     def advice_on_goals(self) -> str:
         """The sentence after the follow-ups, which have neither the steps nor the cautions of a change."""
         has_change = any(goal.kind == StatementKind.CHANGE for goal in self.follow_ups)
-        return "Read the cautions in the report before any change." if has_change else ""
+        return "The report's appendix has the steps and cautions of each change." if has_change else ""
 
     @cached_property
     def separate_repairs(self) -> RepairSelection:

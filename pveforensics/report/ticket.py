@@ -4,6 +4,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import accumulate
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
+from pveforensics.case import schema
 from pveforensics.model.wording import count_words
 from pveforensics.report.content import location_of
 from pveforensics.report.markup import MarkupWriter, TextMarkup
@@ -18,6 +21,7 @@ _LONGEST_SENTENCE = 600
 _ROOM_FOR_NOTES = 800
 _MOST_NAMED_GUESTS = 15
 _MOST_STEPS = 20
+_LONGEST_PATH = 48
 
 
 class _Layout(NamedTuple):
@@ -114,6 +118,7 @@ class _TicketText(MarkupWriter):
         """Yield the sections up to the notes. What the administrator wrote always stays."""
         reading = self.reading
         if not layout.has_story:
+            yield "The report has the impact and the events."
             yield self._section("Notes", self._write((*reading.quoted_cause, *reading.quoted_fix)), self._notes())
             return
         table, guests = self._table(reading.table(layout.most)), self._guests_to_check() if layout.most else ""
@@ -165,8 +170,16 @@ class _TicketText(MarkupWriter):
         """Return the best line for each claim of the story."""
         keys = best_lines(self.reading.story)
         lines = sorted((self.reading.report.doc.evidence[key] for key in keys), key=lambda line: line.at or "")
-        quoted = [f"{_shortened(location_of(line), 160)}: {_shortened(line.text, 220)}" for line in lines]
+        quoted = [f"{_shortened(_short_location(line), 160)}: {_shortened(line.text, 220)}" for line in lines]
         return self._section("Evidence", self.markup.block(quoted)) if quoted else ""
+
+
+def _short_location(line: schema.Evidence) -> str:
+    """Return where a line is, without the directories between the first one and the file, which the report has."""
+    first, *directories = line.path.split("/")
+    is_long = len(line.path) > _LONGEST_PATH and bool(directories[1:])
+    name = "journal" if ".journal" in line.path else line.path.rpartition("/")[2]
+    return location_of(replace(line, path=f"{first}/…/{name}") if is_long else line)
 
 
 def _shortened(text: str, most: int) -> str:
