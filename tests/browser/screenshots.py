@@ -1,7 +1,7 @@
 """Take screenshots of reports.
 
 `screenshots.py DIRECTORY [NAME...]` saves each golden report in light and dark mode, at desktop and phone width.
-`screenshots.py --demo FILE` saves the demo report for the README, and `brief.png` next to it.
+`screenshots.py --demo FILE` saves the demo report for the README, and `brief.png` and `editor.png` next to it.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from chromium import CHROMIUM
+from editing import answer, press
 
 sys.path.insert(0, str(Path(__file__).parents[1] / "unit" / "report"))
 
@@ -26,11 +27,15 @@ DESKTOP_WIDTH, BRIEF_WIDTH, PHONE_WIDTH, HEIGHT = 1280, 840, 390, 900
 
 
 def capture_demo(browser: Browser, image: Path) -> None:
-    """Save the demo report with its appendix closed, and its brief."""
+    """Save the demo report with its appendix closed, its editor and its brief."""
     page = browser.new_page(viewport={"width": DESKTOP_WIDTH, "height": HEIGHT}, color_scheme="light")
     case = pveforensics.analyze(DEMO_BUNDLE)
     page.set_content(case.to_html())
     page.screenshot(path=image, full_page=True)
+    press(page, "Edit")
+    press(page, "Add an event")
+    answer(page, Time="02:10", What_happened="A technician unplugged gamma while moving a switch.", Mark="Cause")
+    page.screenshot(path=image.with_name("editor.png"))
     page = browser.new_page(viewport={"width": BRIEF_WIDTH, "height": HEIGHT}, color_scheme="light")
     page.set_content(case.to_brief())
     page.screenshot(path=image.with_name("brief.png"), full_page=True)
