@@ -177,7 +177,7 @@ def test_a_stated_status_changes_the_headline_the_color_and_the_labels(edit, tmp
     assert page.locator(red).count() == 0
     status = page.locator(f"{STORY} .status.recovered").inner_text()
     assert re.search(
-        r"23:58 \S+\.\s*Edit\s*\(stated by the administrator\) At the end of the logs \(.+\): Ongoing", status
+        r"23:58 \S+\.\s*Edit\s*\(stated by the administrator\)\s+At the end of the logs \(.+\): Ongoing", status
     )
     assert state in status
     assert found_in(save(page, tmp_path / "saved.html"), [headline]) == []
