@@ -1,6 +1,7 @@
 """The rows for what was done in an incident. Their objects choose them, and the trigger and the fix only mark them."""
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 
 from msgspec.structs import replace
 
@@ -27,23 +28,28 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     decisive = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
     edits = {known.change: _action_of(index, known) for known in decisive}
     marks = _find_marks(incident, filter(None, edits.values()))
-    judged = {step.action: step for step in incident.response.steps} if incident.response else {}
-    # The response adds its conclusions to an action, which then no longer equals that of the history.
-    known = set(map(_identify, judged))
-    others = [*marks, *filter(None, edits.values()), *_find_known_actions(incident), *subjects.find_actions()]
-    others += [boot for action in (*others, *judged) for boot in _find_next_boot(index, action, subjects.end_us)]
-    others += [start for action in (*others, *judged) for start in _find_starts_at_boot(index, action)]
-    reversals = [reversal for action in (*others, *judged) for reversal in subjects.find_reversal(action)]
-    for action in (*others, *reversals):
-        if (identity := _identify(action)) not in known:
-            known.add(identity)
-            judged.setdefault(action, without_verdict(action))
-    in_order = sorted(judged.values(), key=lambda step: step.action.at.us)
-    stops = {action: list(_find_entailed_stops(index, action)) for action in judged}
-    entailed = {stop for own in stops.values() for stop in own}
-    own = [step for step in in_order if step.action not in entailed]
+    concluded = [*marks, *filter(None, edits.values()), *_find_known_actions(incident)]
+    actions = _gather(index, incident, subjects, concluded)
+    stops = {judged.action: list(_find_entailed_stops(index, judged.action)) for judged in actions}
+    entailed = set(chain.from_iterable(stops.values()))
+    own = [judged for judged in actions if judged.action not in entailed]
     entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)]
     return [*entries, *(_entry_of_change(known) for known in decisive if edits[known.change] is None)]
+
+
+def _gather(
+    index: CaseIndex, incident: AssessedIncident, subjects: IncidentSubjects, known: Sequence[Action]
+) -> list[JudgedAction]:
+    """Return the steps of the response and all other actions that belong, each once and in order of time."""
+    steps = incident.response.steps if incident.response else []
+    actions = [*(step.action for step in steps), *known, *subjects.find_actions()]
+    actions += [boot for action in actions for boot in _find_next_boot(index, action, subjects.end_us)]
+    actions += [start for action in actions for start in _find_starts_at_boot(index, action)]
+    actions += [reversal for action in actions for reversal in subjects.find_reversal(action)]
+    # The response adds its conclusions to an action, which then no longer equals that of the history.
+    judged = set(map(_identify, actions[: len(steps)]))
+    others = {_identify(action): action for action in reversed(actions) if _identify(action) not in judged}
+    return sorted((*steps, *map(without_verdict, reversed(others.values()))), key=lambda step: step.action.at.us)
 
 
 def _identify(action: Action) -> Hashable:

@@ -83,11 +83,8 @@ class SequenceBuilder:
         """Return what the headline rests on, and the latest work of the last day. It is the page without an outage."""
         period = self._logs_end_us - DAY if self._index.end else 0, FOREVER_US
         others = in_order(self._find_others(period, stated))
-        events = [entry for entry in others if entry.kind is RowKind.ACTION or isinstance(entry.source, Event)]
-        events = [entry for entry in events if not any(_has_brought(entry, state) for state in stated)]
-        scheduled = [] if stated else [entry for entry in events if entry.weight is Weight.REPEATED]
-        work = [entry for entry in events if entry.weight <= Weight.SUPPORTING] or scheduled
         own = shorten(stated)
+        work = _select_work(others, stated)
         rows = in_order((*own, *work[max(0, len(work) + len(own) - USUAL_ROWS) :]))
         rest = [entry for entry in others if entry not in rows]
         return _limit(rows, rest, (self._logs_end_us, FOREVER_US), MOST_ACTIVITY)._replace(period=period)
@@ -116,10 +113,21 @@ class SequenceBuilder:
         return not self._guest or not entry.guests or self._guest in entry.guests or is_decisive
 
 
-def _has_brought(work: Entry, state: Entry) -> bool:
-    """Return whether the headline's event is the effect of an action, about which it then says more."""
-    during = (action for action in work.actions if action.at.us <= state.at.us <= action.last_us)
-    return any(action.node in state.nodes and action.guest for action in during)
+def _select_work(entries: Sequence[Entry], stated: Sequence[Entry]) -> list[Entry]:
+    """Return what was done or changed, or else the scheduled work. What the headline states is not repeated."""
+    events = (entry for entry in entries if entry.kind is RowKind.ACTION or isinstance(entry.source, Event))
+    work = [entry for entry in events if not _find_stated_effects(entry, stated)]
+    notable = [entry for entry in work if entry.weight <= Weight.SUPPORTING]
+    if notable or stated:
+        return notable
+    return [entry for entry in work if entry.weight is Weight.REPEATED]
+
+
+def _find_stated_effects(work: Entry, stated: Sequence[Entry]) -> list[Entry]:
+    """Return the events of the headline that came on the node of a guest's task while that ran."""
+    tasks = (action for action in work.actions if action.guest)
+    pairs = ((task, state) for task in tasks for state in stated if task.node in state.nodes)
+    return [state for task, state in pairs if task.at.us <= state.at.us <= task.last_us]
 
 
 def _limit(rows: Sequence[Entry], others: Sequence[Entry], focus: Span, most: int) -> Listing:

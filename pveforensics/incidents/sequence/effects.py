@@ -1,6 +1,6 @@
 """Makes one row of an action and the changes of state that are its effects."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 
 from msgspec.structs import replace
@@ -37,8 +37,7 @@ def join_with_actions(states: Sequence[Entry], deeds: Sequence[Entry]) -> list[E
         for state in states
     }
     carried = group_by_key((carrier, state) for state, carrier in carriers.items() if carrier)
-    boots = [state for state in states if isinstance(state.source, Milestones) and state.source.reached[0].is_boot]
-    own = [deed for deed in deeds if not _is_boot_among(deed, boots)]
+    own = _without_boots(deeds, states)
     return [*(_with_effects(deed, carried[deed]) for deed in own), *(each for each in states if not carriers[each])]
 
 
@@ -49,17 +48,22 @@ def _find_failed_task(state: Entry, by_finding: Mapping[str, Entry]) -> Entry | 
 
 def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
     """Return the row of the action that the sentence of a story is about: by its line, its file or its error."""
-    guests = state.finding.guests if state.finding else ()
     for deed in deeds if state.sentences else ():
-        for action in deed.actions:
-            path = action.resource.name if action.resource and is_only_file_time(action) else None
-            is_of_file = path is not None and any(line.path.endswith(path) for line in state.evidence)
-            is_of_line = not set(action.evidence).isdisjoint(state.evidence)
-            is_of_error = bool(action.error) and action.guest in guests
-            event_us = action.last_us if is_of_error and not is_of_line else action.at.us
-            if (is_of_file or is_of_line or is_of_error) and abs(event_us - state.at.us) <= SECOND:
-                return deed
+        times_us = (us for action in deed.actions for us in _times_in_common(action, state))
+        if any(abs(us - state.at.us) <= SECOND for us in times_us):
+            return deed
     return None
+
+
+def _times_in_common(action: Action, state: Entry) -> Iterator[int]:
+    """Yield the start of an action whose line or file a row cites, and the end of a task that failed on its guest."""
+    path = action.resource.name if action.resource and is_only_file_time(action) else None
+    is_of_file = path is not None and any(line.path.endswith(path) for line in state.evidence)
+    if is_of_file or not set(action.evidence).isdisjoint(state.evidence):
+        yield action.at.us
+    cites_error = not set(action.error_lines).isdisjoint(state.sentences[0].evidence)
+    if cites_error or (action.error and state.finding and action.guest in state.finding.guests):
+        yield action.last_us
 
 
 class _WorkByObject:
@@ -138,7 +142,11 @@ def _with_effects(deed: Entry, states: Sequence[Entry]) -> Entry:
     return replace(deed, weight=weight, sentences=remarks)
 
 
-def _is_boot_among(deed: Entry, boots: Sequence[Entry]) -> bool:
-    booted = [action for action in deed.actions if action.verb is Verb.BOOT]
-    known = ((boot, action) for boot in boots for action in booted if action.node in boot.nodes)
-    return any(abs(boot.at.us - action.at.us) <= STEP_PAUSE_US for boot, action in known)
+def _without_boots(deeds: Sequence[Entry], states: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the rows of actions, except those of the boots that are milestones."""
+    reached = (each for state in states if isinstance(state.source, Milestones) for each in state.source.reached)
+    boots_us = group_by_key((milestone.node, milestone.at.us) for milestone in reached if milestone.is_boot)
+    for deed in deeds:
+        boots = (action for action in deed.actions if action.verb is Verb.BOOT)
+        if not any(abs(us - boot.at.us) <= STEP_PAUSE_US for boot in boots for us in boots_us[boot.node]):
+            yield deed

@@ -1,6 +1,6 @@
 """Chooses the changes of state that the list has. The other findings of an incident are symptoms."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Container, Iterator, Sequence
 from itertools import zip_longest
 
 from msgspec.structs import replace
@@ -17,19 +17,21 @@ def choose_states(incident: AssessedIncident, states: Sequence[Entry]) -> Iterat
     has_recovery = any(state.kind is RowKind.RECOVERY and head in state.findings for state in states)
     listed: set[str] = set()
     for state in _without_interim_stages(states):
-        ids = {finding.id for finding in state.findings}
         if state.kind is RowKind.FAILURE:
             weight = _weigh_failure(incident, state)
-            listed.update(ids if weight is not None else ())
+            listed.update(finding.id for finding in state.findings if weight is not None)
         elif state.edge is Edge.LAST_MESSAGE:
-            weight = state.weight if head.id in ids and not (incident.ongoing or has_recovery) else None
-        elif ids:
-            is_return = state.weight <= Weight.IMPORTANT or not listed.isdisjoint(ids)
-            weight = min(state.weight, Weight.IMPORTANT) if is_return and not lacks_own_words(state) else None
+            weight = state.weight if head in state.findings and not (incident.ongoing or has_recovery) else None
         else:
-            weight = state.weight
+            weight = _weigh_return(state, listed) if state.findings else state.weight
         if weight is not None and not state.is_repeat:
             yield replace(state, weight=weight)
+
+
+def _weigh_return(state: Entry, listed: Container[str]) -> Weight | None:
+    """Return the weight of the end of a failure, or None unless it matters by itself or its start is `listed`."""
+    is_return = state.weight <= Weight.IMPORTANT or any(finding.id in listed for finding in state.findings)
+    return min(state.weight, Weight.IMPORTANT) if is_return and not lacks_own_words(state) else None
 
 
 def _without_interim_stages(states: Sequence[Entry]) -> Iterator[Entry]:

@@ -32,7 +32,8 @@ _WORK = _OPERATIONS | {Verb.ABORT, Verb.BACK_UP, Verb.BOOT, Verb.CREATE, Verb.RE
 """Every other verb leaves a lasting change."""
 _CUT_OFF = "network_failure"
 """The guests of such a finding are its victims, so their own changes do not belong to it."""
-_ENDED = "service_failure"
+_END_OF_PROCESS = "service_failure", "down"
+"""The class and the effect of a finding about a guest whose process ended."""
 _POWER_VERBS = (Verb.REBOOT, Verb.SHUT_DOWN, Verb.BOOT)
 
 
@@ -165,13 +166,20 @@ class IncidentSubjects:
             return action.last_us + ROUNDING_US >= failed_us or has_just_failed or is_since_last_run
         if action.is_ha_request:
             return bool(action.detail)  # Otherwise, an earlier guest with this ID was removed.
-        starts_us = self._index.case.history.guest_starts_us.get(action.guest, ())
-        is_tested = bisect_left(starts_us, action.at.us) < bisect_left(starts_us, failed_us - ROUNDING_US)
-        own = [failure for failure in self._test.failures if action.guest in failure.guests]
-        # Most options take effect with the next start, so they do not end a running guest.
-        has_only_ended = bool(own) and all(each.impact.effect == "down" and each.class_ == _ENDED for each in own)
         is_blind = is_only_file_time(action) or action.has_unknown_content
-        return not (is_tested or is_blind or (has_only_ended and not any(map(is_failed_start, own))))
+        return not is_blind and action.at.us > self._tested_until_us(action.guest, failed_us)
+
+    def _tested_until_us(self, guest: str, failed_us: int) -> int:
+        """Return the time up to which the edits of a guest have been tried by a start, or cannot have ended it."""
+        own = [failure for failure in self._test.failures if guest in failure.guests]
+        ends = [
+            each for each in own if (each.class_, each.impact.effect) == _END_OF_PROCESS and not is_failed_start(each)
+        ]
+        if own and ends == own:
+            return FOREVER_US  # Most options take effect only with the next start.
+        starts_us = self._index.case.history.guest_starts_us.get(guest, ())
+        earlier = bisect_left(starts_us, failed_us - ROUNDING_US)
+        return starts_us[earlier - 1] if earlier else 0
 
     def _precedes_on_need(self, action: Action, failed_us: int) -> bool:
         """Return whether an action changed a need, or interrupted it just before. A restart shows its harm at once."""

@@ -19,9 +19,7 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
     task = next(iter(entry.actions), None)
     if task is None or task.has_succeeded is not False or not task.guest or not isinstance(entry.source, Deeds):
         return entry
-    during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
-    own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
-    failures = [each for each in own if _reports(each, task)]
+    failures = _find_failures(index, task)
     output = _find_output(errors, task) if errors and failures else None
     proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
     is_of_incident = any(failure in incident.view.findings for failure in failures)
@@ -31,6 +29,12 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
         evidence=tuple(dict.fromkeys((*task.error_lines, *proofs, *entry.evidence))),
         weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
     )
+
+
+def _find_failures(index: CaseIndex, task: Action) -> list[Finding]:
+    during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
+    own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
+    return [each for each in own if _reports(each, task)]
 
 
 def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:

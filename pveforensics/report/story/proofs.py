@@ -104,8 +104,7 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     shown = _select_logged(report, of_failure)[:1]
     events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
-    rows = report.sequences.get(incident.incident, schema.EventSequence()).rows
-    triggers = [row for row in rows if row.mark == RowMark.TRIGGER]
+    triggers = _find_triggers(report, incident)
     of_opening = _lines_of(report, triggers[:1] or events[:1])
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
@@ -119,6 +118,11 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _lines_of(report, origins)
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
+
+
+def _find_triggers(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.SequenceRow]:
+    rows = report.sequences.get(incident.incident, schema.EventSequence()).rows
+    return [row for row in rows if row.mark == RowMark.TRIGGER]
 
 
 def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:

@@ -60,7 +60,7 @@ def write_sequences(
             fix = incident.response.fix if incident.response else IncidentFix()
             sequences.append(_write_sequence(index, incident.id, listing, fix))
     if lead is None or lead.long_standing or lead.category is IncidentCategory.RISK:
-        stated = [*_entries_of_headline(opening.timeline), *(each for each in loose if each.weight < Weight.REPEATED)]
+        stated = list(_entries_of_headline(opening.timeline, loose))
         sequences.append(_write_sequence(index, "", builder.list_latest(stated), IncidentFix()))
     timeline = [*opening.timeline, *_write_timeline(index, "", loose)]
     timeline += (row for incident, own in states.items() for row in _write_timeline(index, incident, own))
@@ -77,7 +77,8 @@ def _find_loose_states(index: CaseIndex, opening: Opening, incidents: Collection
     return find_state_entries(index, view, loose[0], find_milestones(index, view))
 
 
-def _entries_of_headline(rows: Sequence[StoryRow]) -> Iterator[Entry]:
+def _entries_of_headline(rows: Sequence[StoryRow], loose: Sequence[Entry]) -> Iterator[Entry]:
+    yield from (state for state in loose if state.weight < Weight.REPEATED)
     for row in rows:
         if row.at and row.evidence and row.text:
             yield Entry(

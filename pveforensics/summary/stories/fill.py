@@ -13,7 +13,7 @@ from pveforensics.model import Evidence, NarrativeRole, SentenceBasis
 from pveforensics.rulepack.procedures import FACT, Conditional, ConditionalText
 from pveforensics.rulepack.stories import SentenceTemplate, StoryTemplate
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.stories.kinds import QUOTE, kind_in_story
+from pveforensics.summary.stories.kinds import kind_in_story
 from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.stories.values import word_value
 from pveforensics.summary.times import row_opening, sentence_time
@@ -80,10 +80,8 @@ def _fill_sentence(
     text = as_sentence(filled)
     link = next((phrase for phrase in template.link if phrase in text), "")
     is_quote = named == ["error"]
-    kind = kind_in_story(story, template)
-    statement = Statement(
-        kind._replace(name=QUOTE.name) if is_quote else kind, text, evidence, link, at, template.paragraph
-    )
+    kind = kind_in_story(story, template, is_quote=is_quote)
+    statement = Statement(kind, text, evidence, link, at, template.paragraph)
     statement = replace(statement, row_text=_word_row(pattern, fill, facts))
     statement = statement.resting_on(*_bases_of(template, placeholders, bases))
     return FilledSentence(statement, template, used, is_quote=is_quote)

@@ -85,9 +85,10 @@ CONSEQUENCE = "consequence"
 """The name for a sentence of a story that says more than the consequence of its rule."""
 
 
-def kind_in_story(story: StoryTemplate, sentence: SentenceTemplate) -> SentenceKind:
+def kind_in_story(story: StoryTemplate, sentence: SentenceTemplate, *, is_quote: bool = False) -> SentenceKind:
     """Return the kind of a sentence in `rules/stories/`. The guesses of a story are counted apart from its facts."""
     basis = Basis.UNKNOWN if sentence.role is Role.UNKNOWN else sentence.basis or Basis.LOGGED
     name = f"{'guess' if basis in GUESSES else 'story'}.{story.id}"
-    is_consequence = SharedPart.CONSEQUENCE in sentence.replaces
-    return SentenceKind(CONSEQUENCE if is_consequence else name, sentence.role, basis, sentence.topic)
+    if SharedPart.CONSEQUENCE in sentence.replaces:
+        name = CONSEQUENCE
+    return SentenceKind(QUOTE.name if is_quote else name, sentence.role, basis, sentence.topic)
