@@ -391,7 +391,7 @@ def _why_service_failed(explanation: Explanation, spare: int) -> Iterator[Headli
         return
     if cause.headline.because:
         part = remark(f"The service failed because {name_guests(cause.headline.because)}.", strong=False)
-        yield part.telling(cause).shown_by(lines_of([cause]))
+        yield part.telling(cause).shown_by(sorted(cause.proof, key=lambda line: " systemd[1]: " in line.text))
     elif cause.headline.detail and (quote := quote_log(cause.headline.detail, spare)):
         yield remark(quote, strong=False).shown_by(_lines_of_quote(cause))
 

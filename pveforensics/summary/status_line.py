@@ -20,7 +20,7 @@ from pveforensics.incidents.circumstances.final_state import (
     is_likely_down,
 )
 from pveforensics.incidents.circumstances.last_messages import recurs_until_end, seconds_of_silence
-from pveforensics.incidents.circumstances.state_lines import lines_of_guest_state, lines_of_node_state
+from pveforensics.incidents.circumstances.state_lines import lines_of_guest_state, lines_of_node_state, prove_row
 from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
 from pveforensics.incidents.failures import (
     has_left_data,
@@ -32,9 +32,11 @@ from pveforensics.incidents.failures import (
 )
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
+from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest, is_left_shut_down
 from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job
+from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export
@@ -149,8 +151,8 @@ def write_status(
     if at_end.at is None and not good and not bad:
         unknown = [_UNDATED]
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
-    remarks = list(_describe_guests_of_absent_nodes(index, status))
-    remarks += filter(None, [describe_left_data(leading)] if status is Status.UNKNOWN else [])
+    bad += _describe_guests_of_absent_nodes(index, status)
+    remarks = list(filter(None, [describe_left_data(leading)] if status is Status.UNKNOWN else []))
     remarks += doubt if stated is None else _without_heading(doubt)
     # No line shows that something is unknown.
     parts = (
@@ -166,7 +168,7 @@ def _with_spaces(sentences: Sequence[Phrase]) -> Sentence:
     return tuple(replace(sentence, text=f" {sentence.text}") for sentence in sentences)
 
 
-def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterator[str]:
+def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterator[Phrase]:
     """Yield the guests of a node that was shut down, and those that an all-clear does not cover, because theirs left."""
     nodes = index.case.at_end.nodes
     absent = {node.name for node in nodes if _label(node) == "absent" and status is Status.NO_FAILURE}
@@ -174,14 +176,16 @@ def _describe_guests_of_absent_nodes(index: CaseIndex, status: Status) -> Iterat
     if not absent or index.case.guest_story is not None:
         return
     left_behind = find_guests_left_behind(index, absent)
-    yield from _describe_stopped_guests([guest for guest in left_behind if guest.was_shut_down])
-    yield from _describe_unseen_guests([guest for guest in left_behind if not guest.was_shut_down])
+    yield from _describe_stopped_guests(index, [guest for guest in left_behind if guest.was_shut_down])
+    yield from map(Phrase, _describe_unseen_guests([guest for guest in left_behind if not guest.was_shut_down]))
 
 
-def _describe_stopped_guests(stopped: Sequence[GuestLeftBehind]) -> Iterator[str]:
+def _describe_stopped_guests(index: CaseIndex, stopped: Sequence[GuestLeftBehind]) -> Iterator[Phrase]:
     for node, own in group_by_key((record.node, record.guest) for record in stopped).items():
         verb = "was" if len(own) == 1 else "were"
-        yield f"{list_guests(own, _MOST_UNSEEN_GUESTS)} {verb} shut down before {node} left."
+        stops = (row_of_outage(index, outage) for guest in own for outage in index.outages_of(guest)[-1:])
+        lines = (line for stop in stops for line in prove_row(index, row_of_guest(index, stop, {})))
+        yield cited(f"{list_guests(own, _MOST_UNSEEN_GUESTS)} {verb} shut down before {node} left.", lines)
 
 
 def _describe_unseen_guests(unseen: Sequence[GuestLeftBehind]) -> Iterator[str]:

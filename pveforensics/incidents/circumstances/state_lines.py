@@ -72,6 +72,8 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     own = select_naming(row.subject, row.evidence)
     if row.start_bound == "earliest" and own and own[0].derived:
         own = own[1:]  # The last sample of the running guest only bounds the start.
+    if row.effect == "paused" and row.basis == "inferred" and row.end:
+        return [*lines_of_start(index, row.subject, row.end), *own]  # Only the resume shows that it was paused.
     if row.effect != "down":
         return own
     if row.ongoing:
@@ -80,15 +82,23 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     if row.end is None:
         return own
     at_start = index.lines_at(row.start, own) if row.start else ()
-    at_end = index.lines_at(row.end, own)
-    earlier = [line for line in own if line not in at_end]
-    return [*at_start, *earlier] or [*lines_of_start(index, row.subject, row.end), *at_end]
+    returns = lines_of_return(index, row, row.end)
+    return [*at_start, *(line for line in own if line not in returns), *returns]
+
+
+def lines_of_return(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
+    """Return what shows that a guest was back at the end of its row."""
+    starts = lines_of_start(index, row.subject, end) if row.effect in ("down", "paused") else []
+    own = [*starts, *select_naming(row.subject, reversed(row.evidence[1:]))]
+    # The kernel's line about the port of a container dates its start, but only the task says what happened.
+    return sorted((*index.lines_at(end, own), *starts), key=lambda line: " kernel: " in line.text)
 
 
 def lines_of_start(index: CaseIndex, guest: str, started: Instant) -> list[Evidence]:
     """Return the result of the task that started or resumed a guest at a time."""
     actions = index.actions.on_resource(Resource(ResourceKind.GUEST, guest), started.us - MINUTE, started.us + 1)
-    starts = [action for action in actions if action.verb in (Verb.START, Verb.RESUME) and action.has_succeeded]
+    attempts = (action for action in actions if action.verb in (Verb.START, Verb.RESUME))
+    starts = [attempt for attempt in attempts if attempt.has_succeeded is not False]
     return lines_of_result(index, starts[-1]) if starts else []
 
 

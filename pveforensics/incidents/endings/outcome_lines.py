@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.state_lines import lines_of_start, prove_row, select_naming
+from pveforensics.incidents.circumstances.state_lines import lines_of_return, prove_row
 from pveforensics.incidents.failures import nodes_of
 from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.record import AssessedIncident
@@ -38,7 +38,7 @@ def _signs_of_work(index: CaseIndex, incident: AssessedIncident, end: Instant) -
     span = range(end.us - SAME_TIME_US, end.us + SAME_TIME_US + 1)
     for row in _list_rows(index, incident):
         if row.end_us in span and row.end_bound != "earliest":
-            yield from _lines_of_return(index, row, end)
+            yield from _lines_of_row_end(index, row, end)
     for node in nodes_of(incident.view.group):
         yield from index.join_lines_at(node, end)
     # The proof that an outage is over can include the last error before it.
@@ -59,16 +59,16 @@ def _proofs_of_recovery(index: CaseIndex, incident: AssessedIncident, span: rang
             yield from (line for line in last_lines if line not in finding.proof)
 
 
-def _lines_of_return(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
-    """Return what shows that a guest, a node or its quorum was back at the end of its row."""
+def _lines_of_row_end(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
+    """Return what shows that a guest, a node, its quorum or a service was back at the end of its row."""
     node = row.subject.partition(":")[2]
     if row.kind == "quorum":
         gains = index.event_series(node, "corosync_quorum_gained").by_time.around(end, SAME_TIME_US)
         return [line for gain in gains for line in gain.evidence[:1]]
     if row.kind == "node":
         return list(index.join_lines_at(node, end))
-    if row.kind != "guest":
-        return []
-    starts = lines_of_start(index, row.subject, end) if row.effect in ("down", "paused") else []
-    own = [*starts, *select_naming(row.subject, reversed(row.evidence[1:]))]
-    return [*index.lines_at(end, own), *starts]
+    if row.kind == "service":
+        unit, _, node = node.partition("@")
+        started = index.event_series(node, "service.started").by_time.around(end, SAME_TIME_US)
+        return [line for start in started for line in start.evidence[:1] if unit in line.text]
+    return lines_of_return(index, row, end) if row.kind == "guest" else []

@@ -117,15 +117,18 @@ def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     if lasting:
         names = join_names(sort_names(guest_label(row.guest, row.name) for row in lasting), _MOST_NAMED_GUESTS)
         yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", _prove_lasting(view, lasting))
-    is_critical = view.incident.impact_level == ImpactLevel.CRITICAL and not view.is_old_news
     # The box about the hazard has the data that may still be on an old node.
     others = view.impact if not view.incident.hazard else [row for row in view.impact if not _has_left_data(row)]
     if losses := list(filter(has_lost_data, others)):
         yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), _prove_losses(view, losses))
+    elif not (lasting or view.incident.hazard):
+        yield from _state_critical_rating(view)
+
+
+def _state_critical_rating(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    is_critical = view.incident.impact_level == ImpactLevel.CRITICAL and not view.is_old_news
     # The rating of a requested stop counts only the guests of its tickets, and the headline has them all.
-    elif (
-        is_critical and not (lasting or view.incident.hazard or view.is_requested_stop) and view.incident.impact_reason
-    ):
+    if is_critical and not view.is_requested_stop and view.incident.impact_reason:
         lines = view.proof_of([view.incident.head])
         yield _alert("Critical", StatementKind.EFFECT, view.incident.impact_reason, lines)
 

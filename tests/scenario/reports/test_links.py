@@ -40,6 +40,8 @@ def find_statement(report, kind, words):
         ("14-unreplicated-container-fails-over", "state", "has not rejoined", r"Members left: 3$"),
         ("14-unreplicated-container-fails-over", "still_affected", "CT 150", r"150:0:bookings:stopped"),
         ("13-weekly-replica-started-manually", "hazard", "from its replica", r"VM 301 started"),
+        ("28-corosync-config-unparsable", "remark", "syntax error", r"parser error"),
+        ("40-one-of-two-nodes-off", "state", "were shut down", r"guest 211: not running"),
         ("19-wrong-guest-destroyed", "data_loss", "restored", r":vzrestore:110:"),
         ("04-production-node-rebooted-by-mistake", "remark", "guests were down", r"\b12[23]\b"),
         ("15-patch-script-leaves-daemons-stopped", "remark", "The same happened", r"Stopped pvedaemon"),
@@ -69,6 +71,7 @@ def test_the_status_cites_the_sign_of_work_or_the_state_that_lasts(episode, line
     [
         ("04-production-node-rebooted-by-mistake", "node:bne-pve2", r"System is rebooting"),
         ("13-weekly-replica-started-manually", "node:hv1", r"Members left: 1$"),
+        ("06-storage-full", "vm:104", r":qmresume:104:"),
         ("21-vm-sized-beyond-host", "vm:101", r":qmshutdown:101:\S+ OK$"),
     ],
 )
