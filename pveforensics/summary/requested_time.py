@@ -1,18 +1,17 @@
-"""Says what happened around the time of `--at` if no incident was in progress then."""
+"""Adds the errors and metrics around the time of `--at` to the listed actions, if no incident was in progress then."""
 
 from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.extent import is_logged_at
 from pveforensics.incidents.circumstances.requested_time import (
-    find_actions_near,
     find_new_errors,
     find_stopped_metrics,
     find_stored_changes_near,
     guest_of_series,
 )
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.selection import NEAR_US, distance_us
+from pveforensics.incidents.selection import distance_us
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.metrics.stops import MetricStop
 from pveforensics.model import KeyFact, cite_sample, join_names
@@ -20,26 +19,28 @@ from pveforensics.model.summary import Lead
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.leads import as_key_fact, word_leads
-from pveforensics.timebase import SECOND, Instant, duration_words, parse_moment
+from pveforensics.timebase import Instant, parse_moment
 
 _TOPIC = "requested_time"
 _MOST_OF_A_KIND = 3
 
 
 def describe_requested_time(index: CaseIndex, lead: AssessedIncident | None) -> KeyFact | None:
-    """Return the closest actions, new errors and stopped metrics, or that there are none."""
+    """Return the closest new errors and stopped metrics, or that no log is from that time."""
     if index.case.options.at is None or (lead and lead.tickets):
         return None
     moment = parse_moment(index.case.options.at)
     if lead and lead.has_happened and not lead.long_standing and distance_us(lead, moment) == 0:
         return None
     leads = [
-        *_closest(_actions(index, moment), moment),
+        *_closest(_stored_changes(index, moment), moment),
         *_closest(word_leads(list(find_new_errors(index))), moment),
         *_closest(_stopped_metrics(index, moment), moment),
     ]
     leads.sort(key=_time_us)
-    return next(as_key_fact(_TOPIC, leads), None) or _describe_silence(index, moment)
+    if not (leads or any(is_logged_at(index, node, moment) for node in index.nodes)):
+        return KeyFact(_TOPIC, "No log in the bundle covers that time.")
+    return next(as_key_fact(_TOPIC, leads), None)
 
 
 def _time_us(lead: Lead) -> int:
@@ -50,8 +51,7 @@ def _closest(leads: Iterable[Lead], moment: Instant) -> list[Lead]:
     return sorted(leads, key=lambda lead: abs(_time_us(lead) - moment.us))[:_MOST_OF_A_KIND]
 
 
-def _actions(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
-    yield from word_leads(find_actions_near(index, moment))
+def _stored_changes(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
     for at, change in find_stored_changes_near(index, moment):
         where = f" on {change.node}" if change.node else ""
         yield Lead(at, change.node, as_sentence(f"{change.what}{where} at {at.utc_words()}"), change.evidence[:1])
@@ -77,10 +77,3 @@ def _name_subject(index: CaseIndex, subject: MetricSubject) -> str:
     if subject.kind == "guest":
         return guest_label(guest_of_series(index, subject))
     return f"storage {subject.name} on {subject.node}" if subject.kind == "storage" else subject.name
-
-
-def _describe_silence(index: CaseIndex, moment: Instant) -> KeyFact:
-    if not any(is_logged_at(index, node, moment) for node in index.nodes):
-        return KeyFact(_TOPIC, "No log in the bundle covers that time.")
-    period = duration_words(NEAR_US / SECOND)
-    return KeyFact(_TOPIC, f"No change and no new unrecognized error was found within {period} of that time.")

@@ -1,4 +1,4 @@
-"""Finds what people did, which errors were new and which metrics stopped around the time of `--at`."""
+"""Finds which errors were new and which metrics stopped around the time of `--at`."""
 
 from collections.abc import Iterator, Sequence
 
@@ -9,19 +9,7 @@ from pveforensics.incidents.selection import NEAR_US, is_new_at_requested_time
 from pveforensics.metrics.samples import MetricSubject
 from pveforensics.metrics.stops import MetricStop, find_stops
 from pveforensics.model import Change
-from pveforensics.model.actions import Action, Verb
 from pveforensics.timebase import MINUTE, Instant
-
-
-def find_actions_near(index: CaseIndex, moment: Instant) -> list[Action]:
-    """Return what people chose to do around a time."""
-    near = (action for action in index.case.history.actions if abs(action.at.us - moment.us) <= NEAR_US)
-    return list(filter(_is_deliberate, near))
-
-
-def _is_deliberate(action: Action) -> bool:
-    """Return whether somebody chose to do something that can break or repair anything."""
-    return not (action.is_routine or action.is_harmless or action.is_automatic or action.verb is Verb.BOOT)
 
 
 def find_stored_changes_near(index: CaseIndex, moment: Instant) -> list[tuple[Instant, Change]]:

@@ -7,6 +7,7 @@ from pveforensics.common.span_index import Span
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.action_entries import find_action_entries
 from pveforensics.incidents.sequence.activity import find_activity
 from pveforensics.incidents.sequence.effects import join_with_actions
@@ -26,7 +27,7 @@ from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubje
 from pveforensics.incidents.sequence.task_errors import add_error
 from pveforensics.model import Event, Evidence, NarrativeSentence
 from pveforensics.model.sequence import RowKind
-from pveforensics.timebase import DAY, FOREVER_US, SECOND
+from pveforensics.timebase import DAY, FOREVER_US, SECOND, parse_moment
 
 MOST_ACTIVITY = 200
 _MOST_ACTIVITY_OF_OTHERS = 20
@@ -52,6 +53,7 @@ class SequenceBuilder:
         self._guest = guest
         self._states = states
         self._logs_end_us = index.end.us if index.end else FOREVER_US
+        self._requested_us = parse_moment(index.case.options.at).us if index.case.options.at else None
 
     def list_incident(
         self,
@@ -75,13 +77,15 @@ class SequenceBuilder:
         focus = subjects.onset_us, subjects.end_us
         if not leads:
             return _limit(rows, surplus, focus, _MOST_ACTIVITY_OF_OTHERS)
-        period = subjects.onset_us - LOOK_BACK_US, FOREVER_US
+        period = min(subjects.onset_us, self._requested_us or FOREVER_US) - LOOK_BACK_US, FOREVER_US
         others = [*surplus, *self._find_others(period, (*entries, *chosen))]
         return _limit(rows, others, (period[0], subjects.end_us), MOST_ACTIVITY)._replace(period=period)
 
     def list_latest(self, stated: Sequence[Entry]) -> Listing:
-        """Return what the headline rests on, and the latest work of the last day. It is the page without an outage."""
+        """Return what the headline rests on, and the latest work of the last day or around `--at`, if nothing failed."""
         period = self._logs_end_us - DAY if self._index.end else 0, FOREVER_US
+        if self._requested_us:
+            period = self._requested_us - NEAR_US, self._requested_us + NEAR_US
         others = in_order(self._find_others(period, stated))
         own = shorten(stated)
         work = _select_work(others, stated)
@@ -91,7 +95,7 @@ class SequenceBuilder:
 
     def _find_others(self, period: Span, rows: Sequence[Entry]) -> Iterator[Entry]:
         listed = set(_lines_in(rows))
-        states = (state for state in self._states if period[0] <= state.at.us and not state.is_repeat)
+        states = (state for state in self._states if period[0] <= state.at.us <= period[1] and not state.is_repeat)
         unlisted = [state for state in states if state.evidence[0] not in listed]
         listed.update(line for state in unlisted for line in state.evidence if state.kind is RowKind.FAILURE)
         yield from filter(self._concerns_reader, (*unlisted, *find_activity(self._index, self._errors, period, listed)))

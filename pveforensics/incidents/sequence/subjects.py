@@ -73,6 +73,8 @@ class IncidentSubjects:
         for match in self._incident.tickets if self._incident.rests_on_tickets else ():
             on_subject = find_actions_on_subject(self._index, match, self.onset_us - LOOK_BACK_US, self.end_us)
             yield from (action for action in on_subject if action.part != METADATA)
+        if late := self._incident.late_ticket:
+            yield from find_actions_on_subject(self._index, late, self.end_us, late.end_us)
         if self._incident.long_standing:
             return
         operations = list(self._find_operations())

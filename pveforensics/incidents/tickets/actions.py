@@ -11,42 +11,16 @@ from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
-from pveforensics.incidents.tickets.signs import find_running_backup
 from pveforensics.model import Finding, OutageRow
-from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
+from pveforensics.model.actions import Action, ActionTrace
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.incidents import LITTLE_TRAFFIC
 from pveforensics.model.outages import Aspect, Effect
 from pveforensics.model.response import ResponseMilestones
-from pveforensics.model.tickets import LATE_US, Ticket
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, Instant
+from pveforensics.model.tickets import Ticket
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
-_BEFORE_FALL_US = 2 * MINUTE
-"""The traffic shows the effect of a change within this time, so it clears any earlier one."""
 _KINDS_OF_RESOURCES = {"storage": ResourceKind.STORAGE, "service": ResourceKind.SERVICE}
-
-
-def find_earlier_changes(index: CaseIndex, match: TicketMatch) -> list[Action]:
-    """Return what was done shortly before a ticket, or in the last hour of the logs if it has no time.
-
-    A request that failed has changed nothing, but a failed start shows that somebody missed the subject.
-    """
-    first = match.rows[0]
-    if first.condition == LITTLE_TRAFFIC:
-        since_us = first.start_us - _BEFORE_FALL_US
-    else:
-        since_us = min(first.start_us, match.start_us) - (LATE_US if match.ticket.start else HOUR)
-    found = find_actions_on_subject(index, match, since_us, _first_step_us(match) - 1)
-    carried_out = (action for action in found if action.has_succeeded is not False or action.verb is Verb.START)
-    # A backup that was still running is reported with its period.
-    backup = find_running_backup(index, match) if match.ticket.guest else None
-    carried_out = (action for action in carried_out if not (backup and action.verb is Verb.BACK_UP))
-    # A boot and its starts leave everything as it should be. The request for a reboot is listed.
-    return [action for action in carried_out if not (action.is_harmless or _is_of_boot(action))]
-
-
-def _is_of_boot(action: Action) -> bool:
-    return action.verb is Verb.BOOT or action.actor == START_AT_BOOT
 
 
 def find_response_to_stops(index: CaseIndex, stops: Sequence[Finding]) -> IncidentResponse | None:

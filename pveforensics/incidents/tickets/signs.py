@@ -5,14 +5,12 @@ from typing import NamedTuple
 
 from pveforensics.history.guests.unresponsive_guests import timeouts_of_vm
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time
-from pveforensics.incidents.impact.impact_rows import are_operations
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.incidents.tickets.needs import nodes_of_subject
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSample, MetricSubject, Quantity
-from pveforensics.model import Event, Evidence, Finding, GoodBackup, Interval, OutageRow
+from pveforensics.model import Event, Evidence, GoodBackup, Interval, OutageRow
 from pveforensics.model.guest_logs import GUEST_SERVICE
 from pveforensics.model.tickets import LATE_US
 from pveforensics.timebase import MINUTE, SECOND, Instant
@@ -136,11 +134,3 @@ def find_running_backup(index: CaseIndex, match: TicketMatch) -> GoodBackup | No
     own = (backup for backup in index.case.history.backups if backup.vmid == match.ticket.name and backup.end)
     begun = (backup for backup in own if backup.at.us < match.first_minute_us + MINUTE)
     return next((backup for backup in begun if backup.end and backup.end.us >= match.first_minute_us), None)
-
-
-def find_failed_operations(index: CaseIndex, match: TicketMatch) -> list[Finding]:
-    """Return the tasks and jobs of the guest of a ticket that failed around its time."""
-    start, end = searched_period(index, match)
-    last_us = end.us if match.ticket.end else start.us + LATE_US
-    own = (failure for failure in index.failures_naming(match.ticket.guest) if are_operations([failure]))
-    return [each for each in own if (at := failure_time(each)) and start.us - LATE_US <= at.us <= last_us]

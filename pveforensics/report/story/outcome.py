@@ -155,7 +155,8 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
         for text in filter(view.concerns_reader, sentences):
             yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, sentences[text])
         if _status_as_told(view) == Status.NO_FAILURE and not has_rows and not view.guest:
-            for text in (*_describe_search(view), _NOT_CHECKED):
+            search = () if report.quote_statements(view.id) else _describe_search(view)
+            for text in (*search, _NOT_CHECKED):
                 yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, text)
     yield from _tell_unread(view)
 

@@ -40,7 +40,8 @@ def tell_sequence(view: Viewpoint) -> StorySequence:
     own = (row for row in sequence.rows if row.guests or view.concerns_reader(row.text, row.evidence))
     rows = [_state_row(view, row) for row in own]
     activity = [replace(_state_row(view, row), part=StoryPart.ACTIVITY.value) for row in sequence.activity]
-    title = "Latest activity" if is_of_bundle and not view.is_failure else "What happened"
+    is_about_outage = view.is_failure or bool(view.report.quote_statements(view.id))
+    title = "Latest activity" if is_of_bundle and not is_about_outage else "What happened"
     return StorySequence(title, rows, activity, _describe_period(sequence) if activity else "")
 
 

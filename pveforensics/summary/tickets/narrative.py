@@ -4,15 +4,11 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.action_results import REACTION_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder, SignsFromInside
-from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
-from pveforensics.incidents.tickets.actions import find_earlier_changes
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.tickets.needs import find_planned_losses, nodes_of_subject
 from pveforensics.incidents.totals import sum_periods
@@ -23,22 +19,18 @@ from pveforensics.model import (
     NarrativeSentence,
     cite_sample,
 )
-from pveforensics.model.action_wording import describe_deed
-from pveforensics.model.actions import Action, Verb
 from pveforensics.model.guest_logs import GuestLog
-from pveforensics.model.outages import Effect
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
-from pveforensics.model.wording import guest_label, name_guests
-from pveforensics.summary.clauses import describe
+from pveforensics.model.wording import guest_label
+from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.background import ask_about_link
-from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.stories.statements import Statement, state_event
 from pveforensics.summary.tickets.headline import label_ticket
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import MINUTE, Instant
 
 _MOST_TICKETS = 3
-_MOST_CHANGES = 4
 _MOST_PROCESSES = 2
 _MOST_STOPS = 3
 _ON_NETWORK = ("vm", "ct", "node", "web")
@@ -51,28 +43,24 @@ def tell_report(
     matches = incident.tickets[:_MOST_TICKETS]
     if is_outside_logs(index, matches[0]):
         return (*_tell_last_outage(index, matches[0]), *_tell_extent_of_logs(index, matches[0]))
-    changes = sorted({action for match in matches for action in find_earlier_changes(index, match)}, key=_order)
-    sentences = [*_tell_last_outage(index, matches[0]), *_tell_planned_losses(index, matches[0])]
-    sentences += _tell_changes(changes[-_MOST_CHANGES:])
+    sentences = [*_tell_last_outage(index, matches[0]), *_list_planned_losses(index, matches[0])]
     of_guests = [(match, finder.signs_from_inside(index, match)) for match in matches if match.ticket.guest]
     for match, inside in of_guests:
         sentences += _tell_guest(index, match, inside)
     if defect := matches[0].ticket.defect:
         sentences.insert(0, _fact(incident.view.head.headline.lead, defect.evidence))
     else:
-        sentences += _tell_open_questions(changes)
         sentences += _tell_unlogged_link(index, matches[0])
         sentences += _tell_inside(index, of_guests) if of_guests else [_unknown("What caused the reported outage.")]
     return tuple(dict.fromkeys(sentences))
 
 
-def _order(action: Action) -> tuple[int, bool, str]:
-    """Return the sort key of an action. The time of a file is rounded down, so an edit precedes the restart after it."""
-    return action.at.us, action.change is None, str(action.resource)
-
-
 def _fact(text: str, evidence: Sequence[Evidence]) -> NarrativeSentence:
     return Statement(kinds.OBSERVATION, text, evidence[:1]).finish()
+
+
+def _row(index: CaseIndex, at: Instant, clause: str, evidence: Sequence[Evidence]) -> NarrativeSentence:
+    return state_event(kinds.OBSERVATION, at, as_sentence(clause), evidence[:1], index.nodes).finish()
 
 
 def _unknown(text: str, evidence: Sequence[Evidence] = ()) -> NarrativeSentence:
@@ -100,13 +88,14 @@ def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[Narrativ
         yield _fact(f"{label} had {outage} {period}.", failures[0].evidence)
 
 
-def _tell_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _list_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
     """Yield what a stop took away from the subject. Its row shows that it was requested, but not that it was planned."""
     for row in find_planned_losses(index, match)[-_MOST_STOPS:]:
         if row.start and (length := describe_length([sum_periods([row])])):
-            label = label_subject(row.subject, row.name)
-            text = f"At {row.start.utc_words()}, {label} became unavailable for {length} because of a requested stop."
-            yield _fact(text, row.evidence)
+            clause = (
+                f"{label_subject(row.subject, row.name)} became unavailable for {length} because of a requested stop"
+            )
+            yield _row(index, row.start, clause, row.evidence)
 
 
 def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
@@ -115,27 +104,18 @@ def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[Narrat
         yield _unknown(ask_about_link(loss))
 
 
-def _tell_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
-    """Yield the fall of a guest's traffic with its times."""
+def _list_fall(index: CaseIndex, ticket: Ticket) -> Iterator[NarrativeSentence]:
+    """Yield the fall of a guest's traffic and its return."""
     fall = ticket.fall
     if fall is None:
         return
-    traffic = f"outgoing traffic of {guest_label(ticket.guest)}"
+    traffic = f"the outgoing traffic of {guest_label(ticket.guest)}"
     change = f"fell from about {rate_words(fall.usual_rate)} to a fraction of that"
-    until = f", until about {fall.end.utc_words()}" if fall.end else ""
-    text = f"At about {fall.start.utc_words()}, the {traffic} {change}{until}."
-    yield _fact(text if ticket.defect else f"{text} A fault at its clients would look the same.", fall.evidence)
-
-
-def _tell_changes(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
-    # Being logged in does not make somebody the author of a change that is merely close in time.
-    by_deed = group_by_key((describe_deed(_without_login(action)), action) for action in changes)
-    for deed, (first, *_) in by_deed.items():
-        yield _fact(f"At {first.at.utc_words()}, {deed}.", first.evidence)
-
-
-def _without_login(action: Action) -> Action:
-    return replace(action, actor="", login=None) if action.login else action
+    yield _row(index, fall.start, f"{traffic} {change}", fall.evidence)
+    if fall.end:
+        yield _row(index, fall.end, f"{traffic} rose again", fall.evidence[-1:])
+    if not ticket.defect:
+        yield _fact("A fault at the clients would cause the same fall of traffic.", fall.evidence)
 
 
 def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -> Iterator[NarrativeSentence]:
@@ -144,12 +124,12 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -
     start, end = signs.searched_period(index, match)
     # A short stop fits between two samples.
     stops = index.downtimes_of(match.ticket.guest).touching(start.us, end.us + MINUTE)
-    yield from _tell_operations(index, match)
-    yield from _tell_fall(match.ticket)
+    yield from _describe_backup(index, match)
+    yield from _list_fall(index, match.ticket)
     if inside.unanswered_command:
         # The metrics also count a process that hangs as running.
         at, timeout = inside.unanswered_command
-        yield _fact(f"At {at.utc_words()}, the QEMU process of {guest} did not respond to a command.", timeout.evidence)
+        yield _row(index, at, f"the QEMU process of {guest} did not respond to a command", timeout.evidence)
         yield _unknown(f"Whether {guest} was hung or only busy.")
     elif activity and activity.kept_running and not stops:
         receiving = " and receiving traffic" if activity.kept_receiving else ""
@@ -164,43 +144,32 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -
             f"The metrics show {guest} as not running at {activity.sample.at.utc_words()}.",
             [cite_sample(activity.sample)],
         )
-    yield from _tell_own_log(index, match)
+    yield from _list_own_log(index, match)
     for process in inside.started_processes[-_MOST_PROCESSES:]:
-        yield _fact(f"The process {process.name} in {guest} was started at {process.at.utc_words()}.", process.evidence)
+        yield _row(index, process.at, f"the process {process.name} in {guest} was started", process.evidence)
 
 
-def _tell_operations(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
-    """Yield the backup that was running at the time of a ticket, and the tasks and jobs of its guest that failed then."""
+def _describe_backup(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+    """Yield the backup that was running at the time of a ticket. It can have begun long before the list."""
     backup = signs.find_running_backup(index, match)
     if backup and backup.end:
         period = f"from {backup.at.utc_words()} to {backup.end.utc_words()}"
         yield _fact(f"A backup of {guest_label(match.ticket.guest)} ran {period}.", backup.evidence)
         if match.ticket.kind == "vm":
             yield _fact("Without fleecing, a slow backup target can stall the writes of a VM.", backup.evidence)
-    for failure in signs.find_failed_operations(index, match)[-_MOST_PROCESSES:]:
-        if at := failure_time(failure):
-            because = f" because {name_guests(failure.headline.because)}" if failure.headline.because else ""
-            yield _fact(f"At {at.utc_words()}, {describe([failure], index)}{because}.", failure.proof)
 
 
-def _tell_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _list_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
     """Yield what the guest logged in that time, but what is no outage by itself."""
     guest = guest_label(match.ticket.guest)
     for at, state in signs.find_own_signs(index, match)[-_MOST_PROCESSES:]:
         deed = f"the unit {state.fields['unit']} in {guest} failed" if "unit" in state.fields else f"{guest} rebooted"
-        error = f" It logged “{state.fields['error']}”." if state.fields.get("error") else ""
-        yield _fact(f"At {at.utc_words()}, {deed}.{error}", state.evidence)
+        error = f" with the error “{state.fields['error']}”" if state.fields.get("error") else ""
+        yield _row(index, at, deed + error, state.evidence)
     for row in signs.find_older_services(index, match)[-_MOST_PROCESSES:]:
         service = label_subject(row.subject)
         since = f" since {row.start.utc_words()}" if row.start else ""
         yield _fact(f"The service {service} had already been down{since}.", row.evidence)
-
-
-def _tell_open_questions(changes: Sequence[Action]) -> Iterator[NarrativeSentence]:
-    if changes:
-        yield _unknown(f"Whether {'this change is' if len(changes) == 1 else 'these changes are'} related.")
-    if any(action.guest.startswith("ct:") and _is_blind_edit(action) for action in changes):
-        yield _unknown("Which option was changed, because Proxmox VE does not log that for containers.")
 
 
 def _tell_inside(
@@ -234,36 +203,10 @@ def _limit_of(index: CaseIndex, match: TicketMatch, log: GuestLog) -> str:
     return ""
 
 
-def _is_blind_edit(action: Action) -> bool:
-    return action.verb is Verb.CHANGE and not action.options and not (action.change and action.change.key)
-
-
 def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
-    """Yield what was logged about the subjects of the tickets that a measured incident does not confirm."""
+    """Yield what was measured at the time of the tickets whose incident is of another subject or another time."""
     for match in incident.tickets[:_MOST_TICKETS]:
         if match.verdict in (TicketVerdict.RELATED_FAILURE, TicketVerdict.EARLIER_OUTAGE):
-            yield from _tell_fall(match.ticket)
-        if match.verdict is TicketVerdict.EARLIER_OUTAGE:
-            yield from _tell_last_downtime(label_ticket(index, match.ticket), match)
-            yield from _tell_reported_time(index, match)
-
-
-def _tell_last_downtime(label: str, match: TicketMatch) -> Iterator[NarrativeSentence]:
-    """Yield the last time that the subject of a late ticket was out, if that was after the outage that leads."""
-    for row in match.since_earlier[-1:]:
-        if row.start:
-            length = describe_length([sum_periods([row])])
-            state = "stopped on request" if row.planned and row.effect == Effect.DOWN else "unavailable"
-            extent = f" for {length}" if length else ""
-            text = f"At {row.start.utc_words()}, {label} was {state}{extent}."
-            yield _fact(text, row.evidence)
-
-
-def _tell_reported_time(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
-    """Yield what happened around the time of a late ticket, which the story of the earlier outage does not reach."""
-    as_reported = replace(match, measured=())
-    over_us = max(row.end_us for row in match.measured) + REACTION_US
-    changes = [action for action in find_earlier_changes(index, as_reported) if action.at.us > over_us]
-    yield from _tell_changes(changes[-_MOST_CHANGES:])
-    if match.ticket.guest:
-        yield from _tell_own_log(index, as_reported)
+            yield from _list_fall(index, match.ticket)
+        if match.verdict is TicketVerdict.EARLIER_OUTAGE and match.ticket.guest:
+            yield from _list_own_log(index, replace(match, measured=()))

@@ -248,13 +248,18 @@ def test_a_time_without_an_incident_gets_the_actions_and_the_metrics_that_stoppe
             lines.append(update.format("storage/alpha/nas", SIX_O_CLOCK_S + second, "1000:100"))
     files = log(f"05:59:00 {SUDO}") | {"alpha/var/lib/rrdcached/journal/rrd.journal.1773000000.0": "".join(lines)}
     case = analyze(files, at="06:01")
-    (fact,) = (fact for fact in case.summary.facts if fact.topic == "requested_time")
-    assert "jlee" in fact.answer
+    assert "jlee" in screen(case)
     assert "traffic of VM 100 fell to less than a quarter" in screen(case)
     assert "The metrics of storage nas on alpha stopped after 06:00" in screen(case)
-    for at, answer in (("03:00", "No change"), ("05:58", "ifreload")):
+    for at, is_near in (("03:00", False), ("05:58", True)):
         facts = lead_with_time(make_document(case), f"2026-03-14T{at}:00Z").summary.facts
-        assert answer in next(fact.answer for fact in facts if fact.topic == "requested_time")
+        assert any("ifreload" in fact.answer for fact in facts if fact.topic == "requested_time") is is_near
+
+
+@pytest.mark.parametrize(("at", "is_listed"), [("05:55", True), ("03:00", False)])
+def test_the_list_of_a_page_without_an_incident_is_from_the_requested_time(at, is_listed):
+    (sequence,) = make_document(analyze(log(f"05:59:00 {SUDO}"), at=at)).sequences
+    assert any("jlee" in row.text for row in sequence.rows) is is_listed
 
 
 def cluster_without_gamma(refusal, lrm):

@@ -111,7 +111,7 @@ def test_a_ticket_adds_no_measured_row_no_repair_and_no_finding_for_fail_on():
 
 def test_the_changes_before_a_ticket_are_named_without_being_called_its_cause():
     case = answered("sensor-addon-blank-ui", "web", "16:36")
-    assert missing_from(brief_of(case), "pvemanagerlib.js", "Whether these changes are related") == []
+    assert missing_from(brief_of(case), "pvemanagerlib.js") == []
     assert leading_incident(case).cause.basis == "unknown"
     assert any(step.remedy.command for step in case.steps if step.immediate)
 
