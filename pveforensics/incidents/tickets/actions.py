@@ -40,7 +40,9 @@ def find_response_to_tickets(index: CaseIndex, tickets: Sequence[TicketMatch]) -
     for match, disruption in zip(tickets, disruptions, strict=True):
         found = find_actions_on_subject(index, match, _first_step_us(match), _last_step_us(match))
         listed = [list_action(action, disruption, Bearing.POSSIBLE) for action in found]
-        for step in grade_actions(disruption, listed, Instant(disruption.start_us)):
+        for step in (
+            grade_actions(disruption, listed, Instant(disruption.start_us)) if disruption.is_watched else listed
+        ):
             steps.setdefault(step.action, step)
     in_order = sorted(steps.values(), key=lambda step: step.action.at.us)
     first_action = next((step.action.at for step in in_order if step.is_by_person), None)

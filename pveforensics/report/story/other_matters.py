@@ -77,7 +77,9 @@ def _tell_unresolved(
 def _tell_nearby(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
     """Yield the worst other outage at the same time, or else within an hour."""
     report = view.report
-    for margin_us, when in ((0, "at the same time"), (NEARBY_US, "within an hour of this one")):
+    # A ticket without an end also spans the outages of later days.
+    meanwhile = "in the reported period" if view.is_only_reported else "at the same time"
+    for margin_us, when in ((0, meanwhile), (NEARBY_US, "within an hour of this one")):
         nearby = report.simultaneous.during(view.incident, margin_us)
         # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
         is_lead = margin_us == 0 and view.is_only_reported

@@ -104,16 +104,17 @@ def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[Narrat
         yield _unknown(ask_about_link(loss))
 
 
-def _list_fall(index: CaseIndex, ticket: Ticket) -> Iterator[NarrativeSentence]:
+def _list_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
     """Yield the fall of a guest's traffic and its return."""
     fall = ticket.fall
     if fall is None:
         return
     traffic = f"the outgoing traffic of {guest_label(ticket.guest)}"
     change = f"fell from about {rate_words(fall.usual_rate)} to a fraction of that"
-    yield _row(index, fall.start, f"{traffic} {change}", fall.evidence)
-    if fall.end:
-        yield _row(index, fall.end, f"{traffic} rose again", fall.evidence[-1:])
+    for at, deed, lines in ((fall.start, change, fall.evidence[:1]), (fall.end, "rose again", fall.evidence[-1:])):
+        if at:
+            text, row = (f"At about {time}, {traffic} {deed}." for time in (at.utc_words(), "this time"))
+            yield Statement(kinds.OBSERVATION, text, lines, at=at, row_text=row).finish()
     if not ticket.defect:
         yield _fact("A fault at the clients would cause the same fall of traffic.", fall.evidence)
 
@@ -125,7 +126,7 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -
     # A short stop fits between two samples.
     stops = index.downtimes_of(match.ticket.guest).touching(start.us, end.us + MINUTE)
     yield from _describe_backup(index, match)
-    yield from _list_fall(index, match.ticket)
+    yield from _list_fall(match.ticket)
     if inside.unanswered_command:
         # The metrics also count a process that hangs as running.
         at, timeout = inside.unanswered_command
@@ -207,6 +208,6 @@ def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[Narra
     """Yield what was measured at the time of the tickets whose incident is of another subject or another time."""
     for match in incident.tickets[:_MOST_TICKETS]:
         if match.verdict in (TicketVerdict.RELATED_FAILURE, TicketVerdict.EARLIER_OUTAGE):
-            yield from _list_fall(index, match.ticket)
+            yield from _list_fall(match.ticket)
         if match.verdict is TicketVerdict.EARLIER_OUTAGE and match.ticket.guest:
             yield from _list_own_log(index, replace(match, measured=()))

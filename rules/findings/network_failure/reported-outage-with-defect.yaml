@@ -19,7 +19,7 @@ headline:
   recovered: "was available again"
   because: "{ticket.fields.how}"
   inferred: true
-  lead: "No log confirms the outage of {guests}, but {ticket.fields.how} at that time.[[ Its collected rules allow only {ticket.fields.ports}.]]"
+  lead: "When {guests} was reported unavailable, {ticket.fields.how}.[[ Its collected rules allow only {ticket.fields.ports}.]]"
 criticality: low
 severity_reason: "only the ticket shows an effect"
 confidence: 0.9

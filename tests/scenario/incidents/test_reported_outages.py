@@ -136,6 +136,11 @@ def test_a_wrong_ticket_is_not_blamed_on_the_real_outage_and_does_not_hide_it(su
     assert find_false_statements(case) == []
 
 
+def test_a_step_in_a_period_that_is_only_reported_has_no_result():
+    steps = leading_incident(answered("bridge-does-not-exist", "505", "2026-12-31 19:00")).response
+    assert [step.result for step in steps if "boot" in step.text] == ["unknown"]
+
+
 def quiet_night(folder, *lines, **options):
     """Analyze the complete log of a node from 01:10 to 03:40. The lines are pairs of a second after 02:00 and a text."""
     usual = [(second, f"{program}: routine message") for second in range(-3000, END, 200) for program in PROGRAMS]

@@ -129,9 +129,9 @@ def test_a_ticket_selects_the_request_that_its_guest_did_not_answer(nodes, verb,
 
 def test_an_unconfirmed_ticket_is_told_the_failed_backup_of_its_time(nodes):
     nodes.task(5100, "vzdump", 100, "could not activate storage 'usb': storage 'usb' is disabled")
-    incident = leading_incident(nodes.analyze(outages=("100",), at=time_at(5040)))
-    assert incident.kind == "reported-outage"
-    assert "usb" in sentences_about(incident)
+    case = nodes.analyze(outages=("100",), at=time_at(5040))
+    assert leading_incident(case).kind == "reported-outage"
+    assert "usb" in " ".join(text for _, text in story_of(case)[-1])
 
 
 @pytest.mark.parametrize(("guest", "at", "is_told"), [(100, 4020, True), (200, 4020, True), (100, 6600, False)])

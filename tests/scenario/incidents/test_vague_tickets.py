@@ -306,7 +306,7 @@ def test_a_nic_explains_no_ticket_for_what_is_known_to_use_another(tmp_path, sub
 @pytest.mark.parametrize(("stop", "is_last"), [((200, 200.5), False), ((10, 10.5), True)], ids=["after", "before"])
 def test_an_outage_is_not_called_the_last_if_a_short_stop_followed(tmp_path, stop, is_last):
     brief = brief_of(answer(with_stop(with_kill(quiet_node(), 30, 50), *stop), tmp_path, "erp", at=5 * HOUR))
-    assert ("Its last logged outage" in brief, "stopped on request for" in brief) == (is_last, not is_last)
+    assert ("Its last logged outage" in brief, "05:20" in brief) == (is_last, not is_last)
 
 
 @pytest.mark.parametrize(("ended", "is_reported"), [(45, True), (33, False)])
