@@ -61,8 +61,8 @@ def _times_in_common(action: Action, state: Entry) -> Iterator[int]:
     is_of_file = path is not None and any(line.path.endswith(path) for line in state.evidence)
     if is_of_file or not set(action.evidence).isdisjoint(state.evidence):
         yield action.at.us
-    cites_error = not set(action.error_lines).isdisjoint(state.sentences[0].evidence)
-    if cites_error or (action.error and state.finding and action.guest in state.finding.guests):
+    finding = state.finding
+    if action.error and finding and (action.guest in finding.guests or finding.class_ == "task_failure"):
         yield action.last_us
 
 
