@@ -3,7 +3,7 @@
 import contextlib
 import re
 import sqlite3
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -109,15 +109,26 @@ def _run_template_example(template: str, example: RepairExample | StoryExample, 
 
 
 def compare_narrative(example: StoryExample, case: Case) -> str:
-    """Return how the narratives of a case differ from what an example of a story expects, or an empty string."""
-    text = " ".join(sentence.text for incident in case.summary.incidents for sentence in incident.narrative)
-    text = re.sub(r"\d{4}-\d\d-\d\d ([\d:]+) UTC", r"\1", text)
-    remaining = text
+    """Return how a case differs from what an example of a story expects, or an empty string.
+
+    A phrase that no narrative has can be in the rows of a list. The order is checked within each of the two.
+    """
+    narrative = _join_without_dates(each.text for incident in case.summary.incidents for each in incident.narrative)
+    rows = (row for sequence in case.sequences if sequence.incident for row in sequence.rows)
+    listed = _join_without_dates(f"At {row.at.utc_words()}, {row.text}" for row in rows if row.at)
+    got = (narrative or "no narrative") + (f" The list has: {listed}" if listed else "")
+    remaining = {narrative: narrative, listed: listed}
     for phrase in example.says:
-        if phrase not in remaining:
-            return f"expected '{phrase}' in this order; got {text or 'no narrative'}"
-        remaining = remaining.partition(phrase)[2]
-    return next((f"expected no '{phrase}'; got {text}" for phrase in example.never if phrase in text), "")
+        text = narrative if phrase in narrative else listed
+        if phrase not in remaining[text]:
+            return f"expected '{phrase}' in this order; got {got}"
+        remaining[text] = remaining[text].partition(phrase)[2]
+    unwanted = (phrase for phrase in example.never if phrase in narrative or phrase in listed)
+    return next((f"expected no '{phrase}'; got {got}" for phrase in unwanted), "")
+
+
+def _join_without_dates(sentences: Iterable[str]) -> str:
+    return re.sub(r"\d{4}-\d\d-\d\d ([\d:]+) UTC", r"\1", " ".join(sentences))
 
 
 def compare_repairs(procedure: str, example: RepairExample, repairs: Sequence[Repair]) -> str:

@@ -39,7 +39,7 @@ class SentenceTemplate(Conditional, frozen=True, kw_only=True):
 
 
 class StoryExample(Example, frozen=True):
-    """A small bundle whose narrative must have the phrases of `says` in this order, and none of `never`."""
+    """A small bundle whose narrative or list must have the phrases of `says` in this order, and none of `never`."""
 
     says: tuple[str, ...] = ()
     never: tuple[str, ...] = ()

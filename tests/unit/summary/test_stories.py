@@ -14,6 +14,7 @@ from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.circumstances.story_context import StoryFact
 from pveforensics.index.timeline_index import index_timeline
 from pveforensics.model import Cause, Cluster, Course, Timeline
+from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.rulepack.stories import StoryExample
 from pveforensics.rulepack.story_files import load_stories
 from pveforensics.sources.identity import name_nodes
@@ -123,6 +124,18 @@ def test_an_example_fails_on_a_wrong_order_or_an_unwanted_phrase():
     assert compare_narrative(example, case) == ""
     assert "in this order" in compare_narrative(replace(example, says=example.says[::-1]), case)
     assert "expected no 'lost'" in compare_narrative(replace(example, never=("lost",)), case)
+
+
+def test_an_example_sees_the_rows_that_no_sentence_has():
+    rows = tuple(
+        SequenceRow(at=at(second), kind=RowKind.ACTION, text=f"root@pam {verb} VM 100.")
+        for second, verb in ((610, "stopped"), (620, "started"))
+    )
+    case = replace(account(finding()), sequences=(EventSequence(incident="i-1", rows=rows),))
+    example = StoryExample(name="test", fires=True, says=("quorum", "At 02:10:10, root@pam stopped", "started VM"))
+    assert compare_narrative(example, case) == ""
+    assert "in this order" in compare_narrative(replace(example, says=example.says[::-1]), case)
+    assert "expected no 'root@pam'" in compare_narrative(replace(example, never=("root@pam",)), case)
 
 
 @pytest.mark.parametrize(
