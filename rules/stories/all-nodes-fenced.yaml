@@ -43,5 +43,5 @@ examples:
     expect:
       says:
         - "An HA node without quorum resets itself"
-        - "shortly after 02:14:06"
+        - "Shortly after 02:14:06, alpha and beta were reset by their watchdogs"
       never: [start elsewhere, as a result]

@@ -11,12 +11,14 @@ sentences:
       - "{contact_lost.at}, {nodes} lost corosync connectivity to each other."
     link: [lost contact, lost corosync connectivity]
   - text: "Link {spare.fields.numbers} had already been down {spare.since}, so no other link could take over."
+    unless: is_first # The hint of the rule then says this.
     at: contact_lost
   - text: "The simultaneous loss points to a shared switch, whose log is needed to confirm this."
     when: is_first
     unless: has_other_suspect
     replaces: [unknown]
     basis: likely
+    topic: explanation
 examples:
   - name: the link has the same interface on all nodes
     base: three-nodes

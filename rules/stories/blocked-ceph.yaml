@@ -22,12 +22,14 @@ sentences:
       - {text: "Ceph blocks reads and writes of data that has fewer copies than min_size.", when: health.fields.cause=osds_down}
       - {text: "To protect its data, Ceph blocks writes to every pool that uses a full OSD.", when: health.fields.cause=osds_filled|osd_is_full}
       - "Without a quorum of monitors, Ceph commands hang and no guest can open its disks."
+    topic: explanation
   - text: "Ceph is only {low_usage}% used, and the default full ratio is 95%."
     when: [health.fields.cause=osds_filled|osd_is_full, is_ongoing]
     link: used
   - role: effect
     text: "{guests} {guests:has|have} disks on Ceph."
     unless: health.fields.cause=osds_filled|osd_is_full
+    topic: explanation
 examples:
   - name: a full OSD
     files:

@@ -17,6 +17,7 @@ sentences:
   - text: "The container allows FUSE mounts, which can block the sync because their daemon is frozen too."
     unless: freeze.fields.why=failed|stalled
     cite: freeze
+    topic: explanation
 examples:
   - name: the reason is unknown
     files:

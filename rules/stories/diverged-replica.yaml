@@ -3,8 +3,10 @@ title: A replica has diverged from its source
 rules: [no-common-snapshot, replica-diverged]
 facts: replication
 sentences:
-  - text: "{restored.at}, {guests} was restored from a backup. That gave it new disks without snapshots, while the replica of its earlier disks remained[[ on {target}]]."
+  - text: "{restored.at}, {guests} was restored from a backup."
     link: restored from a backup
+  - text: "The restore gave it new disks without snapshots, while the replica of its earlier disks remained[[ on {target}]]."
+    when: restored
   - text:
       - {text: "{volumes.at}, job {job} found no common snapshot of {volumes} on the source and the replica.", when: is_first}
       - "{failure.at}, {failure}[[{reason}]]."
@@ -13,6 +15,7 @@ sentences:
     covers: [replica-diverged, no-common-snapshot, job-failing-by-state]
     topic: failure
   - text: "Replication sends only the changes since a common snapshot, so without one it cannot update the replica."
+    topic: explanation
   - role: effect
     text: "Retries do not clear this error. Until the replica is resynchronized, a failover would lose all changes since the last successful sync."
     when: is_ongoing

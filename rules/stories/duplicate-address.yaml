@@ -12,7 +12,7 @@ sentences:
     when: use.fields.set_inside
     replaces: [guests]
   - role: effect
-    text: "They are running at the same time, so traffic for {use.fields.address} can reach the wrong one."
+    text: "Both are running at the same time, so traffic for {use.fields.address} can reach the wrong one."
   - role: unknown
     text: "Whether a VM has overridden {use.fields.address}, which only cloud-init sets. `ip address` inside the VM would show it."
     when: is_doubtful

@@ -13,7 +13,8 @@ sentences:
   - text:
       - {text: "The logs and the configuration are stored there, so services fail as soon as they have to write.", when: rule=root-full}
       - {text: "ZFS never overwrites data in place, so on a full pool even changes to existing data can fail.", when: type=zfspool}
-  - text: "Starting {failed_jobs.at}, replication {failed_jobs:job|jobs} {failed_jobs} failed for lack of space."
+    topic: explanation
+  - text: "{failed_jobs.at}, replication {failed_jobs:job|jobs} {failed_jobs} began to fail for lack of space."
 examples:
   - name: a full share
     lines:

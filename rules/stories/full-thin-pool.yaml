@@ -3,6 +3,7 @@ title: An LVM thin pool is full
 rules: thin-pool-full
 facts: thin_pool
 sentences:
+  - text: "{warning.at}, LVM began to warn that the thin pool[[ {pool}]] was {warning}% full."
   - role: trigger
     text:
       - {text: "The thin pool {pool} has {size} for {disks} with a total size of {provisioned}.", when: is_ongoing}
@@ -10,10 +11,11 @@ sentences:
       - "{failure.at}, {failure}[[{reason}]]."
       - "{failure}[[{reason}]]."
     link: [thin pool, was full]
+    topic: explanation
   - text:
-      - "A disk of {largest} uses {largest_share} of that space."
+      - "A disk of {largest} uses {largest_share} of the thin pool."
       - "{writer} wrote nearly all of the data in the hour before the pool filled up."
-  - text: "LVM had logged warnings since {warning.time}, when the pool was {warning}% full."
+    topic: explanation
   - role: effect
     text: "{rejected.at}, the kernel began to reject writes that needed new blocks, so the file systems of running guests need a check."
     link: reject
@@ -43,7 +45,7 @@ examples:
     expect:
       says:
         - pve/data has 100 GiB for 2 guest disks with a total size of 150 GiB
-        - A disk of VM 100 (web) uses 80% of that space
+        - A disk of VM 100 (web) uses 80% of the thin pool
         - At 02:14:08, the kernel began to reject
   - name: only the first kernel message
     lines:

@@ -3,11 +3,14 @@ title: A backup in stop mode keeps its guest down
 rules: guest-down-for-backup
 sentences:
   - role: trigger
-    text: "{stop.at}, a backup in stop mode shut {guests} down. Such a backup starts a container again only when it ends."
+    text: "{stop.at}, a backup in stop mode shut {guests} down."
     cite: stop
     topic: failure
   - text: "The log of the backup states a bandwidth limit of {stop.fields.limit}."
     cite: stop
+  - text: "A backup in stop mode starts a container again only when it ends."
+    cite: stop
+    topic: explanation
 examples:
   - name: the backup is limited to 2 KiB/s
     files:

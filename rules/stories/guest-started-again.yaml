@@ -6,17 +6,22 @@ when: [stopped, restart]
 sentences:
   - role: trigger
     text:
-      - {text: "{stopped.at}, {guests} went down with {nodes}. The next boot did not start it, because “Start at boot” was not enabled.", when: stop.fields.why=no_onboot}
+      - {text: "{stopped.at}, {guests} went down with {nodes}.", when: stop.fields.why=no_onboot}
       - {text: "{stopped.at}, {stop.fields.actor} rolled {guests} back to a snapshot, which stopped the guest.", when: request=rollback}
       - {text: "{stopped.at}, {stop.fields.actor} hibernated {guests} on {nodes}.", when: request=hibernation}
       - "{stopped.at}, {stop.fields.actor} stopped {guests} on {nodes}."
     link: [went down, stopped, hibernated]
     topic: failure
-  - text: "The request came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
+  - text: "The next boot did not start {guests}, because “Start at boot” was not enabled."
+    when: stop.fields.why=no_onboot
+    cite: stopped
+    topic: explanation
+  - text: "The request to stop {guests} came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
     topic: explanation
     basis: likely
   - text: "HA does not restart a guest that was stopped on request."
     when: stop.fields.managed=yes
+    topic: explanation
 examples:
   - name: another user starts the VM
     lines:

@@ -11,6 +11,7 @@ sentences:
     basis: likely
   - text: "When a write fails, QEMU pauses the VM instead of losing the data. It logs nothing, and a resume lasts only if there is free space again."
     cite: pause
+    topic: explanation
 examples:
   - name: a VM is resumed after its storage was full
     files:

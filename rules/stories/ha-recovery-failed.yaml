@@ -10,17 +10,19 @@ sentences:
     when: [rule=started-without-its-disk, moved]
     cite: [moved, start_failed]
   - text:
-      - "The replica is on {replica_nodes}, but HA logged that no node other than {only_tried} was available for the guest. An HA rule or group can limit the nodes in this way."
-      - "The replica is on {replica_nodes}, but HA does not consider disks when it chooses a node."
+      - "The replica of {guests} is on {replica_nodes}, but HA logged that no node other than {only_tried} was available for the guest. An HA rule or group can limit the nodes in this way."
+      - "The replica of {guests} is on {replica_nodes}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
+    topic: explanation
   - text:
       - "{guests} is replicated only to {replicated_to}, but HA logged that no node other than {only_tried} was available for it. An HA rule or group can limit the nodes in this way."
       - "{guests} is replicated only to {replicated_to}, but HA does not consider disks when it chooses a node."
     when: [rule=started-without-its-disk, moved]
     unless: replica_nodes
+    topic: explanation
   - role: effect
     text:
-      - {text: "The start of {guests} on {start_failed} failed {start_failed.at}[[ with {start_error}]].", when: moved, unless: rule=started-without-its-disk}
+      - {text: "{start_failed.at}, the start of {guests} on {start_failed} failed[[ with {start_error}]].", when: moved, unless: rule=started-without-its-disk}
       - {text: "{start_failed.at}, HA failed to start {guests} on {start_failed}[[ with the error {start_error}]].", unless: moved}
     link: failed
   - role: effect

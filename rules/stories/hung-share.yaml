@@ -19,6 +19,7 @@ sentences:
       - {text: "A process that accesses the share waits for a timeout and then gets an error.", when: type=cifs}
       - "Without its iSCSI session, the node holds back I/O until a timeout and then fails it."
     covers: iscsi-session-down
+    topic: explanation
   - text: "Storage {other_storages} on the same server failed too."
     link: failed too
 examples:

@@ -6,8 +6,8 @@ sentences:
   - text: "{silent.at}, the QEMU process of {guests} had stopped responding to QMP commands."
     link: stopped responding
   - text:
-      - {text: "{silent.end.at}, the hung VM was reset.", when: silent.fields.ended_by=reset}
-      - "{silent.end.at}, the hung VM was stopped by force."
+      - {text: "{silent.end.at}, {guests} was reset.", when: silent.fields.ended_by=reset}
+      - "{silent.end.at}, the hung QEMU process of {guests} was killed."
 examples:
   - name: a stop has to kill the process
     lines:
@@ -19,4 +19,4 @@ examples:
         Mar 14 02:14:22 alpha pvedaemon[3440]: VM still running - terminating now with SIGKILL
         Mar 14 02:14:23 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00000D70:000078CA:69B4C46F:qmstop:102:root@pam: OK
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: ["had stopped responding to QMP commands", "02:14:23, the hung VM was stopped by force"]}
+    expect: {says: ["had stopped responding to QMP commands", "02:14:23, the hung QEMU process of VM 102 was killed"]}

@@ -12,6 +12,7 @@ sentences:
       - "{svc.at}, {svc.fields.unit} in {guests} failed[[{reason}]]."
     link: [failed, terminated, crashed]
   - text: "Proxmox VE does not monitor the services inside a guest."
+    topic: explanation
 examples:
   - name: a restart fails
     files:

@@ -13,8 +13,10 @@ sentences:
   - text: "A panic halts the node at once, without shutting down its guests."
     when: rule=kernel-panicked
     cite: [crash, node_end]
+    topic: explanation
   - text: "An oops aborts the affected task and can leave the node unstable until it is rebooted."
     when: rule=kernel-oops
+    topic: explanation
 examples:
   - name: a panic in a driver
     lines:
@@ -28,7 +30,7 @@ examples:
         Mar 14 02:16:00 alpha kernel: [    0.000000] Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP
     expect:
       says:
-        - "panicked at 02:13:07 with the message “Fatal exception in interrupt”"
+        - "At 02:13:07, the kernel of alpha panicked with the message “Fatal exception in interrupt”"
         - "igc_poll of the igc module (kernel 6.8.12-4-pve) while kvm was running"
         - "A panic halts"
       never: [had an oops, went down unexpectedly]
@@ -43,6 +45,6 @@ examples:
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect:
       says:
-        - "had an oops at 02:13:07"
+        - "At 02:13:07, the kernel of alpha had an oops"
         - "can leave the node unstable"
       never: [halts]

@@ -40,4 +40,4 @@ examples:
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:qmshutdown:100:ops@pve: 0
         UPID:alpha:00001100:00008000:69B3D010:qmstop:100:root@pam: 1 69B3D01A can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
-    expect: {says: [held the lock, could not be stopped]}
+    expect: {says: [held the lock, could not be stopped, tried to stop VM 100]}

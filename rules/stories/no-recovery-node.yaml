@@ -10,6 +10,7 @@ sentences:
       - "No node was left because {excluded.fields.why}."
       - "According to the HA configuration, {restriction}."
   - text: "HA keeps retrying until a node that its groups or rules allow is online."
+    topic: explanation
 examples:
   - name: no allowed node is online
     lines:

@@ -7,6 +7,7 @@ sentences:
     text: "{trouble.at}, {nodes} lost {nodes:its|their} last corosync link[[ (link {trouble.fields.numbers})]]."
     link: last corosync link
   - text: "Link {spare.fields.numbers} had already been down {spare.since}, so no other link could take over."
+    unless: is_first # The hint of the rule then says this.
     at: trouble
   - text: "To determine the cause, check the NICs, cables, switch ports and VLANs of each corosync link of {nodes}."
     at: trouble

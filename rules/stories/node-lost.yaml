@@ -30,7 +30,7 @@ examples:
     expect:
       says:
         - "At 02:13:14, alpha dropped out of the cluster"
-        - "confirmed the fencing at 02:15:20"
+        - "At 02:15:20, The HA manager confirmed the fencing of alpha"
       never: [watchdog]
   - name: without HA, nothing is fenced
     base: three-nodes

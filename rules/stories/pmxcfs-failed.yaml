@@ -33,9 +33,11 @@ sentences:
         when: rule=pmxcfs-hangs
       - {text: "Without pve-cluster, /etc/pve was unavailable, so {dependents} failed too.", unless: are_all_left_failed}
       - {text: "Without pve-cluster, /etc/pve was unavailable, so the services that depend on it failed too.", when: dependents, unless: started}
+    topic: explanation
   - text: "Without /etc/pve, nobody can log in to the web interface of the node."
     when: is_main
     unless: [dependents, rule=pmxcfs-hangs]
+    topic: explanation
   - role: recovery
     text: "{resolved_again.at}, the node name resolved again, so the fault had been removed by then."
     unless: correct_entry
@@ -52,10 +54,11 @@ sentences:
     topic: next_test
   - role: effect
     text:
-      - {text: "The services that depend on it had failed too and were not restarted.", when: are_all_left_failed}
+      - {text: "The services that depend on pve-cluster had failed too and were not restarted.", when: are_all_left_failed}
       - "{left_failed} {left_failed:was|were} not restarted."
     when: [left_failed, started]
     link: not restarted
+    topic: explanation
 examples:
   - name: the name is misspelled
     lines:

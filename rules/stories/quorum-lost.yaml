@@ -14,8 +14,10 @@ sentences:
   - text: "Without quorum, /etc/pve is read-only, so guests cannot be started, changed or migrated."
     when: is_main
     covers: [etc-pve-read-only, lrm-status-blocked]
+    topic: explanation
   - text: "HA was disarmed, and it does not fence nodes in that state."
     when: is_disarmed
+    topic: explanation
 examples:
   - name: one of three nodes is alone
     base: three-nodes

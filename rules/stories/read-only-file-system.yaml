@@ -21,4 +21,4 @@ examples:
         Mar 14 02:13:07 alpha kernel: EXT4-fs error (device dm-4): ext4_journal_check_start:83: comm rsyslogd: Detected aborted journal
         Mar 14 02:13:16 alpha kernel: EXT4-fs (dm-4): Remounting filesystem read-only
         Mar 14 02:20:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: ["At 02:13:16", read-only, prevent further damage]}
+    expect: {says: ["At 02:13:16", read-only, prevent further damage], never: ["At 02:13:07"]}

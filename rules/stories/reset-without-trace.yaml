@@ -22,7 +22,7 @@ examples:
         Mar 14 02:14:31 alpha kernel: [    1.100000] EXT4-fs (dm-1): recovery complete
         Mar 14 02:14:45 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
     expect:
-      says: ["The log of alpha ends at 02:12:00 without a shutdown"]
+      says: ["At 02:12:00, alpha went down unexpectedly", "The log of alpha ends without a shutdown"]
       never: [rejoined]
   - name: login records cannot show that no reason was logged
     files:

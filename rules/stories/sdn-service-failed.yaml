@@ -10,14 +10,16 @@ sentences:
   - text: "systemd refused to start it again after repeated attempts."
     when: svc.fields.ended=start_limit
   - text:
-      - {text: "This service is the DHCP server of SDN zone {svc.fields.sdn_zones}.", when: svc.fields.sdn_service=dhcp}
-      - {text: "SDN zone {svc.fields.sdn_zones} needs this service for its routes.", when: svc.fields.sdn_zone_count=1}
-      - "SDN zones {svc.fields.sdn_zones} need this service for their routes."
+      - {text: "{svc.fields.unit} is the DHCP server of SDN zone {svc.fields.sdn_zones}.", when: svc.fields.sdn_service=dhcp}
+      - {text: "SDN zone {svc.fields.sdn_zones} needs {svc.fields.unit} for its routes.", when: svc.fields.sdn_zone_count=1}
+      - "SDN zones {svc.fields.sdn_zones} need {svc.fields.unit} for their routes."
+    topic: explanation
   - role: effect
     text:
-      - {text: "Without it, {svc.fields.sdn_users} cannot obtain or renew an address by DHCP.", when: svc.fields.sdn_service=dhcp}
-      - "Without it, {svc.fields.sdn_users} may be unreachable from other nodes."
+      - {text: "Without {svc.fields.unit}, {svc.fields.sdn_users} cannot obtain or renew an address by DHCP.", when: svc.fields.sdn_service=dhcp}
+      - "Without {svc.fields.unit}, {svc.fields.sdn_users} may be unreachable from other nodes."
     basis: likely
+    topic: explanation
 examples:
   - name: FRR reaches its start limit
     files:

@@ -22,7 +22,8 @@ sentences:
       - {when: unit=pve-firewall, text: "Without pve-firewall, changes to the firewall rules are not applied on the node."}
       - {when: unit=pve-ha-lrm, text: "Without the LRM, HA cannot start, stop or migrate guests on the node."}
       - {when: unit=pve-ha-crm, text: "Without the CRM, the node cannot act as the HA manager."}
-      - {when: unit=pve-guests, text: "This unit starts the guests that are set to start at boot."}
+      - {when: unit=pve-guests, text: "pve-guests starts the guests that are set to start at boot."}
+    topic: explanation
 examples:
   - name: pvestatd crashes
     lines:

@@ -8,8 +8,6 @@ sentences:
       - "{guests} kept running, but its {cut.fields.direction} traffic fell from {cut.fields.usual} to almost nothing."
     cite: [cut]
     replaces: [guests]
-  - role: effect
-    text: "The traffic returned with a second change {cut.end.at}."
   - role: unknown
     text: "Which option was changed. Proxmox VE does not log that for containers."
     unless: cut.fields.changed

@@ -16,7 +16,7 @@ sentences:
     cite: [cut]
     replaces: [guests]
   - role: effect
-    text: "The traffic returned when {cut.fields.other} was stopped."
+    text: "The traffic of {guests} returned when {cut.fields.other} was stopped."
     when: cut.fields.ended_by=stop
     at: cut.end
 examples:

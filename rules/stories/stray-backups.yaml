@@ -6,6 +6,7 @@ sentences:
   - role: trigger
     text: "{creator.at}, {creator} created the backup job {job} for storage {storages}."
   - text: "Without a disk at {stray.fields.mount}, the backups to storage {storages} were written to the root file system."
+    topic: explanation
   - text:
       - "{failure.at}, {failure}."
       - "{failure}."
@@ -15,10 +16,11 @@ sentences:
     text: "{blocked.at}, pmxcfs could not write its database. It then refuses all changes to /etc/pve until it is restarted."
     covers: cfs-lock-timeout
   - role: effect
-    text: "From {missed.time}, {missed}."
+    text: "{missed.at}, {missed}."
   - role: effect
     text: "The backup job {job} is now disabled, so it creates no backups."
     when: is_disabled
+    topic: explanation
 examples:
   - name: the disk was unmounted
     lines:

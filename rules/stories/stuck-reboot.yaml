@@ -10,6 +10,7 @@ sentences:
   - text: "{halt.at}, the reboot of {guests} had timed out."
     covers: [task-failed]
   - text: "Without qmeventd, a VM that has powered off for a reboot is not started again."
+    topic: explanation
 examples:
   - name: qmeventd was stopped
     lines:

@@ -1,7 +1,6 @@
 id: ups-shutdown
 title: A UPS monitor shut a node down after a power failure
 rules: shut-down-by-ups
-when: battery
 sentences:
   - role: trigger
     text: "{battery.at}, the UPS reported a power failure and was running on battery."
@@ -43,4 +42,4 @@ examples:
         Mar 14 02:30:25 alpha upsmon[811]: Executing automatic power-fail shutdown
         Mar 14 02:30:30 alpha systemd-logind[702]: System is powering down.
         Mar 14 02:30:50 alpha systemd-journald[301]: Journal stopped
-    expect: {says: [by its UPS monitor], never: [power failure]}
+    expect: {says: ["At 02:30:25, the UPS monitor requested a shutdown of alpha"], never: [power failure]}

@@ -11,16 +11,18 @@ sentences:
       - {text: "{stopped.at}, {stop.fields.actor} hibernated {guests} on {nodes}.", when: request=hibernation}
       - "{stopped.at}, {stop.fields.actor} stopped {guests} on {nodes}."
     link: [shut down, stopped, hibernated]
-  - text: "The request came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
+  - text: "The request to stop {guests} came while {hook_owner} was starting or stopping, so it was likely made by the hook script of that guest."
     topic: explanation
     basis: likely
   - text: "Unlike Shutdown, the Stop action ends a guest at once, as a power cut would."
     when: request=stop
+    topic: explanation
   - role: effect
     text:
       - {text: "HA does not restart a guest that was stopped on request.", when: stop.fields.managed=yes}
       - "The guest is set to start at boot, but nothing restarts it while {nodes} keeps running."
     when: stays_down
+    topic: explanation
 examples:
   - name: a hard stop
     lines:

@@ -2,7 +2,7 @@ id: web-clients-were-blocked
 title: A firewall rule blocked the web interface until the firewall was turned off
 rules: web-clients-were-blocked
 sentences:
-  - text: "That firewall rule also blocks {block.fields.also}."
+  - text: "The firewall rule that rejected the web clients also blocks {block.fields.also}."
     cite: block
   - text: "{block.end.at}, {block.fields.file} was last saved, with the firewall disabled."
     covers: firewall-logger-not-reloaded
@@ -25,4 +25,4 @@ examples:
         Mar 14 02:13:07 alpha systemd[1]: Stopped pveproxy.service - PVE API Proxy Server.
         Mar 14 02:13:09 alpha systemd[1]: Started pveproxy.service - PVE API Proxy Server.
         Mar 14 02:15:00 alpha CRON[2201]: (root) CMD (true)
-    expect: {says: ["The same rule also blocks SSH", "was last saved, with the firewall disabled"]}
+    expect: {says: ["also blocks SSH", "was last saved, with the firewall disabled"], never: [cluster.fw was changed]}

@@ -58,7 +58,8 @@ def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
 def _times_in_common(action: Action, state: Entry) -> Iterator[int]:
     """Yield the start of an action whose line or file a row cites, and the end of a task that failed on its guest."""
     path = action.resource.name if action.resource and is_only_file_time(action) else None
-    is_of_file = path is not None and any(line.path.endswith(path) for line in state.evidence)
+    # A file of /etc/pve can be cited from the database of pmxcfs.
+    is_of_file = path is not None and any(line.path.endswith(path.removeprefix("/etc/pve")) for line in state.evidence)
     if is_of_file or not set(action.evidence).isdisjoint(state.evidence):
         yield action.at.us
     finding = state.finding
@@ -124,7 +125,7 @@ def _has_effect(action: Action, state: Entry) -> bool:
 def _can_be_refusal(finding: Finding, task: Action) -> bool:
     """Return whether a finding reports that a task failed, and not what that left behind."""
     is_of_task = finding.class_ == "task_failure" or is_failed_start(finding)
-    return is_of_task or (finding.class_ == "stuck_lock" and task.verb is Verb.START)
+    return is_of_task or (finding.class_ == "stuck_lock" and task.verb in (Verb.START, Verb.STOP))
 
 
 def _is_plain_stop(finding: Finding) -> bool:

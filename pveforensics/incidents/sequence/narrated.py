@@ -8,7 +8,7 @@ from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Entry, Weight
-from pveforensics.model import NarrativeRole, NarrativeSentence
+from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -24,12 +24,22 @@ def add_sentences(
         failures = (entry for entry in nearby if entry.kind is RowKind.FAILURE)
         same = [entry for entry in failures if not lines.isdisjoint(lines_of(entry.findings))]
         if not same:
-            entries.append(_entry_of_passage(at, passage, incident))
+            entries = _with_own_row(entries, _entry_of_passage(at, passage, incident), incident.view.head)
             continue
         best = min(same, key=lambda entry: entry.weight)
         entries = [replace(entry, is_repeat=True) if _is_named_with(entry, best) else entry for entry in entries]
         entries[entries.index(best)] = replace(best, sentences=passage, weight=min(best.weight, Weight.IMPORTANT))
     return entries
+
+
+def _with_own_row(entries: Sequence[Entry], narrated: Entry, head: Finding) -> list[Entry]:
+    """Return the entries with that of a passage. One that restates the main failure only gives it a better time."""
+    starts = (entry for entry in entries if entry.kind is RowKind.FAILURE and head in entry.findings)
+    start = next(starts, None)
+    if start is None or start.sentences or narrated.sentences[0].topic is not NarrativeTopic.FAILURE:
+        return [*entries, narrated]
+    redated = replace(start, at=narrated.at, evidence=narrated.evidence, sentences=narrated.sentences)
+    return [redated if entry is start else entry for entry in entries]
 
 
 def _is_named_with(entry: Entry, first: Entry) -> bool:

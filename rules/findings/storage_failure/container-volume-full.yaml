@@ -10,7 +10,7 @@ headline:
   says: "was full"
   since: "has been full"
   now: "is full"
-  lead: "It {full.fields.lacks}."
+  lead: "{full.fields.option} of {guests} {full.fields.lacks}."
 check: {name: "Free space and inodes of running containers", fallback: true}
 course: outage
 kind: state
