@@ -25,10 +25,12 @@ from editing import (
     show_version,
     words_of,
 )
+from msgspec.structs import replace
 from printout import pdf_text
 from small_cases import several_outages
 from support.bundles.repair_logs import failed_start
 from support.shared_cases import recording_case
+from support.variations import seeds
 
 from pveforensics.case.document import make_document
 from pveforensics.report.brief.html import brief_html
@@ -50,7 +52,10 @@ WITHOUT_CONTROLS = """() => {
 @pytest.fixture(scope="module")
 def fenced():
     """A node was fenced after it lost its network, and a replica may lack data."""
-    return ReportWithActivity(make_document(recording_case("fenced-after-ifdown")))
+    document = make_document(recording_case("fenced-after-ifdown"))
+    # The browser spends most of its time on log lines, and only those with a note repeat the story.
+    excerpts = [replace(each, lines=[line for line in each.lines if line.note]) for each in document.log_excerpts]
+    return ReportWithActivity(replace(document, log_excerpts=excerpts))
 
 
 @pytest.fixture(scope="module")
@@ -270,7 +275,7 @@ RANDOM_EDIT = """([choices, text]) => {
 ALL_WORDS = """() => [...document.querySelectorAll("main > :first-child .words")].map(words => words.textContent)"""
 
 
-@pytest.mark.parametrize("seed", range(3))
+@pytest.mark.parametrize("seed", seeds(8))
 def test_after_random_edits_the_saved_files_say_what_the_screen_showed(edit, open_report, fenced, seed, tmp_path):
     generator, page, seen = random.Random(seed), edit(fenced), set()
     for number in range(20):

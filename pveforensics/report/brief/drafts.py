@@ -45,10 +45,10 @@ class BriefDrafts:
         for incident in self.bodies:
             for statement in self._report.story_of(incident).statements:
                 self._anonymize(statement)
-        replaced = {name: words for name in sorted(self._hidden) if (words := self._private.stand_in(name)) != name}
-        without_realm = {name.partition("@")[0]: words for name, words in replaced.items()}
-        names = {name.lower(): words for name, words in (without_realm | replaced).items()}
-        return {name: words for name, words in names.items() if name not in WORDS_OF_REPORTS}
+        replaced = {name: role for name in sorted(self._hidden) if (role := self._private.stand_in(name)) != name}
+        without_realm = {name.partition("@")[0]: role for name, role in replaced.items()}
+        names = {name.lower(): role for name, role in (without_realm | replaced).items()}
+        return {name: role for name, role in names.items() if name not in WORDS_OF_REPORTS}
 
     def _anonymize(self, statement: schema.StoryStatement) -> str:
         text = self._private.word(self._report.private_names.mark(statement))
