@@ -26,6 +26,7 @@ def quote_within(text: str, most_words: int) -> str:
 
 def quote_error(text: str, most_words: int = MOST_WORDS) -> str:
     """Return an error in quotation marks. One that is too long is quoted from the last reason that it gives."""
+    text = mask_secrets(text)  # Later, the mask would take the closing mark too, or miss a secret without its keyword.
     *wrappers, reason = _BEFORE_REASON.split(text)
     is_too_long = len(text.split()) > most_words
     if is_too_long and wrappers and len(reason.split()) >= _FEWEST_QUOTED_WORDS:
