@@ -7,10 +7,11 @@ from support.bundles.storage_logs import CFG, NFS, NODE, THIN, analyzed, polls, 
 from pveforensics.case.document import make_document
 from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import Disruption
+from pveforensics.incidents.sequence.logged_events import find_comeback_entries
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.summary.comebacks import write_comebacks
+from pveforensics.summary.sequence.comebacks import word_comebacks
 from pveforensics.timebase import SECOND, Instant
 
 MISSING = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
@@ -64,5 +65,6 @@ def storage_return(node, second):
     [(("beta", 200), [["alpha"], ["beta"]]), (("beta", 110), [[]]), (("alpha", 200), [[], []])],
 )
 def test_the_return_of_a_storage_names_its_node_only_if_another_had_its_own(second_return, named):
-    steps = write_comebacks([storage_return("alpha", 100), storage_return(*second_return)])
-    assert [[node for node in ("alpha", "beta") if node in step.text] for step in steps] == named
+    returns = [storage_return("alpha", 100), storage_return(*second_return)]
+    texts = [word_comebacks(entry.source.returns, returns) for entry in find_comeback_entries(returns)]
+    assert [[node for node in ("alpha", "beta") if node in text] for text in texts] == named

@@ -7,9 +7,9 @@ from support.checks.case_facts import fields_of, leading_incident, leading_rows,
 from support.shared_cases import recording_case
 
 from pveforensics.incidents.assess import assess_case
+from pveforensics.incidents.sequence.rolling_restarts import join_rolling_restarts
 from pveforensics.model import NarrativeTopic
 from pveforensics.model.actions import Verb
-from pveforensics.summary.rolling_restarts import join_rolling_restarts
 from pveforensics.timebase import MINUTE
 
 

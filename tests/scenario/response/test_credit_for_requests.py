@@ -3,10 +3,8 @@
 import pytest
 from support.bundles import storage_logs
 from support.bundles.repair_logs import RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import has_undetermined_fix, leading_incident
 from support.shared_cases import recording_case
-
-from pveforensics.summary.response import UNKNOWN_FIX
 
 CRM = "pve-ha-crm[600]:"
 REBALANCE = "auto rebalance - relocate vm:100 to beta (expected change for imbalance from 0.41 to 0.12)"
@@ -47,10 +45,11 @@ def test_a_reboot_did_not_help_if_the_service_failed_again(reason, last_error_s,
 
 
 def test_a_restart_after_a_futile_reboot_leaves_the_fix_unknown():
-    steps = leading_incident(recording_case("proxy-log-owned-by-root")).response
-    reboot, restart = (step for step in steps if not step.automatic)
+    incident = leading_incident(recording_case("proxy-log-owned-by-root"))
+    reboot, restart = (step for step in incident.response if not step.automatic)
     assert reboot.result == "no_effect"
-    assert UNKNOWN_FIX in restart.short
+    assert restart.result == "ended"
+    assert has_undetermined_fix(incident)
 
 
 def test_a_stop_through_ha_does_not_hide_that_the_configuration_was_moved_back():

@@ -5,12 +5,11 @@ import json
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import has_undetermined_fix, leading_incident
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.statements import close_repairs
-from pveforensics.summary.response import UNKNOWN_FIX
 
 BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
 NO_SNIPPET = "volume 'local:snippets/user.yaml' does not exist"
@@ -24,10 +23,6 @@ def results(incident):
 
 def credited(incident, result="prepared"):
     return [step.text for step in incident.response if step.result == result]
-
-
-def has_open_fix(incident):
-    return any(UNKNOWN_FIX in step.short for step in incident.response)
 
 
 def refused_start(error):
@@ -60,7 +55,7 @@ def test_an_edit_of_known_content_must_be_able_to_remove_the_error(error, edit, 
     log.update(900, 100, edit)
     incident = leading_incident(log.analyze())
     assert results(incident)[900] == result
-    assert has_open_fix(incident) == (not incident.fix) == (result == "unknown")
+    assert has_undetermined_fix(incident) == (not incident.fix) == (result == "unknown")
 
 
 @pytest.mark.parametrize(
@@ -120,7 +115,7 @@ def test_the_reversal_of_a_mere_attempt_is_no_certain_fix(edited, is_certain):
 def test_a_stated_fix_closes_the_question():
     document = make_document(refused_start(TOO_MANY_CORES).analyze())
     closed = close_repairs(document, [document.summary.incident])
-    assert [has_open_fix(each.summary.incidents[0]) for each in (document, closed)] == [True, False]
+    assert [has_undetermined_fix(each.summary.incidents[0]) for each in (document, closed)] == [True, False]
 
 
 @pytest.mark.parametrize("wrong_name", ["debian", "alpha"])
@@ -161,7 +156,7 @@ def test_a_shutdown_of_the_node_is_an_attempt_only_as_a_power_cycle(booted, is_s
 
 
 def test_a_known_fix_leaves_no_question():
-    assert not has_open_fix(leading_incident(case(failed_start().files())))
+    assert not has_undetermined_fix(leading_incident(case(failed_start().files())))
 
 
 @pytest.mark.parametrize(
