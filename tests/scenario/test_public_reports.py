@@ -12,8 +12,8 @@ from support.checks.case_facts import (
     main_failure,
     missing_from,
     rules_of,
-    sentences_about,
     time_of_day,
+    whole_story,
 )
 
 from pveforensics.model import Options
@@ -177,10 +177,6 @@ def test_denied_files_of_a_backup_server_are_told_from_those_of_its_client(error
     assert (known is not None and known.meaning.id == "datastore-not-writable") is is_of_server
 
 
-def story_of(case):
-    return sentences_about(leading_incident(case))
-
-
 def start_task(time, kind, vmid, result="OK"):
     start_s = int(datetime.fromisoformat(f"2026-03-14T{time}+00:00").timestamp())
     upid = f"UPID:alpha:{vmid:08X}:00000C00:{start_s:08X}:{kind}:{vmid}:root@pam:"
@@ -223,7 +219,7 @@ def test_the_error_of_a_start_after_a_crash_is_told(tmp_path, vmids, time):
     files = {f"{GUESTS}/qemu-server/{vmid}.conf": "memory: 512\nonboot: 1\n" for vmid in vmids}
     lines = sorted((f"01:00:00 {BOOT}", *running, *failing, *others), key=lambda line: line[:8])
     case = case_of(tmp_path, *lines, files=files)
-    assert story_of(case).count(error) == (1 if time > "02:32" else 0)
+    assert whole_story(case).count(error) == (1 if time > "02:32" else 0)
 
 
 def ha_status(time, node, state):
@@ -273,7 +269,7 @@ def test_an_oom_kill_names_the_cgroup_whose_limit_was_reached(tmp_path, cgroup, 
         files={f"{GUESTS}/lxc/101.conf": "arch: amd64\nmemory: 4096\n"},
     )
     assert case.summary.headline.startswith(name)
-    assert "256 MiB" in story_of(case)
+    assert "256 MiB" in whole_story(case)
     assert bool(fields_of(case, "exhausted")[0]["raised_to"]) is (name == "CT 101")
 
 

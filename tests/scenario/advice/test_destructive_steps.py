@@ -7,6 +7,7 @@ import re
 import tarfile
 
 import pytest
+from support.checks.case_facts import what_happened
 from support.checks.less_evidence import guarded_commands
 from support.recordings.index import recording_path
 from support.simulations.cluster_simulation import write_tree
@@ -258,6 +259,6 @@ def test_a_migration_is_blamed_only_if_it_made_the_first_run_back(previous_run, 
         "alpha/zfs-list.txt": listing("0"),
     }
     case = analyzed(files, "recovered-onto-replica")
-    story = " ".join(sentence.text for incident in case.summary.incidents for sentence in incident.narrative)
+    story = " ".join(what_happened(case, incident) for incident in case.summary.incidents)
     assert "Replication has since overwritten the newer data of VM 100 on alpha." in story
     assert ("A migration of VM 100 back to the old node triggered" in story) == is_first

@@ -9,7 +9,14 @@ from support.bundles.ordinary_night import ACCOUNTS, FIRST, add_ordinary_night
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import leading_incident, missing_from
+from support.checks.case_facts import (
+    leading_incident,
+    listed_row,
+    listed_rows,
+    marked_rows,
+    missing_from,
+    what_happened,
+)
 from support.variations import seeds
 
 from pveforensics.case.document import make_document
@@ -17,10 +24,6 @@ from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 
 HA = "pve-ha-crm[600]"
-
-
-def story(incident):
-    return " ".join(sentence.text for sentence in incident.narrative)
 
 
 def causes(report):
@@ -132,8 +135,8 @@ def test_an_ordinary_night_changes_nothing(outage, seed):
 def test_the_removal_of_what_the_error_names_is_the_trigger_and_not_the_reference_to_it(removal, trigger):
     report = missing_snippet(removal).analyze()
     assert causes(report) == [trigger]
-    screen = terminal_summary(make_document(report))
-    assert [actor for actor in ("dana", "bo@pve") if actor in screen] == [trigger[1]]
+    assert [(row.at.seconds_since(START), row.actor) for row in marked_rows(report, "trigger")] == [trigger]
+    assert bool(listed_rows(report, "dana")) is (trigger[1] == "dana")
 
 
 @pytest.mark.parametrize(
@@ -194,8 +197,9 @@ def test_the_account_behind_a_harmful_option_is_that_of_its_sudo_command():
     log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
     log.update(900, 100, "-cores 2")
     log.task(960, "qmstart", 100)
-    (trigger,) = (sentence.text for sentence in leading_incident(log.analyze()).narrative if "cores 8" in sentence.text)
-    assert missing_from(trigger, "dana", "root@pam", "`qm set 100 --cores 8`") == ["root@pam"]
+    trigger = listed_row(log.analyze(), "cores 8")
+    assert (trigger.mark, trigger.actor) == ("trigger", "dana")
+    assert missing_from(trigger.text, "dana", "root@pam", "`qm set 100 --cores 8`") == ["root@pam"]
 
 
 @pytest.mark.parametrize(("pid", "is_trigger"), [(4660, True), (4661, False)])
@@ -208,7 +212,7 @@ def test_a_kill_is_the_trigger_if_it_hit_the_process_of_the_task(pid, is_trigger
     log.say(201, f"pvedaemon[800]: <ada@pve> end task {upid} unexpected status")
     report = log.analyze()
     assert (causes(report) == [(200, "dana")]) is is_trigger
-    assert ("dana" in story(leading_incident(report))) is is_trigger
+    assert [row.mark for row in listed_rows(report, "dana")] == ["trigger"] * is_trigger
 
 
 def test_a_stop_of_corosync_that_fences_its_node_is_the_trigger_and_no_plan():
@@ -223,8 +227,8 @@ def test_a_stop_of_corosync_that_fences_its_node_is_the_trigger_and_no_plan():
     log.say(600, "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC")
     report = log.analyze()
     assert causes(report) == [(400, "dana")]
-    assert "`systemctl stop corosync`" in story(leading_incident(report))
-    assert "on request" not in story(leading_incident(report))
+    assert "`systemctl stop corosync`" in what_happened(report)
+    assert "on request" not in what_happened(report)
     assert report.summary.headline.count("corosync") == report.summary.headline.count("dana") == 1
 
 
@@ -244,7 +248,10 @@ def test_a_stop_of_corosync_that_fences_its_node_is_the_trigger_and_no_plan():
 def test_a_command_before_a_lost_link_needs_a_bearing_on_it(command, second, role):
     report = lost_link(command, second).analyze()
     incident = leading_incident(report)
-    is_trigger, is_lead = "dana" in story(incident), any("dana" in lead.text for lead in incident.leads)
+    is_trigger, is_lead = (
+        "dana" in [row.actor for row in marked_rows(report, "trigger")],
+        any("dana" in lead.text for lead in incident.leads),
+    )
     assert (is_trigger, is_lead) == (role == "trigger", role == "lead")
     assert ("dana" in terminal_summary(make_document(report))) is bool(role)
 
@@ -338,10 +345,8 @@ def recovery(*, on_replica):
 def test_the_action_that_let_ha_choose_a_node_without_the_disk_is_told(command, is_told):
     log = recovery(on_replica=False)
     log.sudo(100, command, "dana")
-    contributing = [
-        sentence.text for sentence in leading_incident(log.analyze()).narrative if sentence.role == "contributing"
-    ]
-    assert any(command in text and "dana" in text for text in contributing) is is_told
+    rows = listed_rows(log.analyze(), "dana")
+    assert [missing_from(row.text, command, "VM 100", "alpha") for row in rows] == [[]] * is_told
 
 
 @pytest.mark.parametrize(("job", "is_told"), [("100-0", True), ("101-0", False)])
@@ -362,7 +367,7 @@ def test_the_disabled_job_behind_an_old_replica_is_told(job, is_told):
     )
     report = case(files)
     assert [bool(row.data_age_s) for row in report.impact] == [True]
-    assert (f"`pvesr disable {job}`" in story(leading_incident(report))) is is_told
+    assert [missing_from(row.text, job, "outdated") for row in listed_rows(report, "pvesr disable")] == [[]] * is_told
 
 
 @pytest.mark.parametrize(("unit", "is_listed"), [("pvedaemon", True), ("spiceproxy", False)])

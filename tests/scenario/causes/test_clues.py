@@ -4,11 +4,7 @@ import pytest
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import leading_incident, sentences_about
-
-
-def story(report):
-    return sentences_about(leading_incident(report))
+from support.checks.case_facts import leading_incident, whole_story
 
 
 @pytest.mark.parametrize(("name", "has_changed"), [("debian", True), ("alpha", False)])
@@ -18,7 +14,7 @@ def test_an_unresolved_name_that_is_not_the_nodes_shows_a_changed_hostname(name,
     log.say(400, f"pmxcfs[168]: [main] crit: {error}")
     log.say(400, "systemd[1]: pve-cluster.service: Control process exited, code=exited, status=255/EXCEPTION")
     log.say(400, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'.")
-    assert ("hostname" in story(log.analyze())) is has_changed
+    assert ("hostname" in whole_story(log.analyze())) is has_changed
 
 
 @pytest.mark.parametrize(("renamed", "is_trigger"), [("scratch", True), ("spare", False)])

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import listed_rows
 
 NEW_PORT = "sed -i 's/bridge-ports eno1/bridge-ports eno2/' /etc/network/interfaces"
 STORAGES = {"alpha/etc/pve/storage.cfg": "nfs: nas\n\tserver 192.0.2.9\n\texport /vm\n\tcontent images\n"}
@@ -34,7 +34,9 @@ def causes(report):
 
 
 def opening(report):
-    return leading_incident(report).narrative[0].text
+    first = listed_rows(report)[0]
+    assert (first.mark, first.actor) == ("trigger", "dana")
+    return first.text
 
 
 @pytest.mark.parametrize("failure", [lose_quorum, lose_share])

@@ -5,16 +5,12 @@ from support.bundles.metric_files import JOURNAL, journal_line
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, RepairLog
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog
-from support.checks.case_facts import leading_incident, sentences_about
+from support.checks.case_facts import all_stories, leading_incident
 from support.simulations.changing_cluster import FAULT, PEERS, ChangingCluster
 
 VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
 MOUNT = "mount /dev/sdb1 /srv/share"
 ENOENT, EACCES = 2, 13
-
-
-def story(report):
-    return " ".join(map(sentences_about, report.summary.incidents))
 
 
 @pytest.mark.parametrize(
@@ -41,7 +37,7 @@ def test_only_a_storage_of_the_guest_that_has_just_filled_up_is_told(storage, be
     contents = {"fast": "images", "slow": "images", "dumps": "backup"}
     sections = (f"dir: {name}\n\tpath /mnt/{name}\n\tcontent {content}\n\n" for name, content in contents.items())
     files["alpha/etc/pve/storage.cfg"] = "".join(sections)
-    assert ("filled up" in story(case(log.files() | files))) is is_told
+    assert ("filled up" in all_stories(case(log.files() | files))) is is_told
 
 
 def container_with_failed_hook(status, repair="", error=""):
@@ -85,7 +81,7 @@ def test_a_stop_before_a_refused_start_is_unrequested_only_without_a_task(has_ta
         log.task(1999, "qmstop", 100)
     log.say(2000, "qmeventd[998]: Starting cleanup for 100")
     log.task(2100, "qmstart", 100, status="VM is locked (backup)")
-    assert ("without a stop or shutdown task" in story(log.analyze())) is is_told
+    assert ("without a stop or shutdown task" in all_stories(log.analyze())) is is_told
 
 
 @pytest.mark.parametrize(
@@ -110,7 +106,7 @@ def test_only_an_earlier_edit_of_its_own_rule_has_misplaced_a_guest(rule, second
         "alpha/etc/pve/ha/rules.cfg": "node-affinity: pair\n\tnodes alpha,beta\n\tresources vm:100\n\tstrict 1\n",
         "alpha/var/log/pveproxy/access.log": f"192.0.2.5 - ada@pve [14/03/2026:02:{second:02}:00 +0000] {request}\n",
     }
-    assert ("HA could place" in story(case(log.files() | files))) is is_told
+    assert ("HA could place" in all_stories(case(log.files() | files))) is is_told
 
 
 def cluster_with_replica():
@@ -129,7 +125,7 @@ def test_a_manual_move_from_a_lost_node_explains_old_data():
     cluster.move_file(100, "beta", FAULT + 200)
     cluster.task("beta", FAULT + 220, "qmstart", 100)
     cluster.rejoin("gamma", FAULT + 300, dirty=True)
-    assert "which had its replica" in story(cluster.analyze())
+    assert "which had its replica" in all_stories(cluster.analyze())
 
 
 def test_a_manual_return_to_the_original_disks_is_no_move_to_a_replica():
@@ -139,7 +135,7 @@ def test_a_manual_return_to_the_original_disks_is_no_move_to_a_replica():
     cluster.task("beta", FAULT + 450, "qmshutdown", 100)
     cluster.move_file(100, "gamma", FAULT + 470)
     cluster.task("gamma", FAULT + 490, "qmstart", 100)
-    assert "which had its replica" not in story(cluster.analyze())
+    assert "which had its replica" not in all_stories(cluster.analyze())
 
 
 @pytest.mark.parametrize(("delay", "is_shared"), [(0, True), (600, False)])
@@ -176,7 +172,7 @@ def test_start_at_boot_is_blamed_only_for_a_guest_that_lacks_it_and_ran_until_th
         cluster.say("gamma", FAULT + 6, "pve-guests", f"<root@pam> end task {upid} OK")
     cluster.rejoin("gamma", FAULT + 100, ha=False)
     cluster.task("gamma", FAULT + 400, "qmstart", 100)
-    assert ("Start at boot" in story(cluster.analyze())) is is_told
+    assert ("Start at boot" in all_stories(cluster.analyze())) is is_told
 
 
 @pytest.mark.parametrize(

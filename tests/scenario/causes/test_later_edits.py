@@ -4,6 +4,7 @@ import functools
 import random
 
 import pytest
+from support.checks.case_facts import what_happened
 from support.simulations.changing_cluster import EDITED, FAULT, ChangingCluster
 from support.simulations.random_histories import log_task
 
@@ -233,7 +234,7 @@ def test_the_story_does_not_apply_a_later_start_setting():
     cluster = fenced_cluster()
     reconfigure_guest(cluster, is_logged=True)
     case = cluster.analyze()
-    story = " ".join(sentence.text for sentence in case.summary.narrative)
+    story = what_happened(case)
 
     assert [row.stays_down for row in case.impact if row.guest == "vm:102"] == [""]
     assert "start at boot" not in story.lower()

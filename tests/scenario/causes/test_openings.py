@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import cited_lines, leading_incident
 
 DROP = "iptables -I INPUT -p udp --dport 5405 -j DROP"
 ISO = "/var/lib/vz/template/iso/tools.iso"
@@ -25,8 +25,7 @@ def causes(report):
 
 def told_seconds(report):
     """Return the times of the lines that the story cites."""
-    narrative = leading_incident(report).narrative
-    return {line.at.seconds_since(START) for sentence in narrative for line in sentence.evidence if line.at}
+    return {line.at.seconds_since(START) for line in cited_lines(report) if line.at}
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,14 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import (
+    leading_incident,
+    listed_row,
+    listed_rows,
+    missing_from,
+    time_of_day,
+    what_happened,
+)
 from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import KERNEL, Simulation
 
@@ -12,12 +19,13 @@ from pveforensics.model.actions import CRON_JOB, LOCAL_COMMAND
 
 OLD_KERNEL, NEW_KERNEL = "6.8.12-4-pve", "6.14.8-2-pve"
 PVE = "alpha/etc/pve"
-PARTICULARS = ("earlier_action", "new_kernel", "server", "holdup", "stayed_down", "lost_alert", "silence")
+PARTICULARS = ("server", "holdup", "stayed_down", "lost_alert", "silence")
 
 
 def explanations(report, *names):
-    """Return the sentences for the brief that have all of these names. Each must cite a line."""
-    own = [each for each in leading_incident(report).narrative if each.kind in PARTICULARS]
+    """Return the sentences and rows that have all of these names. Each must cite a line."""
+    sentences = (each for each in leading_incident(report).narrative if each.kind in PARTICULARS and not each.in_list)
+    own = [*sentences, *listed_rows(report)]
     assert all(each.evidence for each in own)
     return [each for each in own if all(name in each.text for name in names)]
 
@@ -48,18 +56,24 @@ def stop_after_cron(*jobs, is_logged_in=False):
     return log.analyze()
 
 
+def test_a_stop_by_cron_is_a_row_of_that_job():
+    stop = listed_row(stop_after_cron((601, "/usr/sbin/qm shutdown 100")), "shut down VM 100")
+    assert stop.actor == CRON_JOB
+    assert any("CRON" in line.text for line in stop.evidence)
+
+
 @pytest.mark.parametrize(
     ("command", "shown"),
     [
         ("/root/bin/evening.sh --token s3cr3t", "/root/bin/evening.sh"),
         ("/bin/bash /opt/site/power-save >/dev/null 2>&1", "/opt/site/power-save"),
-        ("/usr/sbin/qm shutdown 100", "qm shutdown 100"),
     ],
 )
-def test_what_cron_ran_before_a_stop_is_named_without_its_secrets(command, shown):
-    [sentence] = explanations(stop_after_cron((601, command)), shown)
-    assert "CRON" in sentence.evidence[0].text
-    assert "s3cr3t" not in sentence.text
+def test_a_script_that_cron_ran_before_a_stop_is_no_row_and_is_to_be_checked_without_its_secrets(command, shown):
+    report = stop_after_cron((601, command))
+    assert shown not in what_happened(report)
+    [measure] = prevention(report)
+    assert missing_from(measure, shown, "s3cr3t") == ["s3cr3t"]
 
 
 @pytest.mark.parametrize(
@@ -75,7 +89,7 @@ def test_what_cron_ran_before_a_stop_is_named_without_its_secrets(command, shown
 def test_a_script_that_may_be_a_bystander_is_not_named(jobs, is_logged_in):
     report = stop_after_cron(*jobs, is_logged_in=is_logged_in)
     assert leading_incident(report).kind == "guest-started-again"
-    assert not explanations(report, "/opt/site")
+    assert "/opt/site" not in what_happened(report)
     assert not prevention(report)
 
 
@@ -122,13 +136,15 @@ def installation(version):
     return f"2026-03-14 02:25:00 install proxmox-kernel-{version}-signed:amd64 <none> {version.removesuffix('-pve')}\n"
 
 
-@pytest.mark.parametrize(("installed", "lines"), [(NEW_KERNEL, 2), ("6.11.11-1-pve", 1), ("", 1)])
-def test_a_reboot_names_its_new_kernel_and_cites_only_the_installation_of_that_one(installed, lines):
+@pytest.mark.parametrize("installed", [NEW_KERNEL, "6.11.11-1-pve", ""])
+def test_a_reboot_names_its_new_kernel_and_cites_only_the_installation_of_that_one(installed):
     node = rebooted_node(NEW_KERNEL)
     if installed:
         node.files["alpha/var/log/dpkg.log"] = installation(installed)
-    [sentence] = explanations(analyze(node), NEW_KERNEL, OLD_KERNEL)
-    assert len(sentence.evidence) == lines
+    report = analyze(node)
+    assert listed_row(report, NEW_KERNEL, OLD_KERNEL).evidence
+    installations = [time_of_day(row.at) for row in listed_rows(report, "installed")]
+    assert installations == ["02:25:00"] * (installed == NEW_KERNEL)
 
 
 def test_a_kernel_that_was_installed_but_not_booted_is_not_named():

@@ -5,7 +5,15 @@ from support.bundles import storage_logs
 from support.bundles.pve import case, job, tree
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import GUEST, START, RepairLog
-from support.checks.case_facts import cause_rule, fields_of, leading_impact, leading_incident, main_failure
+from support.checks.case_facts import (
+    cause_rule,
+    fields_of,
+    leading_impact,
+    leading_incident,
+    listed_rows,
+    main_failure,
+    time_of_day,
+)
 from support.shared_cases import recording_case
 
 CONFIGURATION = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
@@ -73,7 +81,9 @@ def test_the_removal_of_the_last_replication_job_explains_a_missing_disk(command
     log.say(400, "pve-ha-crm[600]: recover service 'vm:100' from fenced node 'beta' to node 'alpha'")
     log.task(410, "qmstart", 100, "root@pam", "volume 'local-zfs:vm-100-disk-0' does not exist", "pve-ha-lrm")
     files = tree(f"{GUEST}scsi0: local-zfs:vm-100-disk-0\n", jobs=jobs)
-    assert len(sentences(case(log.files() | files), "aggravation")) == count
+    rows = listed_rows(case(log.files() | files), "last replication job of VM 100")
+    assert len(rows) == bool(count)
+    assert sum(row.count for row in rows) >= count
 
 
 @pytest.mark.parametrize(
@@ -164,5 +174,5 @@ def test_a_mere_candidate_for_a_known_problem_is_not_listed_under_an_all_clear()
 
 
 def test_a_guest_that_was_left_stopped_after_a_planned_shutdown_is_mentioned():
-    stops = sentences(recording_case("scripted-guests"), "stop")
-    assert [stop for stop in stops if "VM 101" in stop.text and "10:58:37" in stop.text]
+    *_, last = (row for row in listed_rows(recording_case("scripted-guests")) if "vm:101" in row.guests)
+    assert time_of_day(last.at) == "10:58:37"

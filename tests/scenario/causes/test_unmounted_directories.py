@@ -2,11 +2,9 @@
 
 import pytest
 from support.bundles.repair_logs import RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, marked_rows
 from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import KERNEL
-
-from pveforensics.model import NarrativeTopic
 
 NOT_MOUNTED = "unable to activate storage 'data' - directory is expected to be a mount point but is not mounted: '{}'"
 
@@ -19,8 +17,7 @@ def triggers(unit, path, *, is_rebooted=False):
         log.say(500, f"kernel: {KERNEL}")
     for second in range(600, 900, 10):
         log.say(second, f"pvestatd[900]: {NOT_MOUNTED.format(path)}")
-    narrative = leading_incident(log.analyze()).narrative
-    return [sentence for sentence in narrative if sentence.topic == NarrativeTopic.CHANGE]
+    return marked_rows(log.analyze(), "trigger")
 
 
 @pytest.mark.parametrize(

@@ -6,7 +6,7 @@ import pytest
 from support.bundles.metric_files import JOURNAL, journal_line
 from support.bundles.pve import EPOCH
 from support.bundles.pve import case as case_of_files
-from support.checks.case_facts import fields_of, leading_incident
+from support.checks.case_facts import fields_of, leading_incident, what_happened
 from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import write_tree
 from support.simulations.simulations_split import CUT, start_with_guests
@@ -45,10 +45,6 @@ def crash(cluster, node, at):
     cluster.rejoin(node, at + 200, dirty=True)
 
 
-def story_of(case):
-    return " ".join(sentence.text for sentence in leading_incident(case).narrative)
-
-
 def test_a_requested_stop_soon_after_a_boot_is_no_fall_with_the_node(cluster, tmp_path):
     crash(cluster, "ash", CUT)
     for node, second, state in (("ash", 260, "started"), ("ash", 270, "stopped"), ("elm", 280, "started")):
@@ -83,7 +79,7 @@ def test_only_an_earlier_removal_explains_why_ha_did_nothing(cluster, tmp_path, 
     crash(cluster, "ash", CUT)
     cluster.quiet(CUT + 300, CUT + 900, every=60)
     case = case_of(cluster, tmp_path)
-    assert ("had been removed from HA" in story_of(case)) is is_removed
+    assert ("had been removed from HA" in what_happened(case)) is is_removed
     assert [row.stays_down == "no_onboot" for row in case.impact if row.guest == GUEST] == [is_removed]
 
 

@@ -9,6 +9,7 @@ from support.checks.case_facts import (
     rules_of,
     rules_told_by_headline,
     time_of_day,
+    what_happened,
 )
 from support.checks.invariants import find_contradictions
 from support.simulations.cluster_simulation import write_tree
@@ -94,7 +95,7 @@ def test_no_missing_log_blames_the_watchdog_or_a_node_that_kept_running(report, 
         stated = FORCED_QUORUM & rules_told_by_headline(case)
         tells_second_instance = bool(stated - {"quorum-forced-beside-others"})
         assert tells_second_instance or (stated and headline_gives_cause(case))
-        assert any("forced" in sentence.text for sentence in case.summary.narrative)
+        assert "forced" in what_happened(case)
 
 
 def test_two_nodes_that_are_both_forced_run_both_guests_twice(report):

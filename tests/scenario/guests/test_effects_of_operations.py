@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case_on_disk, words_of
 from support.bundles.repair_logs import GUEST
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog
-from support.checks.case_facts import fields_of, leading_incident, main_failure, sentences_about, topics
+from support.checks.case_facts import fields_of, main_failure, topics, whole_story
 
 VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
 NOT_ENLARGED = "Failed to update the container's filesystem: command 'resize2fs /dev/loop0' failed: exit code 1"
@@ -78,7 +78,7 @@ def test_a_container_that_became_a_template_is_not_to_be_started(tmp_path):
 def test_a_ticket_gets_the_operation_that_can_disturb_a_vm_without_a_stop(tmp_path, kind, name, end, word):
     log = running_vm()
     log.run(280, end, kind, name)
-    assert word in sentences_about(leading_incident(with_ticket(tmp_path, log)))
+    assert word in whole_story(with_ticket(tmp_path, log))
 
 
 def test_a_vm_that_stays_off_after_a_rollback_is_told_with_it():
@@ -92,7 +92,7 @@ def test_a_shutdown_through_the_agent_is_told_with_the_exit_of_its_vm():
     log = running_vm()
     log.sudo(271, "qm guest cmd 100 shutdown")
     log.vm_ends(280)
-    assert "qm guest cmd 100 shutdown" in sentences_about(leading_incident(log.analyze()))
+    assert "qm guest cmd 100 shutdown" in whole_story(log.analyze())
 
 
 @pytest.mark.parametrize(

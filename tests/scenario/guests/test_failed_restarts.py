@@ -4,7 +4,14 @@ from datetime import UTC, datetime
 
 import pytest
 from support.bundles.metric_files import JOURNAL, journal_line
-from support.checks.case_facts import leading_impact, leading_incident, time_of_day
+from support.checks.case_facts import (
+    leading_impact,
+    leading_incident,
+    listed_row,
+    listed_rows,
+    missing_from,
+    time_of_day,
+)
 from support.checks.invariants import find_contradictions
 from support.recordings.repaired_recordings import recorded_case
 from support.shared_cases import recording_case
@@ -106,7 +113,7 @@ def test_only_a_long_power_off_was_meant_to_last(case_of, boot, manner, shown_fr
     case = case_of(failed_restart(boot, manner))
     (guest,) = sum_rows(case.outages).guests
     assert seconds_of(guest.first) == (shown_from, boot + 100)
-    assert any(sentence.topic == "prelude" for sentence in case.summary.narrative) is (shown_from == 620)
+    assert (610 in [row.at.us // SECOND - START for row in listed_rows(case)]) is (shown_from == 620)
 
 
 def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_of):
@@ -192,24 +199,23 @@ def cited_by(statements):
 
 
 def test_the_story_has_the_reboot_that_left_a_guest_off():
-    incident = leading_incident(recording_case("start-at-boot-disabled"))
-    assert "System is rebooting" in cited_by(sentence for sentence in incident.narrative if sentence.topic == "prelude")
+    reboot = listed_row(recording_case("start-at-boot-disabled"), "prox was rebooted")
+    assert time_of_day(reboot.at) == "07:01:57"
+    assert "System is rebooting" in cited_by([reboot])
 
 
 def test_a_guest_that_somebody_stopped_after_a_reboot_is_not_put_down_to_it(case_of):
     stop = [*task(900, 905, "vzshutdown"), (905, UNIT_ENDED), *task(1200, 1202, "vzstart"), (1300, CRON)]
     case = case_of([(0, BOOT), *shutdown(610), (660, BOOT), *task(678, 680, "vzstart", program="pve-guests"), *stop])
     assert any(finding.rule == "guest-started-again" for finding in case.findings)
-    assert not [line for incident in case.summary.incidents for line in incident.narrative if line.topic == "prelude"]
+    assert listed_rows(case)[0].at.us // SECOND - START == 900
 
 
 def test_the_story_has_the_reboot_of_a_guest_that_outlasted_its_storage():
     case = recording_case("export-removed-before-reboot")
-    told = cited_by(
-        sentence for sentence in leading_incident(case).narrative if sentence.kind in ("stop", "failed_start")
-    )
-    assert ":qmreboot:601:" in told
-    assert ":qmstart:601:" in told
+    reboot = listed_row(case, "reboot VM 601", "/mnt/pve/nas")
+    assert reboot.result == "no_effect"
+    assert missing_from(cited_by([reboot]), ":qmreboot:601:", ":qmstart:601:") == []
     procedures = [repair.procedure for repair in case.repairs]
     assert procedures[0] == "share-stale"
     assert "guest-start-error" not in procedures

@@ -21,7 +21,7 @@ from support.bundles.storage_logs import (
     stamp,
     task,
 )
-from support.checks.case_facts import fields_of, headline_rules
+from support.checks.case_facts import fields_of, headline_rules, what_happened
 from support.checks.invariants import find_contradictions
 
 SIZE = 8 * 2**30
@@ -200,7 +200,7 @@ def test_the_service_of_a_killed_process_is_named_and_checked(limit, group, unit
         step.remedy.command for step in report.steps if "pct exec 201 -- systemctl" in (step.remedy.command or "")
     ]
     assert [command.split()[-1] for command in checks] == ([unit] if unit else [])
-    assert unit is None or any(unit in sentence.text for sentence in report.summary.narrative)
+    assert unit is None or unit in what_happened(report)
 
 
 def test_a_full_subvolume_that_the_node_lists_too_is_one_incident_with_one_repair():

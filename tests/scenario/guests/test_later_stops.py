@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import cited_lines, leading_incident
 from support.shared_cases import recording_case
 
 from pveforensics.model.actions import HA, TIMER
@@ -11,8 +11,7 @@ from pveforensics.model.response import ActionResult
 
 
 def _cites_stop_by_cy(log):
-    story = leading_incident(log.analyze()).narrative
-    return any("cy@pve" in line.text for sentence in story for line in sentence.evidence)
+    return any("cy@pve" in line.text for line in cited_lines(log.analyze()))
 
 
 @pytest.mark.parametrize(
@@ -78,7 +77,7 @@ def test_the_stop_for_a_backup_is_not_told(mode, is_told):
     log.task(1000, "qmshutdown", 100, "root@pam", program="qm")
     case = log.analyze()
     stop = case.guest_outages[-1]
-    cited = {line for sentence in leading_incident(case).narrative for line in sentence.evidence}
+    cited = cited_lines(case)
     assert stop.kind_of_stop == ("stop" if is_told else "backup")
     assert (stop.interval.evidence[0] in cited) is is_told
 

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, RepairLog
-from support.checks.case_facts import headline_rules, leading_incident
+from support.checks.case_facts import all_stories, headline_rules, leading_incident, what_happened
 from support.recordings.index import recording_path
 from support.recordings.unpacking import unpack
 
@@ -33,10 +33,6 @@ def stopped_vm(user="ada@pve", program="pvedaemon"):
     return log
 
 
-def narrative_of(found):
-    return " ".join(sentence.text for sentence in leading_incident(found).narrative)
-
-
 @pytest.mark.parametrize(
     ("work", "failed_at", "has_worked", "onboot"),
     [("qmigrate", 330, True, 0), ("qmmove", 500, False, 1), ("qmigrate", 1500, True, 0)],
@@ -51,7 +47,7 @@ def test_a_stop_is_an_outage_if_the_work_for_it_fails(work, failed_at, has_worke
     (outage,) = found.guest_outages
     assert (outage.planned, outage.incident) == (False, found.summary.incident)
     assert bool(outage.unplanned_from) is (failed_at == 1500)
-    assert "ada@pve stopped VM 100" in narrative_of(found)
+    assert "ada@pve stopped VM 100" in what_happened(found)
 
 
 @pytest.mark.parametrize(("retried_at", "started_at", "onboot"), [(900, None, 0), (350, 400, 1), (900, 2900, 0)])
@@ -93,7 +89,7 @@ def test_a_lost_quorum_is_told_with_the_stop_during_which_it_refused_a_start(los
     log.say(lost_at, f"{quorum}non-primary component and will NOT provide any services.")
     log.say(back_at, f"{quorum}primary component and will provide service.")
     log.task(900, "qmstart", 100)
-    sentences = (sentence.text for incident in analyzed(log).summary.incidents for sentence in incident.narrative)
+    sentences = all_stories(analyzed(log)).splitlines()
     assert any("VM 100" in text and "alpha had no quorum" in text for text in sentences) is is_told
 
 
@@ -191,8 +187,7 @@ def test_only_a_storage_of_the_stopped_guest_would_have_refused_its_start(storag
     for second in range(400, 700, 10):
         log.say(second, f"pvestatd[900]: storage '{storage}' is not online")
     log.task(2900, "qmstart", 100)
-    incidents = analyzed(log, {CONFIG: f"{GUEST}scsi0: nas:100/vm-100-disk-0.raw\n"}).summary.incidents
-    sentences = (sentence.text for incident in incidents for sentence in incident.narrative)
+    sentences = all_stories(analyzed(log, {CONFIG: f"{GUEST}scsi0: nas:100/vm-100-disk-0.raw\n"})).splitlines()
     assert any("VM 100" in text and f"storage {storage} was unavailable" in text for text in sentences) is is_told
 
 

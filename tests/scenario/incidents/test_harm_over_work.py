@@ -2,7 +2,13 @@
 
 import pytest
 from support.bundles.busy_nodes import GUESTS, BusyNodes, second_of
-from support.checks.case_facts import fields_of, leading_incident, leading_rows, missing_from, sentences_about
+from support.checks.case_facts import (
+    fields_of,
+    leading_incident,
+    leading_rows,
+    missing_from,
+    whole_story,
+)
 
 from pveforensics.model import IncidentCategory, Status
 
@@ -40,7 +46,7 @@ def test_a_crash_leads_over_a_later_restore_from_a_fresh_backup(nodes, vmid, bac
 def test_a_restore_discards_what_a_guest_wrote_during_its_backup(nodes):
     case = delete_and_restore(nodes.backup(4399, 100, lasts=600), 5000, 100).analyze()
     assert leading_incident(case).category is IncidentCategory.PLANNED
-    assert "10 min" in sentences_about(leading_incident(case))
+    assert "10 min" in whole_story(case)
 
 
 @pytest.mark.parametrize(("backup_at", "lead"), [(4900, "boot-without-shutdown"), (600, "guest-deleted-and-restored")])
@@ -181,8 +187,8 @@ def test_a_crash_is_told_with_the_backup_that_it_cut_off(nodes, vmid, program, r
     case = (nodes.backup(repeat, vmid) if repeat else nodes).analyze()
     (row,) = (row for row in leading_rows(case) if row.kind == "backup")
     assert row.subject == f"backup:{GUESTS[vmid]}:{vmid}"
-    assert ("01:40:00" in sentences_about(leading_incident(case))) is (repeat is not None)
-    assert missing_from(sentences_about(leading_incident(case)), "interrupted a backup", str(vmid)) == []
+    assert ("01:40:00" in whole_story(case)) is (repeat is not None)
+    assert missing_from(whole_story(case), "interrupted a backup", str(vmid)) == []
 
 
 def test_a_crash_does_not_cut_off_a_backup_that_had_finished(nodes):

@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.busy_nodes import BusyNodes, time_at
-from support.checks.case_facts import leading_incident, missing_from, sentences_about
+from support.checks.case_facts import leading_incident, missing_from, whole_story
 from support.recordings.index import names_with_ticket
 from support.shared_cases import recording_case, ticket_case
 
@@ -79,7 +79,7 @@ def test_a_reported_time_is_that_of_the_ticket_and_not_that_of_the_traffic(name,
 
 
 def test_a_firewall_that_likely_explains_a_ticket_is_named_with_its_ports():
-    assert "TCP port 443" in sentences_about(leading_incident(ticket_case("guest-firewall-lacks-port")))
+    assert "TCP port 443" in whole_story(ticket_case("guest-firewall-lacks-port"))
 
 
 @pytest.mark.parametrize(("at", "is_offered"), [(9000, True), (90000, False), (2100, False)])
@@ -137,7 +137,7 @@ def test_an_unconfirmed_ticket_is_told_the_failed_backup_of_its_time(nodes):
 @pytest.mark.parametrize(("guest", "at", "is_told"), [(100, 4020, True), (200, 4020, True), (100, 6600, False)])
 def test_an_unconfirmed_ticket_is_told_the_backup_that_was_running(nodes, guest, at, is_told):
     case = nodes.backup(3600, guest, lasts=1800).analyze(outages=(str(guest),), at=time_at(at))
-    sentences = sentences_about(leading_incident(case))
+    sentences = whole_story(case)
     assert (missing_from(sentences, "01:00:00", "01:30:00") == []) is is_told
     assert ("fleecing" in sentences) is (is_told and guest == 100)
     assert "latest_evidence" not in {fact.topic for fact in case.summary.facts}

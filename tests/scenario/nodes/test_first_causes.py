@@ -17,6 +17,7 @@ from support.checks.case_facts import (
     likeliest_cause,
     main_failure,
     time_of_day,
+    what_happened,
 )
 from support.simulations import compose
 from support.simulations.cluster_simulation import write_tree
@@ -107,7 +108,7 @@ def journal(*lines):
 
 def root_and_story(case):
     root = next(finding for finding in case.findings if finding.id == case.summary.root_cause)
-    return root, " ".join(sentence.text for sentence in case.summary.narrative)
+    return root, what_happened(case)
 
 
 ALIVE = "CRON[2201]: (root) CMD (true)"

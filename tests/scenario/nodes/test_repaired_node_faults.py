@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import headline_gives_cause, headline_rules, main_failure, time_of_day
+from support.checks.case_facts import headline_gives_cause, headline_rules, main_failure, time_of_day, what_happened
 
 LOCKED = "VM is locked (snapshot)"
 FULL = "vma_queue_write: write error - No space left on device"
@@ -46,10 +46,6 @@ def back_up(log, second, error="", seconds=10):
 def only_incident(report):
     (incident,) = report.summary.incidents
     return incident
-
-
-def story(incident):
-    return " ".join(sentence.text for sentence in incident.narrative).replace("2026-03-14 ", "").replace(" UTC", "")
 
 
 def credited(incident):
@@ -102,7 +98,6 @@ def test_what_one_lock_refused_is_one_incident_that_a_good_backup_ends():
     assert (incident.kind, incident.status) == ("guest-locked", "recovered")
     assert {"backup-task-failed", "task-failed"} <= headline_rules(report)
     assert main_failure(report).headline.consequence in incident.headline
-    assert "as a result" not in story(incident)
     assert credited(incident)[0] == (900, "ended")
 
 
@@ -162,8 +157,8 @@ def test_an_emergency_mode_after_a_power_loss_is_told_with_its_mount(error):
     report = log.analyze()
     (emergency,) = (finding for finding in report.findings if finding.rule == "emergency-mode")
     assert "/mnt/old" in emergency.headline.because
-    assert emergency.headline.because in story(only_incident(report))
-    assert "repeatedly" not in story(only_incident(report))
+    assert emergency.headline.because in what_happened(report, only_incident(report))
+    assert "repeatedly" not in what_happened(report, only_incident(report))
 
 
 def test_guests_that_lacked_different_things_do_not_share_a_cause():

@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.busy_nodes import BusyNodes, second_of
-from support.checks.case_facts import leading_incident, leading_rows, sentences_about
+from support.checks.case_facts import leading_incident, leading_rows, whole_story
 
 from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import ToldReport
@@ -76,7 +76,7 @@ def test_a_hung_backup_without_a_result_ended_with_its_boot_at_the_latest(nodes,
     case = nodes.backup(5000, vmid if is_repeated else 101).analyze()
     (hang,) = (row for row in leading_rows(case) if (row.kind, row.effect) == ("backup", "hung"))
     assert (second_of(hang.end), hang.end_bound) == (4020, "latest")
-    assert ("next successful backup" in sentences_about(leading_incident(case))) is is_repeated
+    assert ("next successful backup" in whole_story(case)) is is_repeated
 
 
 def test_a_hung_backup_with_a_result_ended_exactly_then(nodes):

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
 from support.bundles.pve import case, pack
-from support.checks.case_facts import headline_rules
+from support.checks.case_facts import all_stories, headline_rules
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.shared_cases import recording_case
 
@@ -139,8 +139,7 @@ def test_the_counter_of_a_nic_is_a_lead_only_for_a_loss_in_its_boot(has_reboot, 
     counters = "### [alpha] query link_returns ###\n# began 2026-03-14T02:40:00+0000, limit 10 s\n"
     counters += "iface=eno1\tcount=1\n" * count + "# ended 2026-03-14T02:40:01+0000, ok, exit 0\n"
     report = case({**bundle(lines), "alpha/commands/link-returns.txt": counters})
-    story = [sentence.text for incident in report.summary.incidents for sentence in incident.narrative]
-    assert any("eno1" in sentence for sentence in story) is is_named
+    assert ("eno1" in all_stories(report)) is is_named
     assert "unreachable" not in {row.effect for row in report.outages if row.subject == "ct:200"}
 
 

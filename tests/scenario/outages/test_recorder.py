@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from journal_files import entry, export, written
 from support.bundles.recorded_node import RecordedNode
-from support.checks.case_facts import cause_rule, leading_incident, missing_from
+from support.checks.case_facts import cause_rule, leading_incident, listed_rows, missing_from
 from support.checks.invariants import find_contradictions
 from support.checks.outage_properties import analyze_recording
 from support.command_line import run
@@ -204,8 +204,8 @@ def test_a_stop_and_a_start_end_the_halt_of_a_vm(tmp_path, state, rule):
 def test_the_stop_of_qmeventd_is_the_trigger_of_a_vm_that_stays_powered_off(tmp_path):
     command = "sudo[8]:      ann : PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl stop qmeventd"
     lines = logged(START - timedelta(seconds=30), command) + halted_until_restart("shutdown")[0]
-    opening = leading_incident(analyze_recording(bundle(tmp_path, lines))).narrative[0]
-    assert opening.role == NarrativeRole.TRIGGER
+    opening = listed_rows(analyze_recording(bundle(tmp_path, lines)))[0]
+    assert opening.mark == "trigger"
     assert missing_from(opening.text, "ann", "qmeventd") == []
 
 
@@ -219,6 +219,7 @@ def test_the_last_sign_of_a_downtime_is_not_taken_for_a_start(tmp_path):
     case = pipeline.analyze([str(folder)], load_pack([str(tmp_path / "rules")], examples=False))
     assert [(row.effect, row.end_bound) for row in case.impact] == [("down", "earliest")]
     assert NarrativeRole.RECOVERY not in {sentence.role for sentence in leading_incident(case).narrative}
+    assert not [row for row in listed_rows(case) if row.kind == "recovery" and "start" in row.text]
 
 
 def test_a_fault_that_lasts_is_ongoing(tmp_path):

@@ -3,7 +3,7 @@
 from typing import NamedTuple
 
 import pytest
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, what_happened
 from support.recordings.drill_recordings import first_screen
 from support.shared_cases import recording_case
 
@@ -86,7 +86,7 @@ def stored_sentences(name):
     """Return the sentences on the leading incident, the key facts and the goals of all repairs."""
     case = recording_case(name)
     incident = leading_incident(case)
-    sentences = [sentence.text for sentence in (*case.summary.narrative, *incident.response)]
+    sentences = [what_happened(case), *(step.text for step in incident.response)]
     sentences += (fact.detail for fact in case.summary.facts)
     sentences += (repair.goal for repair in case.repairs)
     return " ".join(sentences)

@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from support.bundles.pve import case
-from support.checks.case_facts import fields_of, missing_from
+from support.checks.case_facts import fields_of, listed_rows, missing_from, what_happened
 
 START = datetime(2026, 3, 14, 2, tzinfo=UTC)
 CRON = "CRON[22]: (root) CMD (true)"
@@ -39,10 +39,6 @@ def journal(text):
     return case({"alpha/journal.txt": text})
 
 
-def narrative(result):
-    return " ".join(sentence.text for sentence in result.summary.narrative)
-
-
 @pytest.mark.parametrize(
     ("kind", "status", "error", "name"),
     [
@@ -61,7 +57,7 @@ def test_a_start_gets_the_error_of_a_later_attempt_in_the_same_outage(kind, stat
 
 def test_the_story_of_a_failed_start_begins_with_the_stop():
     result = journal(task(30, "qmshutdown", "OK") + task(600, "qmstart", EXITED) + log(3000, CRON))
-    assert "qmshutdown" in result.summary.narrative[0].evidence[0].text
+    assert "qmshutdown" in listed_rows(result)[0].evidence[0].text
 
 
 @pytest.mark.parametrize(("kind", "guest", "program"), [("vzstart", "CT", "pct"), ("qmstart", "VM", "pve-ha-lrm")])
@@ -115,9 +111,9 @@ def test_the_part_in_an_error_record_is_named(record, part):
     panic = kernel(60, source, *lines, "Kernel panic - not syncing: Fatal hardware error!")
     assert part in journal(panic + kernel(400, BOOT)).summary.headline
     at_boot = kernel(400, BOOT, "BERT: Error records from previous boot:", *lines)
-    assert part in narrative(journal(log(0, CRON) + at_boot + log(401, UNCLEAN)))
+    assert part in what_happened(journal(log(0, CRON) + at_boot + log(401, UNCLEAN)))
     unrelated = kernel(-90_000, *lines) + log(0, CRON) + kernel(400, BOOT) + log(401, UNCLEAN)
-    assert part not in narrative(journal(unrelated))
+    assert part not in what_happened(journal(unrelated))
 
 
 @pytest.mark.parametrize(
@@ -128,7 +124,7 @@ def test_recent_disk_errors_are_told_with_a_hang(disks, second, is_told):
     devices = (disk.replace("nvme1", "nvme1n1") for disk in disks)
     errors = kernel(second, *(f"I/O error, dev {device}, sector 12 op 0x1:(WRITE)" for device in devices))
     result = journal(errors + log(6000, CRON) + kernel(9000, BOOT) + log(9001, UNCLEAN))
-    assert all(disk in narrative(result) for disk in disks) is is_told
+    assert all(disk in what_happened(result) for disk in disks) is is_told
 
 
 @pytest.mark.parametrize(("pause", "places"), [(20_000, "3"), (30, "1")])

@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case as analyze
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog
 from support.bundles.task_logs import TaskLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, listed_rows
 from support.shared_cases import recording_case
 
 NO_MEDIA = "ide0: explicit media parameter is required for iso images"
@@ -34,8 +34,9 @@ def test_a_drive_was_corrected_by_the_first_start_that_got_past_it(error, correc
     log.task(400, "qmstart", 100, status=error)
     case = log.analyze()
     assert [second for second, text in fixes(case).items() if "ide0" in text] == [corrected_by]
-    is_told_apart = any("different error" in step.text for step in leading_incident(case).response)
-    assert is_told_apart == (corrected_by == 400)
+    *_, retry = (row for row in listed_rows(case) if row.result == "no_effect")
+    assert ("QEMU exited" in retry.text) is (corrected_by == 400)
+    assert (retry.at.seconds_since(START), retry.count) == ((200, 2) if error == NO_MEDIA else (400, 1))
 
 
 def test_a_logged_edit_of_the_drive_is_the_only_fix():

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, listed_row, listed_rows, sequence_of
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -190,7 +190,7 @@ def test_the_stop_that_began_the_outage_is_in_the_story_and_no_step():
     report = failed_start().analyze()
     incident = leading_incident(report)
     assert list(map(seconds, incident.response)) == [900, 960]
-    assert any("qmshutdown" in line.text for sentence in incident.narrative for line in sentence.evidence)
+    assert seconds(listed_row(report, "shut down VM 100")) == 180
 
 
 @pytest.mark.parametrize(
@@ -210,7 +210,8 @@ def test_the_stop_of_another_guest_is_a_step_only_if_it_can_have_held_what_was_n
     report = case(files)
     incident = leading_incident(report)
     assert {seconds(step): step.result for step in incident.response}.get(600) == result
-    assert result or 600 in (seconds(row) for row in report.story if row.incident == incident.incident)
+    assert (600 in map(seconds, listed_rows(report))) is bool(result)
+    assert (600 in map(seconds, sequence_of(report).activity)) is not bool(result)
 
 
 def test_restarts_of_the_web_interface_are_no_attempts_to_reach_a_metric_server():

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case as analyze
 from support.bundles.repair_logs import GUEST, RepairLog
-from support.checks.case_facts import leading_incident, time_of_day
+from support.checks.case_facts import all_stories, leading_incident, time_of_day
 from support.shared_cases import recording_case
 
 
@@ -26,7 +26,7 @@ def test_a_dead_migration_did_not_leave_a_lock_that_somebody_set_later(is_locked
         "alpha/var/log/pve/tasks/active": "UPID:alpha:00000100:00000200:69B4C120:aptupdate::root@pam: 1 69B4C121 OK\n",
     }
     case = analyze(log.files() | files)
-    story = " ".join(sentence.text for incident in case.summary.incidents for sentence in incident.narrative)
+    story = all_stories(case)
     assert "no task holds it" in story
     assert ("a migration was interrupted" in story) != is_locked_anew
     assert any("unlocked" in step.text for step in leading_incident(case).response) == is_locked_anew

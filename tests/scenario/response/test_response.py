@@ -11,8 +11,10 @@ from support.checks.case_facts import (
     has_undetermined_fix,
     leading_incident,
     leading_rows,
+    listed_rows,
     main_failure,
     missing_from,
+    sequence_of,
 )
 from support.command_line import run
 from support.recordings.repaired_recordings import recorded_case
@@ -47,9 +49,12 @@ def test_failed_attempts_and_unrelated_work_change_no_credit(seed):
         log.task(second, "qmstart", 100, "cy@pve", TOO_MANY_CORES)
     for second in (*chance.sample(range(205, 1100, 10), 6), *chance.sample(range(903, 958, 5), 3)):
         chance.choice(unrelated)(second)
-    found = results(leading_incident(log.analyze()))
+    case = log.analyze()
+    found = results(leading_incident(case))
     assert [(second, result) for second, result in found if result.is_credited] == [(900, "prepared"), (960, "ended")]
-    assert {(second, "no_effect") for second in attempts} <= set(found)
+    retries = [row for row in listed_rows(case) if row.actor == "cy@pve"]
+    assert {row.result for row in retries} == {"no_effect"}
+    assert (retries[0].at.seconds_since(START), sum(row.count for row in retries)) == (min(attempts), len(attempts))
 
 
 def test_an_edit_is_never_futile_and_the_last_one_reveals_the_cause():
@@ -355,11 +360,10 @@ def test_a_recent_edit_of_the_storage_in_an_error_is_the_trigger(storage, is_tri
     assert causes == ["storage:ssd"] * is_trigger
 
 
-@pytest.mark.parametrize(("reboots", "listed"), [(20, 20), (21, 0)])
-def test_the_everyday_work_on_other_guests_does_not_bury_the_timeline(reboots, listed):
+def test_the_everyday_work_on_other_guests_does_not_bury_the_list():
     log = failed_start()
-    for number in range(reboots):
+    for number in range(21):
         log.task(250 + 30 * number, "qmreboot", 200 + number)
-    guests = {guest for row in log.analyze().story for guest in row.guests}
-    assert "vm:100" in guests
-    assert len(guests - {"vm:100"}) == listed
+    sequence = sequence_of(log.analyze())
+    assert {guest for row in sequence.rows for guest in row.guests} == {"vm:100"}
+    assert len({guest for row in sequence.activity for guest in row.guests} - {"vm:100"}) == 21

@@ -7,7 +7,7 @@ import pytest
 from support.bundles import daemon_logs, pve
 from support.bundles.collected_state import DAY, PACK
 from support.bundles.daemon_logs import DESCRIPTIONS, DaemonLog
-from support.checks.case_facts import cause_rule, leading_incident, time_of_day
+from support.checks.case_facts import cause_rule, leading_incident, time_of_day, whole_story
 from support.checks.invariants import find_contradictions
 from support.simulations.cluster_simulation import write_tree
 
@@ -51,8 +51,7 @@ def verbs(case):
 
 def assert_told(case, unit, verb):
     """Check that the leading incident has the verb, and says what users lost."""
-    incident = leading_incident(case)
-    text = " ".join((incident.headline, *(sentence.text for sentence in incident.narrative)))
+    text = whole_story(case)
     assert verb in text
     assert EFFECTS[unit] in text
 
