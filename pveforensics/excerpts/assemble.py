@@ -13,7 +13,6 @@ from pveforensics.excerpts.copies import merge_logs, wording_of
 from pveforensics.excerpts.log_lines import DatedLine, ExcerptPeriod, LineLocation, LogLines
 from pveforensics.excerpts.relevance import RatedLine, Relevance, choose_lines, shape_of, shorten
 from pveforensics.excerpts.steps import (
-    BACKGROUND,
     ExcerptExtent,
     IncidentStep,
     IncidentSteps,
@@ -67,12 +66,6 @@ class _Citations(NamedTuple):
     of_incident: set[LineLocation]
     """The required lines that show more than a background fact."""
 
-    def times_outside(self, periods: Sequence[ExcerptPeriod]) -> set[int]:
-        """Return the times of the required lines that are in none of the periods."""
-        times = (self.lines[location].at for location in self.required)
-        by_time = SpanIndex(periods, lambda period: (period.start, period.end))
-        return {at.us for at in times if not by_time.touching(at.us, at.us)}
-
 
 class _AlarmFilter:
     """Searches for alarming words once in all messages that differ only in their digits."""
@@ -98,8 +91,6 @@ def make_excerpts(
 ) -> tuple[LogExcerpt, ...]:
     """Return the excerpts of the leading incident and of the other outages, those of each incident in order of time."""
     incidents = list(choose_incidents(case))
-    if not incidents:
-        return ()
     writer = _ExcerptWriter(case, sources, names, dated, pack)
     with collect_secrets() as found:
         excerpts = tuple(excerpt for incident, extent in incidents for excerpt in writer.write(incident, extent))
@@ -140,12 +131,7 @@ class _ExcerptWriter:
         passages = [self._read(period, citations, cited) for period in periods]
         self._mark_first_error(passages, incident)
         self._keep_last_lines(passages, incident)
-        outside = citations.times_outside(periods)
-        passages += [
-            self._read(period, citations, cited) for period in periods_around(sorted(outside), BACKGROUND, self._window)
-        ]
-        passages.sort(key=lambda passage: passage.period)
-        chosen = choose_lines([passage.lines for passage in passages], sorted(times | outside), extent)
+        chosen = choose_lines([passage.lines for passage in passages], sorted(times), extent)
         excerpts = (_make_excerpt(incident, passage, chosen) for passage in passages)
         return [excerpt for excerpt in excerpts if excerpt.lines or excerpt.omitted]
 

@@ -35,12 +35,10 @@ _MOST_LINES_OF_OTHER = 300
 _LEAST_LINES_FOR_WIDE_MARGINS = 150
 _CHARACTERS_PER_LINE = LEADING.characters // LEADING.lines
 _NARROW = ExcerptExtent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 0, 0)
-BACKGROUND = ExcerptExtent(0, 0, MINUTE, 0, 0)
-"""The lines of a background fact get no margin, and share the limits of their incident."""
 
 
 class IncidentStep(NamedTuple):
-    """A row of the timeline or a sentence of the narrative. Only a logged row has a `text` that describes its line.
+    """A row of a list or a timeline, or a sentence. Only a logged row of a timeline has a `text` that describes its line.
 
     The lines of a `background` fact, such as the links that corosync set up weeks ago, are no part of the incident.
     """
@@ -51,11 +49,13 @@ class IncidentStep(NamedTuple):
     background: bool = False
 
 
+def _find_leading(case: Case) -> str:
+    return NO_INCIDENT if has_only_findings(case.summary) else case.summary.incident or NO_INCIDENT
+
+
 def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
     """Yield the leading incident, and then the other listed ones. The nth of these gets 1/n of the first one's share."""
-    leading = NO_INCIDENT if has_only_findings(case.summary) else case.summary.incident
-    if leading is not None:
-        yield leading, LEADING
+    yield _find_leading(case), LEADING
     others = listed_incidents(case.summary)[:MOST_IN_FULL]
     weights = [1 / position for position in range(1, len(others) + 1)]
     total_weight = sum(weights)
@@ -66,10 +66,12 @@ def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
 
 
 class IncidentSteps:
-    """The timelines and narratives of a case by incident."""
+    """The lists, timelines and narratives of a case by incident."""
 
     def __init__(self, case: Case) -> None:
         self._summary = case.summary
+        self._leading = _find_leading(case)
+        self._lists = {sequence.incident: sequence.rows for sequence in case.sequences}
         self._rows = group_by_key((row.incident, row) for row in case.story)
         self._narratives = {entry.incident: entry.narrative for entry in case.summary.incidents}
         self._findings = {finding.id: finding for finding in case.findings}
@@ -77,7 +79,15 @@ class IncidentSteps:
         self._causes = {entry.incident: entry.cause.finding or entry.head for entry in case.summary.incidents}
 
     def steps_of(self, incident: str) -> list[IncidentStep]:
-        """Return the steps of an incident. Of an incident that does not lead the report, only the key rows count."""
+        """Return the steps of an incident. The page of the leading one can show the list of the bundle instead."""
+        lists = {incident, NO_INCIDENT} if incident == self._leading else {incident}
+        rows = (row for key in sorted(lists) for row in self._lists.get(key, ()))
+        # The link of a row opens its first line, which can be far from the time of that row.
+        listed = [IncidentStep(None, row.evidence[:1]) for row in rows]
+        return [*self._find_other_steps(incident), *listed]
+
+    def _find_other_steps(self, incident: str) -> list[IncidentStep]:
+        """Return the timeline and the narrative. Of an incident that does not lead, only the key rows count."""
         if incident == NO_INCIDENT:
             worst = (self._findings[key] for key in self._summary.findings)
             return [IncidentStep(None, finding.proof or finding.evidence[:1]) for finding in worst]

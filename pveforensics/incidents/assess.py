@@ -284,7 +284,6 @@ def assess_incident(
         absent_nodes=_absent_nodes(index, view, status),
         risks=risks,
         obstacles=_obstacles(index, impact),
-        delays=index.look_up(key for outage in index.outages_in(view.incident.id) for key in outage.prolonged_by),
         planned_downtimes=_planned_downtimes(index, view, impact),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),

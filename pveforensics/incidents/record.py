@@ -110,8 +110,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The changes that touch one of its first faults, the newest first."""
     obstacles: Sequence[Finding] = ()
     """The unmet requirements that keep its guests from starting, also those of another incident."""
-    delays: Sequence[Finding] = ()
-    """The failures that delayed the restart of its guests, also those of another incident."""
     outages: Sequence[Outage] = ()
     """What failed in it, each with its last success before and its first one after, in order of time."""
     is_without_downtime: bool = False

@@ -67,11 +67,6 @@ class IncidentResponse(Struct, frozen=True):
         return [judged for judged in self.actions if judged.bearing is not Bearing.NONE]
 
     @property
-    def other_work(self) -> list[Action]:
-        """The stop that began the outage, and the chores during it."""
-        return [judged.action for judged in self.actions if judged.bearing is Bearing.NONE]
-
-    @property
     def opening_stop(self) -> Action | None:
         """The last stop or reboot of an affected guest that began the outage, unless that is what failed."""
         sign = self.milestones.first_sign

@@ -81,6 +81,11 @@ class Change(Struct, HasSubject, frozen=True):
         return self.subject.partition(":")[2]
 
     @property
+    def is_of_packages(self) -> bool:
+        """Whether the package manager made it."""
+        return self.kind == "package" or self.is_about("package")
+
+    @property
     def has_unknown_content(self) -> bool:
         """Whether it edited a guest, and nothing shows which option. It may have been a new tag."""
         return self.is_about("guest") and self.kind == "config" and not self.key

@@ -157,9 +157,8 @@ class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
     `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
-    `not_checked`, `collect`, `latest_evidence`, `new_messages`, `later_work`, `later_shutdown`, `requested_time`,
-    `nearest_outages`, `routine_work`, `ticket`, `findings`, `missing_logs`, `unexplained_boot`,
-    `analysis_result` or `internal_error`.
+    `not_checked`, `collect`, `latest_evidence`, `later_shutdown`, `requested_time`, `nearest_outages`, `ticket`,
+    `findings`, `missing_logs`, `unexplained_boot`, `analysis_result` or `internal_error`.
     """
 
     topic: str
@@ -187,8 +186,6 @@ class NarrativeTopic(enum.StrEnum):
     EXPLANATION = "explanation"
     FAILURE = "failure"  # It only restates the main failure.
     HEADLINE = "headline"  # The headline has it too, as the reason or as a remark.
-    CHANGE = "change"  # It is the full form of the sentence on the change that caused the failure.
-    PRELUDE = "prelude"  # It came before the failure, but its lines do not show the cause.
     DETAIL = "detail"
     NEXT_TEST = "next_test"  # What would settle an open cause.
 

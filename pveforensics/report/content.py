@@ -43,7 +43,7 @@ from pveforensics.report.repairs import (
     find_other_faults,
     find_preceding_steps,
 )
-from pveforensics.report.response import quote_note, with_notes
+from pveforensics.report.response import quote_note
 from pveforensics.report.simultaneous import SimultaneousOutages
 from pveforensics.report.statements import close_questions, close_repairs, find_statements, head_with_statement
 from pveforensics.report.subject_names import is_relevant_to_guest
@@ -239,11 +239,6 @@ class ReportContent:
     def unrecognized_errors(self) -> list[schema.UnexplainedLine]:
         """Return those that bear on the subject of the report. Only the page and the JSON report have the others."""
         return [error for error in self.doc.unexplained if not error.background]
-
-    @property
-    def key_rows(self) -> list[schema.StoryRow]:
-        """Return the short timeline of the leading incident, with the dated notes."""
-        return with_notes((row for row in self.timelines[self.lead_id] if row.key), self.doc.annotations)
 
     @property
     def has_accepted_failure(self) -> bool:

@@ -27,7 +27,6 @@ from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal
 from pveforensics.timebase import duration_words
 
 MOST_ROWS = 200
-_NOT_CHANGES = frozenset({"login", "routine"})
 _MOST_GUESTS = 20
 _MOST_AREAS = 4
 
@@ -213,38 +212,14 @@ def _list_checks(checks: Sequence[schema.Check]) -> str:
     return as_sentence("; ".join(names))
 
 
-def recent_changes(report: ReportContent) -> Fold:
-    """Return the changes up to the failure, or all if nothing failed. They are a selection, so they have no count."""
-    rows = _change_rows(each for each in report.doc.changes if _is_recent_change(report, each))
-    period = "before the failure" if report.summary.root_cause and report.summary.at else "in the logs"
-    result = f"Selected package, configuration and guest changes {period}"
-    return Fold("recent-changes", "Recent changes", result, rows, "recent changes")
-
-
-def other_activity(report: ReportContent) -> Fold:
-    """Return the logins, the routine tasks and the changes that came after the failure."""
-    rows = _change_rows(each for each in report.doc.changes if not _is_recent_change(report, each))
-    result = "Selected logins, routine tasks and later changes"
-    return Fold("other-activity", "Other activity", result, rows, "other activity")
-
-
-def _is_recent_change(report: ReportContent, change: schema.Change) -> bool:
-    """Return whether a change is neither a login nor routine, and was made before the failure if there is one.
-
-    A change without a time cannot be shown to precede a failure, so it counts as later.
-    """
-    failed_at = time_us(report.summary.at) if report.summary.root_cause else None
-    changed_at = time_us(change.at)
-    is_later = failed_at is not None and (changed_at is None or changed_at > failed_at)
-    return not is_later and _NOT_CHANGES.isdisjoint((change.kind, change.topic))
-
-
-def _change_rows(changes: Iterable[schema.Change]) -> list[Row]:
-    newest_first = sorted(changes, key=lambda each: each.at or "", reverse=True)
-    return [
+def all_changes(report: ReportContent) -> Fold:
+    """Return the changes of the whole bundle, the newest first. The rows of a story cover only its own period."""
+    newest_first = sorted(report.doc.changes, key=lambda each: each.at or "", reverse=True)
+    rows = [
         Row(_when_and_where(each.at, each.node), as_sentence(with_actor(each.what, each.actor)), lines=each.evidence)
         for each in newest_first
     ]
+    return Fold("changes", "Changes", "Selected package, configuration and guest changes in the logs", rows, "changes")
 
 
 def _when_and_where(time: str | None, node: str) -> str:
@@ -383,7 +358,7 @@ def folds_by_group(report: ReportContent) -> dict[str, list[Fold]]:
         "follow_up": [last_backups(report), failover_targets(report)],
         "messages": [accepted_findings(report), unrecognized_errors(report), benign_messages(report)],
         "checks": [checks_passed(report), checks_not_run(report), causes_ruled_out(report), fencing_timing(report)],
-        "history": [recent_changes(report), other_activity(report), node_boots(report)],
+        "history": [all_changes(report), node_boots(report)],
         "sources": [sources(report)],
     }
 

@@ -11,7 +11,6 @@ STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown"
 UNJUDGED = "Outage not ruled out"
 """This replaces the name of the status `no_failure` if the bundle has no system log."""
 
-LEADS = "Leads"
 QUESTIONS = "Still unknown"
 FINISH_REPAIR = (
     "Then finish the repair, which saves any such data and enables replication again. "
@@ -26,8 +25,7 @@ TOPICS = {
     "root_cause": "Root cause",
     "recurrence": "Risk of recurrence",
     "risk": "Configuration risk",
-    "routine_work": "Work on guests",
-    "changes": "Recent changes",
+    "changes": "Changes",
     "confidence": "Confidence",
     "missing_evidence": "Missing evidence",
     "scope": "Scope",
@@ -40,8 +38,6 @@ TOPICS = {
     "requested_time": "Around the requested time",
     "nearest_outages": "Nearest outages",
     "ticket": "Next step",
-    "new_messages": "New messages",
-    "later_work": "Later network work",
     "later_shutdown": "Later downtime",
     "latest_evidence": "Latest evidence",
     "accepted": "Accepted findings",

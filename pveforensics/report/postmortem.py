@@ -1,5 +1,6 @@
 """The post-mortem draft: a Markdown document about one outage, with a marked blank wherever only people know the answer."""
 
+import heapq
 import textwrap
 from collections.abc import Iterator, Sequence
 
@@ -7,6 +8,7 @@ from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import cause_name
+from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock, timestamp
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
@@ -19,15 +21,15 @@ from pveforensics.report.next_incidents import describe_duration, describe_incid
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repairs import RepairSelection
-from pveforensics.report.response import RESULTS, describe_note, with_notes
+from pveforensics.report.response import RESULTS
 from pveforensics.report.safe_text import as_one_line, show_whole_name
 from pveforensics.report.story.compose import ToldReport, tell_report
-from pveforensics.report.story.statements import StatementKind
+from pveforensics.report.story.statements import StatementKind, StoryBasis
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
 from pveforensics.summary.accepted_findings import ACCEPTED_RISK
+from pveforensics.timebase import FOREVER_US
 
-_Step = schema.ResponseStep | schema.StoryStatement
 _NO_REASONS = "No evidence for or against this cause was identified."
 
 
@@ -43,9 +45,7 @@ class _Postmortem(MarkupWriter):
         super().__init__(MARKDOWN, report.clock)
         self.report = report
         self.reading = TextReading(report)
-        self.outline = Outline(report)
-        self._explained: set[str] = set()
-        """The reasons for inferred times that the timeline has already given."""
+        self.outline = Outline(report, self.reading.sequence)
 
     def blocks(self) -> Iterator[str]:
         """Yield the title, the header and the sections."""
@@ -103,22 +103,25 @@ class _Postmortem(MarkupWriter):
         yield self._labeled("Impact on users", _todo("Which users and services were affected, and for how long?"))
 
     def _timeline(self) -> Iterator[str]:
+        """Yield the list of the story, with the dated notes among its rows."""
         header = (f"Time ({self.clock.label})", "Event", "Evidence")
-        notes = self.report.doc.annotations
-        events = with_notes(self.outline.timeline, notes)
+        notes = self.reading.notes
+        dated = sorted((note for note in notes if note.at), key=_time_of)
+        events = list(heapq.merge(self.reading.sequence, dated, key=_time_of))
         clock = self.clock.for_list(time_us(event.at) for event in events)
         rows = [self._timeline_row(event, clock) for event in events]
         yield MARKDOWN.table(header, rows) if rows else "No events were identified for a timeline."
-        yield from (self._prose(describe_note(note)) for note in notes if note.at is None)
+        yield from (self._prose(f"Note: {note.text}") for note in notes if note.at is None)
         if any(abs(node.clock_offset_s) >= 1 for node in self.report.doc.nodes):
             yield "The node clocks differed. These times are corrected, so they can differ from those in the log lines."
 
-    def _timeline_row(self, row: schema.StoryRow, clock: ReportClock) -> list[str]:
-        why = "" if row.why in self._explained else row.why
-        self._explained.add(row.why)
-        text = f"{row.text} (Inferred. {why}".rstrip() + ")" if row.basis == "inferred" else row.text
+    def _timeline_row(self, row: schema.StoryStatement, clock: ReportClock) -> list[str]:
+        text = f"Note: {row.text}" if row.kind == StatementKind.NOTE else row.text
+        result = "" if row.result == ActionResult.UNKNOWN else RESULTS.get(row.result, "")
+        remarks = filter(None, (row.label or result, "Inferred" if row.basis == StoryBasis.DERIVED else ""))
+        text += "".join(f" ({remark})" for remark in remarks)
         time = self._cell(timestamp(row.at), clock=clock)
-        return [time, self._cell(text, time_us(row.at)), self._refer_to(row.evidence)]
+        return [time, self._cell(text, time_us(row.at), self.reading.clock), self._refer_to(row.evidence)]
 
     def _refer_to(self, evidence: Sequence[str]) -> str:
         return self.outline.references.get(evidence[0], "") if evidence else ""
@@ -181,23 +184,13 @@ class _Postmortem(MarkupWriter):
             yield _todo("How and when was the problem noticed, and by whom? Did monitoring raise an alert?")
 
     def _resolution(self) -> Iterator[str]:
-        """Yield the status and the steps of the story. A review needs each step in its long form, with its command."""
+        """Yield the status and the fix. The steps are in the timeline."""
         reading = self.reading
         yield f"{MARKDOWN.bold(_literal(reading.status()))} {self._passage(reading.present_state)}".rstrip()
-        actions = list(self.outline.response)
-        rows = [self._step_row(_take_action(actions, step)) for step in reading.steps]
-        yield MARKDOWN.table((f"Time ({self.clock.label})", "Action", "Result", "Evidence"), rows) if rows else ""
-        if actions:
-            clock = reading.clock.for_list(time_us(action.at) for action in actions)
-            others = (MARKDOWN.prose(f"{timestamp(each.at)} {each.text}", clock) for each in actions)
-            yield from ("Also logged in that time:", self._bullets(others))
-        if not (rows or reading.quoted_fix):
+        fixes = (each.text for each in reading.lead if each.kind == StatementKind.FIX)
+        yield from (MARKDOWN.prose(fix, reading.clock, reading.near) for fix in fixes)
+        if not (reading.steps or reading.quoted_fix):
             yield _todo("What was done to restore service, by whom, and when was the recovery confirmed?")
-
-    def _step_row(self, step: _Step) -> list[str]:
-        time = self._cell(timestamp(step.at), clock=self.reading.list_clock)
-        text = self._cell(step.text, time_us(step.at), self.reading.clock)
-        return [time, text, RESULTS.get(step.result, ""), self._refer_to(step.evidence)]
 
     def _action_items(self) -> Iterator[str]:
         reading = self.reading
@@ -252,13 +245,8 @@ class _Postmortem(MarkupWriter):
         return f"{MARKDOWN.verbatim(as_one_line(error.text))}{source}. {self._prose(describe_occurrences(error))}"
 
 
-def _take_action(actions: list[schema.ResponseStep], step: schema.StoryStatement) -> _Step:
-    """Remove the action that a step of the story tells from the list and return it, or else return the step."""
-    for action in actions:
-        if (action.at, action.evidence[:1]) == (step.at, step.evidence[:1]):
-            actions.remove(action)
-            return action
-    return step
+def _time_of(row: schema.StoryStatement) -> int:
+    return time_us(row.at) or FOREVER_US
 
 
 def _literal(text: str) -> str:

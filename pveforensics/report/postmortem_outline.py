@@ -1,9 +1,7 @@
-"""Selects what the post-mortem draft adds to the story: the timeline, the findings and the evidence."""
+"""Selects what the post-mortem draft adds to the story: the findings and the evidence."""
 
 from collections.abc import Sequence
 from functools import cached_property
-from itertools import filterfalse
-from operator import attrgetter
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
@@ -19,40 +17,25 @@ _LINES_PER_FINDING = 3
 class Outline:
     """The details of a post-mortem draft. `failure` is the incident of the headline, if it has a cause to explain.
 
-    With --guest, `guest` names that guest, and the timeline is that of all its incidents.
+    With --guest, `guest` names that guest.
     """
 
-    def __init__(self, report: ReportContent) -> None:
+    def __init__(self, report: ReportContent, timeline: Sequence[schema.StoryStatement]) -> None:
         self._report = report
+        self._timeline = timeline
         guest_story = report.doc.guest_story
         self.guest = guest_label(guest_story.guest, guest_story.name) if guest_story else ""
         self.findings = report.look_up(guest_story.findings) if guest_story else report.foreground_findings
         self.failures = [incident for incident in report.summary.incidents if report.is_failure(incident.incident)]
         self.failure = report.lead if report.lead and _needs_explanation(report, report.lead) else None
         self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
-        rows = filterfalse(attrgetter("repeat"), self._select_rows())
-        self.timeline = sorted(rows, key=lambda row: _time_order(row.at))
         self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
         self.references = {key: f"E{number}" for number, key in enumerate(self._cited_lines(), 1)}
-
-    @property
-    def response(self) -> Sequence[schema.ResponseStep]:
-        """All actions during the failure, also those that its story leaves out."""
-        return self.failure.response if self.failure else ()
 
     @cached_property
     def _finding_ids(self) -> set[str]:
         incident = self._report.incidents.get(self._report.lead_id)
         return {key for card in self.cards for key in card.ids}.union(incident.findings if incident else ())
-
-    def _select_rows(self) -> Sequence[schema.StoryRow]:
-        report = self._report
-        if self.guest:
-            return report.doc.story
-        if self.failure:
-            return report.timelines[self.failure.incident]
-        unrelated = {incident.incident for incident in self.failures}
-        return [row for row in report.doc.story if row.incident not in unrelated]
 
     def _cards_of(self, incident: schema.IncidentSummary) -> list[Card]:
         groups = ((role.role, self._report.look_up(role.findings)) for role in incident.roles)
@@ -70,8 +53,7 @@ class Outline:
         """Return the ids of the lines that prove the findings and the rows of the timeline, in order of time."""
         keys = [key for card in self.cards for key in card.lines]
         keys += [key for card in self.cards for equal in card.equals for key in self._report.proof_of(equal)[:1]]
-        keys += [key for row in self.timeline for key in row.evidence[:1]]
-        keys += [key for step in self.response for key in step.evidence[:1]]
+        keys += [key for row in self._timeline for key in row.evidence[:1]]
         lines = self._report.doc.evidence
         known = (key for key in dict.fromkeys(keys) if key in lines)
         return sorted(known, key=lambda key: (_time_order(lines[key].at), lines[key].path, lines[key].line))
@@ -85,7 +67,7 @@ class Outline:
     def first_sign(self) -> schema.StoryRow | None:
         """The first event that shows the failure. The change that caused it is no sign of it."""
         since = (self.failure.milestones.first_sign if self.failure else None) or ""
-        events = (row for row in self.timeline if row.incident == self._report.lead_id and row.at and row.at >= since)
+        events = (row for row in self._report.timelines[self._report.lead_id] if row.at and row.at >= since)
         return next((row for row in events if _is_sign_of_failure(self._report, row)), None)
 
 

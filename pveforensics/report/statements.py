@@ -1,4 +1,4 @@
-"""The cause and the fix that the administrator stated. A cause replaces the open question, the leads and the search."""
+"""The cause and the fix that the administrator stated. A cause replaces the open question and the search."""
 
 from collections.abc import Collection, Mapping
 
@@ -88,7 +88,7 @@ def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Anno
 def _closed(incident: schema.IncidentSummary) -> schema.IncidentSummary:
     """Return an incident without its questions. The short form of its cause has only what the logs show."""
     narrative = [sentence for sentence in incident.narrative if sentence.role != NarrativeRole.UNKNOWN]
-    return replace(incident, narrative=narrative, leads=[], cause=replace(incident.cause, text=incident.cause.brief))
+    return replace(incident, narrative=narrative, cause=replace(incident.cause, text=incident.cause.brief))
 
 
 def _with_cause(row: schema.OverviewRow, explained: Mapping[str, schema.Annotation]) -> schema.OverviewRow:

@@ -8,17 +8,14 @@ from typing import NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
-from pveforensics.case import schema
 from pveforensics.model import Status, join_names
 from pveforensics.model.wording import count_words
-from pveforensics.report.clock import timestamp
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.incidents import at_option
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS, STATUSES, label_of
 from pveforensics.report.next_incidents import MOST_PROBLEMS, NextIncidents
 from pveforensics.report.page.background import describe_background
 from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, show_command, wrap_behind, wrap_lines
 from pveforensics.report.story.compose import ToldReport, tell_report
@@ -295,7 +292,6 @@ class _Screen(TextScreen):
         yield _section("Key facts", self._key_facts())
         groups = (f"{group.title}. {group.describe(_MOST_NAMED_GUESTS)}" for group in self.report.guest_groups)
         yield _section("Affected guests", (line for group in groups for line in self._wrap(group, BULLET)))
-        yield _section("Timeline", self._timeline())
         yield _section("Evidence", self._evidence())
         yield self._unrecognized_errors()
         yield self._rule_ids()
@@ -310,16 +306,6 @@ class _Screen(TextScreen):
                 yield from self._wrap(f"Metrics: {metrics.text}")
         if report.next_failure:
             yield from self._wrap(f"Next time: {report.next_failure}")
-
-    def _timeline(self) -> Iterator[str]:
-        rows = self.report.key_rows
-        clock = self.clock.for_list(time_us(row.at) for row in rows)
-        times = (plain_prose(timestamp(row.at), clock) for row in rows)
-        return self._dated_lines(list(zip(times, map(self._describe_event, rows), strict=True)))
-
-    def _describe_event(self, row: schema.StoryRow) -> str:
-        text = f"{row.text} (inferred)" if row.basis == "inferred" else row.text
-        return plain_prose(text, self.clock, time_us(row.at))
 
     def _quote(self, text: str) -> list[str]:
         """Return a log line, indented. Its continuation is indented further."""

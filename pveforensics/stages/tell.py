@@ -8,8 +8,8 @@ from pveforensics.common.attempts import attempt
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.assess import Assessment
-from pveforensics.incidents.circumstances.case_leads import find_case_leads
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
+from pveforensics.incidents.circumstances.stuck_work import find_stuck_work
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case
 from pveforensics.rulepack import RulePack
@@ -20,7 +20,7 @@ from pveforensics.stages.observe import Observed
 from pveforensics.stages.read import DatedInput
 from pveforensics.summary.ambiguous_hours import warn_about_times
 from pveforensics.summary.assemble import choose_opening, write_summary
-from pveforensics.summary.leads import add_leads
+from pveforensics.summary.latest_evidence import add_latest_evidence
 from pveforensics.summary.stories.teller import Storyteller
 
 
@@ -39,7 +39,7 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
         case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
     case = warn_about_times(case, given.timeline.ambiguous_hours)
-    return _add_leads(case, assessment, errors, observed.view)
+    return _add_latest_evidence(case, assessment, errors, observed.view)
 
 
 def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:
@@ -52,13 +52,13 @@ def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEve
     return replace(case, log_excerpts=excerpts, notes=tuple(notes))
 
 
-def _add_leads(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
-    """Return the case with the leads for its unknown causes. If they fail, the case only gains a note."""
+def _add_latest_evidence(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
+    """Return the case with the signs of what is stuck. If they fail, the case only gains a note."""
     notes = list(case.notes)
-    loss = "the leads were left out"
-    leads = attempt(notes, None, find_case_leads, case, assessment, messages, view, loss=loss)
-    with_leads = attempt(notes, case, add_leads, case, leads, loss=loss) if leads else case
-    return replace(with_leads, notes=tuple(notes))
+    loss = "the latest evidence was left out"
+    signs = attempt(notes, None, find_stuck_work, case, assessment, messages, view, loss=loss)
+    with_signs = attempt(notes, case, add_latest_evidence, case, signs, loss=loss) if signs is not None else case
+    return replace(with_signs, notes=tuple(notes))
 
 
 def _add_lead_ups(case: Case) -> Case:

@@ -81,8 +81,7 @@ from pveforensics.summary.other_problems import (
     list_other_problems,
 )
 from pveforensics.summary.overview import add_overview, count_times
-from pveforensics.summary.planned_stops import describe_routine_work
-from pveforensics.summary.recent_changes import describe_last_changes, describe_recent_changes
+from pveforensics.summary.recent_changes import describe_pending_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
 from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
@@ -162,11 +161,11 @@ def describe_incidents(
     known = {incident.id for incident in incidents if incident.long_standing}
     narratives = {summary.incident: summary.narrative for summary in summaries if summary.incident in narrated}
     sources = SequenceSources(narratives, teller.errors, case.guest_story.guest if case.guest_story else "")
-    sequences, timeline = write_sequences(index, incidents, opening, sources)
+    sequences, timeline, leads = write_sequences(index, incidents, opening, sources)
     return replace(
         case,
         incidents=tuple(replace(each, long_standing=each.id in known) for each in case.incidents),
-        summary=Summary(incidents=tuple(summaries)),
+        summary=Summary(incidents=tuple(replace(each, leads=leads.get(each.incident, ())) for each in summaries)),
         notes=(*case.notes, *dict.fromkeys(teller.notes)),
         impact=tuple(row for incident in incidents for row in incident.impact),
         story=timeline,
@@ -455,22 +454,19 @@ def _key_facts(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedI
     lead = opening.incident
     if lead is None:
         yield key_facts.describe_configuration_risk(index)
-        in_table = opening.planned_work.planned_downtimes if opening.planned_work else ()
-        yield describe_routine_work(index, opening.planned_stop, in_table)
-        yield describe_last_changes(index, opening.guests_in_doubt)
+        yield describe_pending_changes(index)
     elif lead.is_only_reported:
         yield describe_nearest_outages(index, lead, index.case.outages)
         return
     elif is_risk(lead.view.head):
-        yield None if lead.has_failed else describe_routine_work(index, opening.planned_stop)
-        yield describe_recent_changes(index, lead) or describe_last_changes(index)
+        yield describe_pending_changes(index)
     else:
         view = lead.view
         yield describe_root_cause(index, lead)
         yield key_facts.describe_recurrence(lead.risks, count_times(_repeats_of(lead, incidents)))
         yield key_facts.describe_configuration_risk(index, view)
         is_all_clear = lead.long_standing and lead.is_of_unknown_age
-        yield describe_last_changes(index) if is_all_clear else describe_recent_changes(index, lead)
+        yield describe_pending_changes(index) if is_all_clear else None
         yield key_facts.describe_later_shutdown(index, lead)
     yield key_facts.describe_confidence(index, lead.view if lead else None)
     yield key_facts.describe_missing_evidence(index, lead.view if lead else None, lead.cause.finding if lead else None)

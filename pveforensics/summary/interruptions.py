@@ -26,7 +26,6 @@ from pveforensics.summary.planned_rounds import (
     state_planned_work,
 )
 from pveforensics.summary.planned_stops import (
-    PlannedStop,
     describe_planned_stops,
     find_planned_stops,
     list_planned_stops,
@@ -42,7 +41,6 @@ class _ToldWork(NamedTuple):
     brief: Sentence = ()
     shutdowns: Sequence[Finding] = ()
     work: AssessedIncident | None = None
-    stop: PlannedStop | None = None
     timeline: tuple[StoryRow, ...] = ()
 
 
@@ -68,9 +66,7 @@ def lead_with_interruption(
     # The first row dates the report.
     recent = (row for row in opening.timeline if row.at and index.end and row.at.us >= index.end.us - DAY)
     timeline = tuple(dict.fromkeys((*recent, *chosen.timeline)))
-    return replace(
-        opening, findings=chosen.shutdowns, planned_work=chosen.work, planned_stop=chosen.stop, timeline=timeline
-    )
+    return replace(opening, findings=chosen.shutdowns, planned_work=chosen.work, timeline=timeline)
 
 
 def _fit_with_remark(chosen: _ToldWork, remarks: Sequence[Sentence]) -> Sentence:
@@ -107,7 +103,7 @@ def _choose_work(
         return _tell_shutdowns(index, times, shutdowns, work)
     stops = find_planned_stops(index)
     if stops and any(stops[0].start == row.start for row in rows):
-        return _ToldWork(describe_planned_stops(times, stops), stop=stops[0], timeline=list_planned_stops(stops))
+        return _ToldWork(describe_planned_stops(times, stops), timeline=list_planned_stops(stops))
     return _tell_longest(index, times, rows[0])
 
 

@@ -8,7 +8,6 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Finding, Status, StoryRow
 from pveforensics.model.advice import AdvisedStep
 from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts
-from pveforensics.summary.planned_stops import PlannedStop
 from pveforensics.summary.times import Sentence
 
 
@@ -31,10 +30,6 @@ class Opening(Struct, frozen=True):
     """Whether the headline has given way. A doubt about the logs still comes before the interruption."""
     planned_work: AssessedIncident | None = None
     """The work that the headline gives. Unlike an `incident`, it has no cause or steps."""
-    planned_stop: PlannedStop | None = None
-    """The stop of a guest that the headline gives."""
-    guests_in_doubt: Sequence[str] = ()
-    """The guests that may have been out, according to a headline that rests on no finding."""
 
     @classmethod
     def about(cls, incident: AssessedIncident, headline: HeadlinePart) -> "Opening":

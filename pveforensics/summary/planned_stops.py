@@ -1,20 +1,18 @@
 """Words the requested stops of guests on the last day of the logs. The logs show a request, and never a plan."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.quiet_logs import MigrationRoute, find_migration_routes
 from pveforensics.incidents.durations import BRIEF_S
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
-from pveforensics.model import Evidence, GuestOutage, ImpactRow, KeyFact, Phrase, StoryRow
+from pveforensics.model import Evidence, GuestOutage, ImpactRow, Phrase, StoryRow
 from pveforensics.model.actions import AUTOMATIC_ACTORS, HA, JOBS
 from pveforensics.model.incidents import LOSSY
-from pveforensics.model.wording import count_words, guest_label, list_guests
+from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.citations import cited
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import DAY, Instant
@@ -30,8 +28,6 @@ _PURPOSES = {
 _DEEDS = {"hibernation": "hibernated it", "migration": "migrated it", "reboot": "rebooted it", "stop": "stopped it"}
 _DEEDS_OF_STOP_TASKS = {"stop": "hard-stopped it", "shutdown": "shut it down"}
 _MOST_ROWS = 8
-_MOST_SENTENCES = 4
-_MOST_NAMED_GUESTS = 3
 
 
 class PlannedStop(NamedTuple):
@@ -44,17 +40,8 @@ class PlannedStop(NamedTuple):
     seconds: float
     duration: str
     evidence: tuple[Evidence, ...]
-    sid: str
     may_be_repair: bool
     """Whether it is a stop or a reboot, with which people also treat a fault inside the guest."""
-
-
-class _RoutineWork(NamedTuple):
-    """A stop or some migrations, in words."""
-
-    start: Instant
-    sentence: str
-    evidence: tuple[Evidence, ...]
 
 
 def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
@@ -77,7 +64,6 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
                 seconds=row.duration_s,
                 duration=describe_downtime(row),
                 evidence=row.evidence[:1],
-                sid=row.guest,
                 may_be_repair=outage.kind_of_stop in ("stop", "reboot") and outage.actor not in AUTOMATIC_ACTORS,
             )
             stops.append(stop)
@@ -143,53 +129,3 @@ def list_planned_stops(stops: Sequence[PlannedStop]) -> tuple[StoryRow, ...]:
         text = f"{stop.guest} was {downtime} because {stop.purpose}."
         rows.append(StoryRow(stop.start, "", "", text, (stop.node,), evidence=stop.evidence))
     return tuple(rows)
-
-
-def describe_routine_work(
-    index: CaseIndex, in_headline: PlannedStop | None = None, in_table: Sequence[ImpactRow] = ()
-) -> KeyFact | None:
-    """Return the migrations and the other planned stops of the last day, for a report on which nothing failed."""
-    if index.end is None or index.case.guest_story is not None:
-        return None
-    stops = (stop for stop in _without_rows(find_planned_stops(index), in_table) if stop != in_headline)
-    # A migration that stopped its guest is among the stops.
-    restarted = {outage.guest for outage in index.case.guest_outages if outage.kind_of_stop == "migration"}
-    routes = (route for route in find_migration_routes(index, index.end.us - DAY) if route.guest not in restarted)
-    by_nodes = group_by_key((route.nodes, route) for route in routes)
-    work = [*map(_describe_migrations, by_nodes.values()), *map(_describe_stop, stops)]
-    work.sort(key=lambda each: each.start.us)
-    shown = work[-_MOST_SENTENCES:]
-    if not shown:
-        return None
-    rest = "Earlier migrations or stops of that day are not listed." if len(work) > len(shown) else ""
-    evidence = tuple(line for each in shown for line in each.evidence)
-    return KeyFact("routine_work", " ".join(each.sentence for each in shown), rest, evidence=evidence)
-
-
-def _without_rows(stops: Sequence[PlannedStop], rows: Sequence[ImpactRow]) -> Iterator[PlannedStop]:
-    """Yield the stops that are no part of the downtime for the shutdown of a node."""
-    for stop in stops:
-        periods = ((row.start, row.end) for row in rows if row.guest == stop.sid)
-        if not any(start and end and start.us <= stop.start.us <= end.us for start, end in periods):
-            yield stop
-
-
-def _describe_stop(stop: PlannedStop) -> _RoutineWork:
-    at = stop.start.utc_words()
-    downtime = f"briefly down at {at}" if stop.seconds < BRIEF_S else f"down at {at} for {stop.duration}"
-    return _RoutineWork(stop.start, f"{stop.guest} was {downtime} because {stop.purpose}.", stop.evidence)
-
-
-def _describe_migrations(routes: Sequence[MigrationRoute]) -> _RoutineWork:
-    """Return the sentence on guests that took the same route."""
-    first = min(routes, key=lambda route: route.start.us)
-    source, target, *later = first.nodes
-    way = f"from {source} to {target}"
-    if later == [source]:
-        way += " and back"
-    elif later:
-        way = f"{len(later) + 1} times"
-    guests = list_guests((route.guest for route in routes), _MOST_NAMED_GUESTS)
-    verb = "was" if len(routes) == 1 else "were"
-    when = f", with the first arrival on {target} at" if later or len(routes) > 1 else " at"
-    return _RoutineWork(first.start, f"{guests} {verb} migrated {way}{when} {first.start.utc_words()}.", first.evidence)

@@ -1,4 +1,4 @@
-"""Words the changes that are relevant to an incident, and the last ones before an all-clear."""
+"""Words the change that caused an incident, and those that are not in effect yet."""
 
 from collections.abc import Iterator, Sequence
 
@@ -10,82 +10,37 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.prerequisites import terms_in
-from pveforensics.incidents.circumstances.listed_changes import find_untried_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Change, Evidence, KeyFact, Phrase, join_names
+from pveforensics.model import Change, Evidence, KeyFact, Phrase
 from pveforensics.model.action_wording import describe_setting
 from pveforensics.model.change_wording import name_subject, word_edit
-from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole, ValueSource
+from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole
 from pveforensics.model.edit_phrases import phrase_of
 from pveforensics.model.hedges import hedge, likely_if
-from pveforensics.model.wording import guest_label, list_nodes
-from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
+from pveforensics.model.wording import list_nodes
+from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.triggers import describe_trigger, told_trigger, trigger_clause
 from pveforensics.timebase import MINUTE, Instant
 
-_PENDING = "It is not in effect yet."
 _MOST_SHOWN = 3
 _LONGEST_HEADLINE_VALUES = 70
-_SOURCES = {
-    ValueSource.BASELINE: "the baseline",
-    ValueSource.RECORDER: "the recorder",
-    ValueSource.SNAPSHOT: "the guest's snapshot",
-    ValueSource.RUNNING_STATE: "the running state",
-    ValueSource.OTHER_NODE: "an older copy of the file in the cluster",
-    ValueSource.PACKAGE_BACKUP: "the copy that the package upgrade left",
-    ValueSource.IFUPDOWN_COPY: "the copy that ifupdown2 saved",
-}
 
 _Dated = tuple[Instant, Change]
 
 
-def describe_recent_changes(logs: LogContext, incident: AssessedIncident) -> KeyFact | None:
-    """Return the changes that explain or may have caused an incident, or None if no change touches what failed."""
-    if told_trigger(incident):
-        of_others = [
-            known
-            for known in incident.changes
-            if known.failure.id != incident.cause.finding.id or known.role is ChangeRole.KEEPS_DOWN
-        ]
-        return describe_recent_changes(logs, replace(incident, changes=of_others, trigger=None, correction=None))
-    if incident.long_standing:
-        # Under an all-clear, a mere candidate for a known problem would read as a suspect for today.
-        proven = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
-        incident = replace(incident, changes=proven)
-    shown = _group_equal([(candidate.at, candidate.change) for candidate in incident.changes])[:_MOST_SHOWN]
-    if not shown:
-        revealed = name_revealed_cause(logs, incident)
-        return KeyFact("changes", revealed) if revealed else None
-    return _as_fact(logs, shown, " ".join(_describe_relevance(logs, incident)))
-
-
-def describe_last_changes(index: CaseIndex, guests: Sequence[str] = ()) -> KeyFact | None:
-    """Return the newest changes that could matter although nothing has failed, or that could matter to some guests."""
-    recent = find_untried_changes(index)
-    if guests:
-        recent = list(_without_other_guests(recent, guests))
-    shown = _group_equal(recent)[:_MOST_SHOWN]
+def describe_pending_changes(index: CaseIndex) -> KeyFact | None:
+    """Return the newest changes that await a start, reload or boot. Only the collected state shows that they do."""
+    pending = [
+        (change.at, change) for change in reversed(index.case.history.changes) if change.at and change.is_pending
+    ]
+    shown = _group_equal(pending)[:_MOST_SHOWN]
     if not shown:
         return None
-    return _as_fact(index, shown, _PENDING if recent[0][1].is_pending else "")
-
-
-def _without_other_guests(changes: Sequence[_Dated], guests: Sequence[str]) -> Iterator[_Dated]:
-    """Yield the changes that can bear on some guests. Another guest may be their router, so its NICs count."""
-    for at, change in changes:
-        is_local = bool(change.guest and change.key) and not change.key.startswith("net")
-        if change.guest in guests or not is_local:
-            yield at, change
-
-
-def _as_fact(logs: LogContext, shown: Sequence[Sequence[_Dated]], remark: str) -> KeyFact:
-    first, *others = (_describe_change(logs, equal) for equal in shown)
-    is_newest_first = all(equal[0][0].us < shown[0][0][0].us for equal in shown[1:])
-    more = f"{'Before that' if is_newest_first else 'In addition'}, {', and '.join(others)}." if others else ""
+    first, *others = (f"{as_sentence(_describe_change(index, equal))} It is not in effect yet." for equal in shown)
     evidence = tuple(line for equal in shown for line in equal[0][1].evidence[:1])
-    return KeyFact("changes", as_sentence(first), f"{remark} {more}".strip(), evidence=evidence)
+    return KeyFact("changes", first, " ".join(others), evidence=evidence)
 
 
 def _is_main_cause(incident: AssessedIncident, candidate: CandidateChange) -> bool:
@@ -93,53 +48,11 @@ def _is_main_cause(incident: AssessedIncident, candidate: CandidateChange) -> bo
     return candidate.role is ChangeRole.CAUSE and is_of_main_failure
 
 
-def _describe_candidate(incident: AssessedIncident, candidate: CandidateChange, clause: str) -> Iterator[str]:
-    """Yield what a change may have caused. One that only touches the same guest does not compete with a stated reason."""
-    root = incident.cause.finding
-    if candidate.change.has_unknown_content:
-        yield "Which option was changed is not in the logs."
-    elif not candidate.need and candidate.failure.id != root.id:
-        yield f"This change is a candidate cause of a later failure: {clause}."
-    elif candidate.need or not root.headline.because:
-        yield "This change is a candidate cause."
-
-
-def _describe_relevance(logs: LogContext, incident: AssessedIncident) -> Iterator[str]:
-    """Yield sentences on what the first change has to do with the failure, and on how it is known."""
-    candidate = incident.changes[0]
-    change = candidate.change
-    clause = in_mid_sentence(describe([candidate.failure], logs), logs.nodes)
-    if candidate.role is ChangeRole.KEEPS_DOWN:
-        yield f"This is why {guest_label(change.guest)} did not start at boot."
-    elif _is_main_cause(incident, candidate):
-        is_suspected = candidate.need is not None and candidate.need.basis == "suspected"
-        yield f"This change is the {hedge(likely_if(is_suspected or _is_only_likely(incident)))}cause."
-        yield from _describe_correction(incident)
-    elif candidate.role is ChangeRole.CAUSE:
-        yield f"This change is the reason why {clause}."
-    else:
-        yield from _describe_candidate(incident, candidate, clause)
-    if change.is_pending:
-        yield _PENDING
-    if candidate.boot:
-        yield f"The failure began with the next boot, at {candidate.boot.utc_words()}."
-    if change.old and change.old_source in _SOURCES:
-        yield f"The old value is from {_SOURCES[change.old_source]}."
-    if change.open_logins:
-        yield f"The author is not logged. Only {join_names(change.open_logins)} was logged in when the file was saved."
-
-
 def _is_only_likely(incident: AssessedIncident) -> bool:
     """Return whether no value of the first change is known to be wrong, so that it is only the likely cause."""
     first = incident.changes[0]
     is_uncertain_trigger = incident.trigger is not None and not incident.trigger.is_certain
     return first.is_suspected_upgrade or (is_uncertain_trigger and not first.change.key)
-
-
-def _describe_correction(incident: AssessedIncident) -> Iterator[str]:
-    fix = incident.correction
-    if fix and fix.resource and incident.changes[0].change.name == fix.resource.name:
-        yield f"The failure ended after it was corrected at {fix.at.utc_words()}."
 
 
 def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:

@@ -18,7 +18,9 @@ from pveforensics.model import KeyFact, cite_sample, join_names
 from pveforensics.model.summary import Lead
 from pveforensics.model.wording import guest_label, sort_names
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.leads import as_key_fact, word_leads
+from pveforensics.summary.latest_evidence import as_key_fact
+from pveforensics.summary.quotes import quote_message
+from pveforensics.summary.sequence.rows import name_writer
 from pveforensics.timebase import Instant, parse_moment
 
 _TOPIC = "requested_time"
@@ -34,7 +36,7 @@ def describe_requested_time(index: CaseIndex, lead: AssessedIncident | None) -> 
         return None
     leads = [
         *_closest(_stored_changes(index, moment), moment),
-        *_closest(word_leads(list(find_new_errors(index))), moment),
+        *_closest(_new_errors(index), moment),
         *_closest(_stopped_metrics(index, moment), moment),
     ]
     leads.sort(key=_time_us)
@@ -55,6 +57,12 @@ def _stored_changes(index: CaseIndex, moment: Instant) -> Iterator[Lead]:
     for at, change in find_stored_changes_near(index, moment):
         where = f" on {change.node}" if change.node else ""
         yield Lead(at, change.node, as_sentence(f"{change.what}{where} at {at.utc_words()}"), change.evidence[:1])
+
+
+def _new_errors(index: CaseIndex) -> Iterator[Lead]:
+    for error in find_new_errors(index):
+        text = f"At {error.at.utc_words()}, {name_writer(error)} first logged {quote_message(error.text)}."
+        yield Lead(error.at, error.node, text, error.evidence[:1])
 
 
 def _stopped_metrics(index: CaseIndex, moment: Instant) -> Iterator[Lead]:

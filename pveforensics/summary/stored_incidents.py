@@ -1,5 +1,7 @@
 """Assesses the incidents of a stored report again, so that another one can lead it."""
 
+import heapq
+from collections.abc import Sequence
 from functools import partial
 
 from msgspec.structs import replace
@@ -24,9 +26,13 @@ from pveforensics.model import (
     Case,
     IncidentCategory,
 )
+from pveforensics.model.response import ResponseStep
+from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import choose_opening, write_first_screen
 from pveforensics.summary.incident_summary import summarize_incident
+from pveforensics.summary.opening import Opening
+from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
 
@@ -51,20 +57,45 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     ]
     opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
     if opening.incident is not None:
-        case = _with_narrative(case, index, opening.incident)
+        case = _with_narrative(case, index, opening.incident, opening)
     generator = replace(document.generator, options={**document.generator.options, "at": at})
     return replace_summary(replace(document, generator=generator), write_first_screen(case, index, incidents, opening))
 
 
-def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident) -> Case:
-    """Return the case with a narrative for its new subject. One of many past warnings is stored without any."""
-    entries = list(case.summary.incidents)
-    for position, entry in enumerate(entries):
-        if entry.incident == lead.id and not entry.narrative:
-            times = TimePhrases(index.clock, index.start, index.end)
-            derived = summarize_incident(index, lead, times, partial(Storyteller().write_narrative, index, lead))
-            entries[position] = replace(entry, narrative=derived.narrative)
-    return replace(case, summary=replace(case.summary, incidents=tuple(entries)))
+def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident, opening: Opening) -> Case:
+    """Return the case with a narrative and a list for its new subject. Many past warnings are stored without them."""
+    stored = next(entry for entry in case.summary.incidents if entry.incident == lead.id)
+    if stored.narrative:
+        return case
+    times = TimePhrases(index.clock, index.start, index.end)
+    narrative = summarize_incident(index, lead, times, partial(Storyteller().write_narrative, index, lead)).narrative
+    entries = (replace(entry, narrative=narrative) if entry is stored else entry for entry in case.summary.incidents)
+    written = write_sequences(index, [lead], opening, SequenceSources({lead.id: narrative})).sequences
+    own = (_with_steps(sequence, stored.response) for sequence in written if sequence.incident == lead.id)
+    sequences = (*(sequence for sequence in case.sequences if sequence.incident != lead.id), *own)
+    return replace(case, summary=replace(case.summary, incidents=tuple(entries)), sequences=sequences)
+
+
+def _with_steps(sequence: EventSequence, response: Sequence[ResponseStep]) -> EventSequence:
+    """Return a list with the stored steps, because a report does not hold the actions from which rows are made."""
+    listed = {line for row in sequence.rows for line in row.evidence[:1]}
+    steps = (
+        SequenceRow(
+            at=step.at,
+            kind=RowKind.ACTION,
+            text=step.text,
+            short=step.short,
+            node=step.node,
+            actor=step.actor,
+            basis=step.basis,
+            result=step.result,
+            evidence=step.evidence,
+        )
+        for step in response
+        if listed.isdisjoint(step.evidence[:1])
+    )
+    rows = heapq.merge(sequence.rows, steps, key=lambda row: row.at.us if row.at else 0)
+    return replace(sequence, rows=tuple(rows))
 
 
 def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:

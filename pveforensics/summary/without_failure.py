@@ -358,7 +358,7 @@ def _silent_network(index: CaseIndex, times: TimePhrases) -> Opening | None:
     rows = tuple(replace(row, at=at, text=f"{text}{timeline_time(at)}.") for at, text in edges if at)
     goal = f"Check the logs of the router of {network}, and of the switch to which {silence.node} is connected"
     step = _check_now(Remedy(goal, "look"))
-    return Opening((doubt, *period, reason), Status.UNKNOWN, timeline=rows, steps=(step,), guests_in_doubt=silent)
+    return Opening((doubt, *period, reason), Status.UNKNOWN, timeline=rows, steps=(step,))
 
 
 def _check_now(check: Remedy) -> AdvisedStep:
@@ -759,7 +759,7 @@ def _with_planned_stops(index: CaseIndex, times: TimePhrases, headline: Sentence
     endings = describe_planned_stops(times, stops)
     options = [HeadlinePart((*beginning, *ending)) for ending in endings for beginning in beginnings]
     sentence = first_that_fits(options, MOST_WORDS).sentence
-    return Opening(sentence, Status.NO_FAILURE, timeline=list_planned_stops(stops), planned_stop=stops[0])
+    return Opening(sentence, Status.NO_FAILURE, timeline=list_planned_stops(stops))
 
 
 def _failed_units(case: Case) -> Sentence:

@@ -86,7 +86,7 @@ def test_it_reads_under_the_harshest_policy(browser):
 def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_into(open_report):
     page = open_report(cases.many())
     headline, local = page.locator("h1").inner_text(), page.locator("main").text_content()
-    time = page.locator(".story .t").first
+    time = page.locator(".timed .when").first
     hour = int(time.text_content()[-8:-6])
     page.locator("#zone").click()
     # The incident is in summer, so Berlin is two hours ahead.

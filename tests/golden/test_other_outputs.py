@@ -9,7 +9,6 @@ from support.recordings.index import all_archives
 from support.shared_cases import shared_case
 
 from pveforensics.case.document import make_document
-from pveforensics.report.clock import timestamp
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.notebook import notebook_fragment
@@ -62,7 +61,6 @@ def test_every_output_says_what_the_story_says(name):
     alerts = [plain_prose(alert.text, story.clock, story.near) for alert in story.alerts]
     events = [plain_prose(event.text, story.events_clock, story.near) for event in story.events]
     steps = [plain_prose(step.text, story.clock, time_us(step.at)) for step in story.steps]
-    step_times = [plain_prose(timestamp(step.at), story.list_clock) for step in story.steps]
     for output, write in OUTPUTS.items():
         text = write(report)
         shown = letters(text)
@@ -75,11 +73,6 @@ def test_every_output_says_what_the_story_says(name):
         if output != "terminal" or not story.has_repair:
             assert [each for each in events if letters(each) not in shown] == [], output
         assert output == "notebook" or is_own_output(text.encode()), output
-        if output == "postmortem":
-            # The draft has the same steps in their long form.
-            times = re.findall(r"(?m)^\| ([^|]*\d[^|]*) \|", text.partition("## Resolution")[2].partition("\n## ")[0])
-            assert [time for time in times if not time.startswith("Time")] == step_times
-            continue
         omitted = OMITTED_STEPS.search(" ".join(text.split())) if output in WITH_LIMIT else None
         assert sum(letters(each) not in shown for each in steps) <= (int(omitted[1]) if omitted else 0), output
 

@@ -9,9 +9,9 @@ from support.checks.source_counts import count_conditions, count_named_durations
 from support.package_sources import syntax_trees
 
 LIMITS = {
-    "predicates": 882,
-    "named_durations": 508,
-    "rule_ids": 335,
+    "predicates": 873,
+    "named_durations": 503,
+    "rule_ids": 327,
 }
 """Lower a limit when its count falls. Never hide a condition to stay below one."""
 

@@ -45,11 +45,6 @@ class ErrorMessages:
         """Return the errors that were still being logged at a time or later, in the order of their first lines."""
         return self._errors_among(message for message in self._kinds if message.last.us >= first_us)
 
-    def is_of_storage(self, message: ErrorMessage) -> bool:
-        """Return whether a message is about data, or about the way to a storage."""
-        structure, wording = self._pack.error_structure, (message.program, message.text)
-        return structure.endangers_data(*wording) or structure.concerns_storage_path(*wording)
-
     @cached_property
     def _kinds(self) -> list[ErrorMessage]:
         kinds = group_by_key(((line.node, line.program, pattern_of(line.text)), line) for line in self._dated_lines())

@@ -35,11 +35,6 @@ class AddedHarm(Enum):
     SECOND_COPY = auto()
     """It started a guest that was still running elsewhere."""
 
-    @property
-    def is_about_data(self) -> bool:
-        """Whether it explains lost data, as opposed to a longer downtime."""
-        return self in (AddedHarm.OLD_REPLICA, AddedHarm.SECOND_COPY)
-
 
 class Aggravation(NamedTuple):
     """An action and the guest that it harmed. `node` is where that showed."""

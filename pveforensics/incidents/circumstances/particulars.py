@@ -7,7 +7,6 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause
-from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.model import CauseBasis, Change, Criticality, Evidence, Finding, GoodBackup, GuestOutage
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -146,16 +145,15 @@ def _is_near(one: Instant | None, other: Instant | None) -> bool:
 
 
 def _find_new_kernels(index: CaseIndex, view: IncidentView, cause: RootCause) -> Iterator[NewKernel]:
-    """Yield the kernels that planned reboots brought in, or that were new when a node crashed for no other reason."""
+    """Yield the kernels that were new when a node crashed for no other reason."""
     head = view.head
     is_open_crash = head.class_ in _CRASHES and cause.basis in (CauseBasis.UNKNOWN, CauseBasis.WEIGHED)
-    is_crash = is_open_crash or cause.finding.class_ == "kernel_crash"
-    if not (is_crash or is_orderly_shutdown(head)):
+    if not (is_open_crash or cause.finding.class_ == "kernel_crash"):
         return
     changes = [change for change in index.case.history.changes if change.kind == "kernel"]
     for boot in (change for change in changes if change.subject == "boot:kernel"):
         ends = (end for end in view.group if boot.node in end.nodes)
-        if any(_was_new_at(index, boot, end) if is_crash else _is_near(boot.at, end.end) for end in ends):
+        if any(_was_new_at(index, boot, end) for end in ends):
             yield NewKernel(boot, _find_installation(changes, boot))
 
 

@@ -9,12 +9,10 @@ from pveforensics.incidents.causes.change_search import find_network_work
 from pveforensics.model import (
     Case,
     Change,
-    Evidence,
     Interval,
 )
 from pveforensics.model.actions import Action
 from pveforensics.setup.versions.settings import HOSTS, INTERFACES
-from pveforensics.timebase import Instant
 
 _SHORTEST_WAIT_S = 60
 """Every CRM waits for a few rounds after it starts."""
@@ -28,28 +26,6 @@ class NetworkEdit(NamedTuple):
 
     action: Action
     new_address: Change | None
-
-
-class MigrationRoute(NamedTuple):
-    """The nodes on which a guest was in turn, and the time and lines of its first arrival."""
-
-    guest: str
-    nodes: tuple[str, ...]
-    start: Instant
-    evidence: tuple[Evidence, ...]
-
-
-def find_migration_routes(index: CaseIndex, since_us: int) -> Iterator[MigrationRoute]:
-    """Yield the route of each guest that was migrated since a time, if the logs name all its nodes."""
-    for record in index.guests.values():
-        stays = [stay for stay in record.migrations if stay.start and stay.start.us >= since_us]
-        if not stays or stays[0].start is None:
-            continue
-        nodes = (stays[0].fields["came_from"], *(stay.fields["node"] for stay in stays))
-        # An HA recovery between two migrations leaves a gap in the route.
-        is_connected = all(one.fields["node"] == other.fields["came_from"] for one, other in pairwise(stays))
-        if is_connected and all(nodes):
-            yield MigrationRoute(record.guest, nodes, stays[0].start, stays[0].evidence[:1])
 
 
 def find_network_edit(index: CaseIndex, after_us: int, until_us: int) -> NetworkEdit | None:

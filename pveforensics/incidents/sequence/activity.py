@@ -9,6 +9,7 @@ from pveforensics.common.span_index import Span
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.sequence.change_entries import find_change_entries, find_upgrade_entries
 from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.logged_events import find_logged_events
 from pveforensics.incidents.sequence.logins import logins_between
@@ -35,8 +36,10 @@ def find_activity(
 ) -> Iterator[Entry]:
     """Yield the rows of a period, without those whose lines are `listed`."""
     first_us, last_us = period
-    within = actions_between(index, first_us, last_us)
+    within = (each for each in actions_between(index, *period) if not (each.change and each.change.is_of_packages))
     yield from _action_entries(index, (each for each in within if not any(line in listed for line in each.evidence)))
+    yield from find_upgrade_entries(index, period, listed)
+    yield from find_change_entries(index, period, listed)
     yield from _login_entries(logins_between(index, first_us, last_us))
     yield from (entry for entry in find_logged_events(index, first_us, last_us) if entry.evidence[0] not in listed)
     for error in errors.first_logged(first_us, last_us) if errors else ():

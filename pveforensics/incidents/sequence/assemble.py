@@ -5,13 +5,16 @@ from typing import NamedTuple
 
 from pveforensics.common.span_index import Span
 from pveforensics.findings.errors.error_messages import ErrorMessages
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.action_entries import find_action_entries
 from pveforensics.incidents.sequence.activity import find_activity
+from pveforensics.incidents.sequence.change_entries import find_boot_entries, find_upgrade_entries
 from pveforensics.incidents.sequence.effects import join_with_actions
-from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.incidents.sequence.entries import Deeds, Entry, Upgrade, Weight
 from pveforensics.incidents.sequence.equal_states import condense_restarts, join_neighbors, join_returns
 from pveforensics.incidents.sequence.listed_states import choose_states
 from pveforensics.incidents.sequence.logged_events import (
@@ -25,7 +28,7 @@ from pveforensics.incidents.sequence.narrated import add_sentences
 from pveforensics.incidents.sequence.order import USUAL_ROWS, in_order, shorten
 from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects
 from pveforensics.incidents.sequence.task_errors import add_error
-from pveforensics.model import Event, Evidence, NarrativeSentence
+from pveforensics.model import Change, Event, Evidence, NarrativeSentence
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import DAY, FOREVER_US, SECOND, parse_moment
 
@@ -69,6 +72,7 @@ class SequenceBuilder:
         chosen += self._find_other_states(incident, subjects)
         deeds = find_action_entries(self._index, incident, subjects)
         entries = join_with_actions(chosen, [add_error(self._index, incident, self._errors, deed) for deed in deeds])
+        entries = [*entries, *self._find_upgrades(incident, subjects, entries)]
         entries = in_order(join_returns(condense_restarts(entries)))
         entries = add_logins(self._index, incident, list(join_neighbors(entries)))
         entries = [entry for entry in entries if entry.evidence and self._concerns_reader(entry)]
@@ -98,7 +102,21 @@ class SequenceBuilder:
         states = (state for state in self._states if period[0] <= state.at.us <= period[1] and not state.is_repeat)
         unlisted = [state for state in states if state.evidence[0] not in listed]
         listed.update(line for state in unlisted for line in state.evidence if state.kind is RowKind.FAILURE)
+        sources = [row.source for row in rows if isinstance(row.source, Change)]
+        yield from (entry for entry in find_boot_entries(self._index, period) if entry.source not in sources)
         yield from filter(self._concerns_reader, (*unlisted, *find_activity(self._index, self._errors, period, listed)))
+
+    def _find_upgrades(
+        self, incident: AssessedIncident, subjects: IncidentSubjects, rows: Sequence[Entry]
+    ) -> Iterator[Entry]:
+        """Yield the upgrades of a node just before its planned shutdown, and what its next boot changed."""
+        shutdowns = sorted(filter(is_orderly_shutdown, incident.view.group), key=start_us)
+        last_us = {node: start_us(shutdown) for shutdown in shutdowns for node in shutdown.nodes}
+        for node, stopped_us in last_us.items():
+            period = subjects.onset_us - LOOK_BACK_US, stopped_us
+            upgrades = find_upgrade_entries(self._index, period, set(_lines_in(rows)))
+            boots = find_boot_entries(self._index, (subjects.onset_us, subjects.end_us + SECOND))
+            yield from (entry for entry in (*upgrades, *boots) if node in entry.nodes)
 
     def _find_other_states(self, incident: AssessedIncident, subjects: IncidentSubjects) -> Iterator[Entry]:
         """Yield the returns that no finding has, and the lines about a service that a ticket names."""
@@ -119,7 +137,7 @@ class SequenceBuilder:
 
 def _select_work(entries: Sequence[Entry], stated: Sequence[Entry]) -> list[Entry]:
     """Return what was done or changed, or else the scheduled work. What the headline states is not repeated."""
-    events = (entry for entry in entries if entry.kind is RowKind.ACTION or isinstance(entry.source, Event))
+    events = (entry for entry in entries if entry.kind is RowKind.ACTION or isinstance(entry.source, Event | Change))
     work = [entry for entry in events if not _find_stated_effects(entry, stated)]
     notable = [entry for entry in work if entry.weight <= Weight.SUPPORTING]
     if notable or stated:
@@ -150,5 +168,7 @@ def _limit(rows: Sequence[Entry], others: Sequence[Entry], focus: Span, most: in
 def _lines_in(rows: Iterable[Entry]) -> Iterator[Evidence]:
     for row in rows:
         yield from row.evidence
+        if isinstance(row.source, Upgrade):
+            yield from (line for change in row.source.changes for line in change.evidence)
         stops = row.source.stopped_guests if isinstance(row.source, Deeds) else ()
         yield from (line for action in (*row.actions, *stops) for line in action.evidence)

@@ -76,13 +76,21 @@ class Deeds(NamedTuple):
     """What a script of a failed task printed."""
 
 
+class Upgrade(NamedTuple):
+    """The changes of one run of the package manager, the most important first."""
+
+    changes: Sequence[Change]
+
+
 class Comebacks(NamedTuple):
     """The returns of a kind that no action brought about."""
 
     returns: Sequence[Comeback]
 
 
-EntrySource = FailureEdge | Milestones | Deeds | Comebacks | Event | Change | Login | ErrorMessage | StoryRow | None
+EntrySource = (
+    FailureEdge | Milestones | Deeds | Upgrade | Comebacks | Event | Change | Login | ErrorMessage | StoryRow | None
+)
 """A `StoryRow` is the event that heads a report without an incident. With None, the `sentences` are all there is."""
 
 

@@ -6,9 +6,9 @@ from collections.abc import Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.leads import has_open_cause
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import TOGETHER_US, Entry
+from pveforensics.incidents.sequence.leads import has_open_cause
 from pveforensics.model.actions import Login
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import HOUR, SECOND, Meaning

@@ -30,6 +30,8 @@ class EventLabel(NamedTuple):
 
 def draw_labels(canvas: Canvas, labels: Sequence[EventLabel], lanes_height: float) -> float:
     """Draw labels that are in order of time, with lines that run through the lanes. Return where the lanes begin."""
+    if not labels:
+        return 0.0
     if canvas.is_wide:
         return _draw_side_by_side(canvas, labels, lanes_height)
     return _draw_stacked(canvas, labels, lanes_height)

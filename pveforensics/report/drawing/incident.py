@@ -41,11 +41,11 @@ class Chart(NamedTuple):
 def draw_incident(
     report: ReportContent, rows: Sequence[schema.StoryRow], steps: Sequence[schema.StoryStatement]
 ) -> Chart | None:
-    """Return the chart for the key rows of the leading incident, or None if it would show nothing but uptime."""
+    """Return the chart for the key rows and the steps of a story, or None if it would show nothing but uptime."""
     events = _labeled_events(rows)
-    if not events:
-        return None
     marks = action_marks.find_marks(steps)
+    if not events and not marks:
+        return None
     times = _times_to_show(report, [*(us for us, _ in events), *(mark.us for mark in marks)])
     axis = plan_axis(times, report.end_of_logs or 0)
     lanes, left_out = find_lanes(report, axis.window, axis.to_scale_us)

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from pveforensics.model import NarrativeTopic
 from pveforensics.report.details import Fold, Row
-from pveforensics.report.labels import LEADS, TOPICS, label_of
+from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.scope import select_facts
@@ -14,13 +14,11 @@ _TOLD_BY_STORY = ("confidence", "missing_evidence", "missing_logs", "root_cause"
 
 
 def describe_background(report: ToldReport, incident: str) -> Iterator[Row]:
-    """Yield the rating, the leads, and the key facts that the story leaves out."""
+    """Yield the rating, the details, and the key facts that the story leaves out."""
     summary = report.summaries.get(incident)
     near = time_us(summary.start) if summary else None
     if summary and report.is_failure(incident):
         yield Row("Impact level:", f"{capitalize(summary.impact_level)}. {summary.impact_reason}", near=near)
-    for lead in summary.leads if summary else ():
-        yield Row(f"{LEADS}:", lead.text, lines=lead.evidence, near=near)
     narrative = summary.narrative if summary else ()
     for detail in (sentence for sentence in narrative if sentence.topic == NarrativeTopic.DETAIL):
         yield Row("Detail:", detail.text, lines=detail.evidence, near=near)

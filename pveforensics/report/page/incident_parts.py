@@ -11,13 +11,12 @@ from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.incidents import Card, at_option, share_space, sort_into_kinds
 from pveforensics.report.page.background import describe_background, quote_original_summary
-from pveforensics.report.response import with_notes
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.outcome import name_outcome
 
 MOST_LISTED = 300
 _MOST_CARDS = 20
-_MOST_ROWS = 100
+_MOST_LINKS = 100
 _MOST_GUESTS = 500
 
 
@@ -30,10 +29,9 @@ class CausalLink(NamedTuple):
 
 
 class IncidentPart:
-    """The background, events and findings of one incident, or of a report that has none."""
+    """The background and the findings of one incident, or of a report that has none."""
 
     def __init__(self, report: ToldReport, incident: str, roles: Sequence[FindingRole]) -> None:
-        timeline = report.timelines[incident]
         self.id = incident
         self.background = list(describe_background(report, incident))
         self.changes = report.changed_values if incident == report.lead_id else []
@@ -46,38 +44,19 @@ class IncidentPart:
             self.guest_groups = group_guests(impact)
             # The limit keeps dozens of other outages from swelling the page.
             self.impact = _list_guests(self.guest_groups)[:_MOST_GUESTS]
-        self.rows = _listed_rows(_without_restarts(timeline, impact) if self.guest_groups else timeline)
-        self.rows_left_out = len(timeline) - len(self.rows)
-        self.rows = with_notes(self.rows, _notes_of(report, incident))
         self.guests_left_out = len(impact) - len(self.impact)
         groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(incident)
-        self.links = _causal_links(report, record)[:_MOST_ROWS] if record else []
-        self.has_content = bool(self.background or self.rows or self.cards or self.original_summary.rows)
-
-
-def _notes_of(report: ToldReport, incident: str) -> list[schema.Annotation]:
-    """Return the notes for the timeline of an incident. The leading one has all of them."""
-    return [note for note in report.doc.annotations if incident in (note.incident, report.lead_id)]
+        self.links = _causal_links(report, record)[:_MOST_LINKS] if record else []
+        self.has_content = bool(self.background or self.cards or self.original_summary.rows)
 
 
 def _list_guests(groups: Sequence[GuestGroup]) -> list[ImpactCells]:
     """Return the searchable list of many guests, in the order of their groups."""
     return [impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows]
-
-
-def _without_restarts(timeline: Sequence[schema.StoryRow], impact: Sequence[schema.ImpactRow]) -> list[schema.StoryRow]:
-    """Return a timeline without the minor rows that only repeat an end time from the list of guests."""
-    restarts = {(row.guest, row.end) for row in impact}
-    return [row for row in timeline if row.key or restarts.isdisjoint((guest, row.at) for guest in row.guests)]
-
-
-def _listed_rows(timeline: Sequence[schema.StoryRow]) -> list[schema.StoryRow]:
-    """Return the first rows of a timeline, and the key rows after them."""
-    return [row for position, row in enumerate(timeline) if row.key or position < _MOST_ROWS]
 
 
 def _causal_links(report: ToldReport, incident: schema.Incident) -> list[CausalLink]:

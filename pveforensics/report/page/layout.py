@@ -112,11 +112,10 @@ class Page:
         return f"{capitalize(join_names([str(content) for content in contents if content], None))}."
 
     def _draw_timeline(self) -> Chart | None:
-        """Return the chart of the leading incident. An all-clear without any outage has none."""
+        """Return the chart of the leading incident. An all-clear has that of its latest activity."""
         report = self._report
-        if report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows:
-            return None
-        key_rows = [row for row in report.timelines[report.lead_id] if row.key]
+        is_all_clear = report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows
+        key_rows = [] if is_all_clear else [row for row in report.timelines[report.lead_id] if row.key]
         return draw_incident(report, key_rows, self.reading.steps)
 
     def _other_cards(self) -> list[Card]:
@@ -178,7 +177,6 @@ class Page:
         report, doc = self._report, self._report.doc
         for parts in (
             report.look_up(report.summary.findings),
-            report.timelines[report.lead_id],
             report.impacts[report.lead_id],
             doc.at_end.nodes,
             doc.at_end.guests,

@@ -15,6 +15,7 @@ _LABELS = {
     ProvenClaim.SIGN.value: "Indirect evidence of the failure",
 }
 _OF_HEADLINE = "First line that the summary cites"
+_OF_LIST = "Latest listed event"
 
 
 class LogFocus(NamedTuple):
@@ -72,7 +73,8 @@ def _cited_lines(
 def _list_claims(report: ReportContent, story: schema.Story) -> list[tuple[str, list[str]]]:
     """Return the labels with their lines. The best line of each claim comes before the second best of any."""
     if not story.proofs:
-        return _claims_of_headline(report, story)
+        latest_first = (key for row in reversed(story.statements) if row.at for key in row.evidence[:1])
+        return [*_claims_of_headline(report, story), (_OF_LIST, list(latest_first))]
     proofs = (proof for proof in story.proofs if proof.claim in _LABELS)
     claims = [(_LABELS[proof.claim], _select_timely(report, story, proof)) for proof in proofs]
     return [*((label, keys[:1]) for label, keys in claims), *((label, keys[1:]) for label, keys in claims)]

@@ -34,7 +34,7 @@ def narrate(view: Viewpoint, *, shows_seconds: bool) -> list[schema.StoryStateme
         ),
         *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, incident.lines.change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
-        *_tell_events(view, narrative, headline[1:], has_change=bool(change)),
+        *_tell_events(view, narrative, headline[1:]),
         *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
     ]
 
@@ -54,24 +54,22 @@ def _select_headline(story: schema.Story) -> list[schema.StoryStatement]:
 
 
 def _tell_events(
-    view: Viewpoint, narrative: Sequence[schema.NarrativeSentence], remarks: Sequence[str], *, has_change: bool
+    view: Viewpoint, narrative: Sequence[schema.NarrativeSentence], remarks: Sequence[str]
 ) -> Iterator[schema.StoryStatement]:
     # The story of a rule does not know whether the headline had room for the same quotation or consequence.
     news = (sentence for sentence in narrative if sentence.text not in remarks)
-    yield from (_state_event(each) for each in news if _is_event(view, each, has_change=has_change))
+    yield from (_state_event(each) for each in news if _is_event(view, each))
     if view.incident.earlier:
         yield state(StoryPart.IMPACT, StatementKind.EVENT, StoryBasis.DERIVED, view.incident.earlier)
 
 
-def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence, *, has_change: bool) -> bool:
+def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence) -> bool:
     """Return whether a sentence adds to the top and the table."""
     is_elsewhere = sentence.in_list or sentence.topic in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST)
     if sentence.role == NarrativeRole.UNKNOWN or is_elsewhere:
         return False
     if sentence.topic in (NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE):
         return view.is_led_by_guest
-    if sentence.topic == NarrativeTopic.CHANGE:
-        return not has_change
     if sentence.kind in kinds.CAUSES:
         return view.is_failure and view.id not in view.report.stated_causes
     return sentence.topic == NarrativeTopic.EXPLANATION or sentence.role != NarrativeRole.RECOVERY

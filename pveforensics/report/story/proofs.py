@@ -13,7 +13,6 @@ from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.rulepack.reasons import is_specific, is_trouble
 from pveforensics.timebase import SECOND
 
-_WITHOUT_CAUSE = (NarrativeTopic.DETAIL, NarrativeTopic.PRELUDE)
 _OF_TASKS = ("task_failure", "ha_failure")
 TASK_FOLDER = "/pve/tasks/"
 _GUEST_CONFIGURATION = LazyPattern(r"/(?:qemu-server|lxc)/\d+\.conf$")
@@ -103,7 +102,7 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     shown = _select_logged(report, of_failure)[:1]
-    events = [sentence for sentence in incident.narrative if sentence.topic not in _WITHOUT_CAUSE]
+    events = [sentence for sentence in incident.narrative if sentence.topic != NarrativeTopic.DETAIL]
     triggers = _find_triggers(report, incident)
     of_opening = _lines_of(report, triggers[:1] or events[:1])
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):

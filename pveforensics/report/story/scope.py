@@ -17,7 +17,7 @@ _ALWAYS = frozenset(
     {"analysis_result", "findings", "internal_error", "latest_evidence", "later_shutdown"}
     | {"nearest_outages", "requested_time", "ticket"}
 )
-_WITHOUT_FAILURE = _ALWAYS | {"accepted", "later_work", "new_messages", "not_checked", "routine_work", "working"}
+_WITHOUT_FAILURE = _ALWAYS | {"accepted", "not_checked", "working"}
 """An all-clear has to state its scope."""
 
 

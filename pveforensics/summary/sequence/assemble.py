@@ -15,10 +15,12 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.assemble import Listing, SequenceBuilder
 from pveforensics.incidents.sequence.chart_labels import choose_key_entries, choose_labeled
 from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
+from pveforensics.incidents.sequence.leads import choose_leads
 from pveforensics.incidents.sequence.state_entries import find_state_entries
 from pveforensics.model import IncidentCategory, NarrativeSentence, StoryRow
 from pveforensics.model.actions import OmittedActivity
 from pveforensics.model.sequence import EventSequence, RowKind
+from pveforensics.model.summary import Lead
 from pveforensics.model.wording import without_parentheses
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.sequence.rows import write_rows
@@ -29,10 +31,11 @@ _LINES_PER_ROW = 3
 
 
 class WrittenSequences(NamedTuple):
-    """The lists, and the changes of state in all incidents."""
+    """The lists, the changes of state in all incidents, and the leads by the ID of their incident."""
 
     sequences: tuple[EventSequence, ...]
     timeline: tuple[StoryRow, ...]
+    leads: Mapping[str, tuple[Lead, ...]]
 
 
 class SequenceSources(NamedTuple):
@@ -53,18 +56,29 @@ def write_sequences(
     builder = SequenceBuilder(index, sources.errors, sources.guest, every_state)
     lead = opening.incident or opening.planned_work
     sequences = []
+    leads = {}
     for incident in incidents:
         if incident.id in sources.narratives and incident.category is not IncidentCategory.RISK:
             narrative = sources.narratives[incident.id]
             listing = builder.list_incident(incident, states[incident.id], narrative, leads=incident is lead)
             fix = incident.response.fix if incident.response else IncidentFix()
             sequences.append(_write_sequence(index, incident.id, listing, fix))
+            leads[incident.id] = _select_leads(index, incident, listing, sequences[-1])
     if lead is None or lead.long_standing or lead.category is IncidentCategory.RISK:
         stated = list(_entries_of_headline(opening.timeline, loose))
         sequences.append(_write_sequence(index, "", builder.list_latest(stated), IncidentFix()))
     timeline = [*opening.timeline, *_write_timeline(index, "", loose)]
     timeline += (row for incident, own in states.items() for row in _write_timeline(index, incident, own))
-    return WrittenSequences(tuple(sequences), tuple(sorted(timeline, key=lambda row: row.at.us if row.at else 0)))
+    timeline.sort(key=lambda row: row.at.us if row.at else 0)
+    return WrittenSequences(tuple(sequences), tuple(timeline), leads)
+
+
+def _select_leads(
+    index: CaseIndex, incident: AssessedIncident, listing: Listing, written: EventSequence
+) -> tuple[Lead, ...]:
+    rows = dict(zip((*listing.rows, *listing.activity), (*written.rows, *written.activity), strict=True))
+    chosen = (rows[entry] for entry in choose_leads(index, incident, list(rows)))
+    return tuple(Lead(row.at, row.node, row.text, row.evidence[:1]) for row in chosen)
 
 
 def _find_loose_states(index: CaseIndex, opening: Opening, incidents: Collection[AssessedIncident]) -> list[Entry]:

@@ -6,14 +6,14 @@ from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry
+from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
-from pveforensics.model import Event, SentenceBasis, StoryRow
+from pveforensics.model import Event, SentenceBasis, StoryRow, join_names
 from pveforensics.model.actions import ActionTrace, Login
 from pveforensics.model.changes import Change
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import SequenceRow
-from pveforensics.model.wording import list_nodes, with_actor
+from pveforensics.model.wording import count_words, list_nodes, with_actor
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.quotes import quote_message
 from pveforensics.summary.sequence.comebacks import word_comebacks
@@ -21,6 +21,8 @@ from pveforensics.summary.sequence.state_words import word_recurrence, word_stat
 from pveforensics.summary.sequence.step_words import RowWords, word_repeats, word_step
 from pveforensics.summary.stories import kinds
 from pveforensics.timebase import SECOND
+
+_MOST_PACKAGES = 3
 
 
 def write_rows(logs: LogContext, entries: Sequence[Entry], fix: IncidentFix = IncidentFix()) -> tuple[SequenceRow, ...]:
@@ -58,13 +60,15 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
         text = entry.sentences[0].row_text + word_recurrence(entry)
     elif isinstance(source, Deeds):
         return word_step(entry, others, fix)
+    elif isinstance(source, Upgrade):
+        return _word_upgrade(source.changes)
     elif isinstance(source, Comebacks):
         returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
         text = word_comebacks(source.returns, returns)
     elif isinstance(source, Event):
         text = LOGGED_EVENTS[source.kind]["text"].format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
     elif isinstance(source, Change):
-        text = as_sentence(with_actor(source.what, source.actor) + ("" if source.is_time_exact else " by this time"))
+        text = _word_change(source)
     elif isinstance(source, Login):
         text = f"{source.user} logged in to {source.node} {_name_origin(source)}{word_repeats(entry)}."
     elif isinstance(source, ErrorMessage):
@@ -73,6 +77,28 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
     else:
         text = source.text if isinstance(source, StoryRow) else word_state(logs, entry)
     return RowWords(text, text)
+
+
+def _word_upgrade(changes: Sequence[Change]) -> RowWords:
+    """Return the first changes of a run. The short form has none, because the last can quote a command."""
+    where = on_node(changes[0].node)
+    clauses = join_names([change.what for change in changes[:_MOST_PACKAGES]], None)
+    more = len(changes[_MOST_PACKAGES:])
+    rest = f" That run made {count_words(more, 'more change')}." if more else ""
+    return RowWords(f"In a run of the package manager{where}, {clauses}.{rest}", f"Packages were changed{where}.")
+
+
+def _word_change(change: Change) -> str:
+    # The file of a guest is shared by the cluster, and the HA master logs the mode of every node.
+    where = "" if change.guest or change.subject == "ha:mode" else on_node(change.node)
+    return as_sentence(
+        with_actor(change.what, change.actor) + where + ("" if change.is_time_exact else " by this time")
+    )
+
+
+def on_node(node: str) -> str:
+    """Return ` on pve1`, or nothing if the node is unknown."""
+    return "" if node in ("", UNKNOWN_NODE) else f" on {node}"
 
 
 def _name_origin(login: Login) -> str:
@@ -108,4 +134,4 @@ def name_writer(message: ErrorMessage, *, opens_sentence: bool = False) -> str:
     """Return the program and the node of a message."""
     general = {"kernel": "the kernel", "": "a program"}.get(message.program, "")
     program = (general.capitalize() if opens_sentence else general) or message.program
-    return program if message.node in ("", UNKNOWN_NODE) else f"{program} on {message.node}"
+    return program + on_node(message.node)

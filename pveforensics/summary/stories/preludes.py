@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterator
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.preludes import find_earlier_disk_errors
+from pveforensics.incidents.circumstances.disk_errors import find_earlier_disk_errors
 from pveforensics.incidents.failures import (
     is_failed_start,
     lines_of,

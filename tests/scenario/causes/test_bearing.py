@@ -253,13 +253,13 @@ def test_a_command_before_a_lost_link_needs_a_bearing_on_it(command, second, rol
         any("dana" in lead.text for lead in incident.leads),
     )
     assert (is_trigger, is_lead) == (role == "trigger", role == "lead")
-    assert ("dana" in terminal_summary(make_document(report))) is bool(role)
+    assert role or not listed_rows(report, "dana")
 
 
 @pytest.mark.parametrize(
     ("error", "is_named"), [("CT is locked (backup)", False), ("startup for container '200' failed", True)]
 )
-def test_an_edit_with_unknown_values_is_named_only_if_an_option_can_explain_the_error(error, is_named):
+def test_an_edit_with_unknown_values_is_a_lead_only_if_an_option_can_explain_the_error(error, is_named):
     log = RepairLog()
     log.task(20, "vzstart", 200)
     log.task(180, "vzshutdown", 200)
@@ -268,7 +268,7 @@ def test_an_edit_with_unknown_values_is_named_only_if_an_option_can_explain_the_
         '::1 - dana@pve [14/03/2026:02:02:00 +0000] "PUT /api2/extjs/nodes/alpha/lxc/200/config HTTP/1.1" 200 25\n'
     )
     report = case(log.files() | {"alpha/var/log/pveproxy/access.log": request})
-    assert ("dana" in terminal_summary(make_document(report))) is is_named
+    assert any("dana" in lead.text for lead in leading_incident(report).leads) is is_named
 
 
 def test_the_repair_section_begins_with_what_ended_the_outage():

@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from support.bundles.edited_node import DAY, INTERFACES, START, STORAGES, VMIDS, EditedNode, guest_file, stamp
 from support.bundles.query_outputs import query_output
-from support.checks.case_facts import leading_incident, missing_from
+from support.checks.case_facts import leading_incident, listed_row, missing_from
 from support.checks.invariants import find_contradictions
 from support.command_line import run
 from support.variations import seeds
@@ -261,7 +261,7 @@ def test_the_nightly_mail_has_one_entry_for_a_failed_start_and_the_state_behind_
     assert re.search(r"In the same incident: VM 101[^.]*vmbr7", text)
 
 
-def test_an_all_clear_names_the_last_change_but_no_refused_request_and_no_secret(node, examine, tmp_path):
+def test_an_all_clear_lists_the_last_change_but_no_secret(node, examine, tmp_path):
     baseline = node.collect(tmp_path / "old")
     node.update(101, "description", "tulip")
     node.update(101, "args", "-x tulip")
@@ -272,8 +272,7 @@ def test_an_all_clear_names_the_last_change_but_no_refused_request_and_no_secret
     node.now += 60
     node.say("pvedaemon[700]: <bo@pve> update VM 102: -cores 999")
     case = examine(baseline)
-    (fact,) = (fact for fact in case.summary.facts if fact.topic == "changes")
-    assert re.search("memory.*VM 101.*512.*1024.*ada@pve", fact.answer)
+    assert listed_row(case, "memory", "VM 101", "1024", "ada@pve").actor == "ada@pve"
     assert b"tulip" not in document_json(make_document(case))
 
 

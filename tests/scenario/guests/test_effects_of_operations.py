@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case_on_disk, words_of
 from support.bundles.repair_logs import GUEST
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog
-from support.checks.case_facts import fields_of, main_failure, topics, whole_story
+from support.checks.case_facts import fields_of, main_failure, whole_story
 
 VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
 NOT_ENLARGED = "Failed to update the container's filesystem: command 'resize2fs /dev/loop0' failed: exit code 1"
@@ -162,7 +162,7 @@ def test_a_change_of_ceph_daemons_can_explain_only_a_prompt_loss_of_ceph(kind, s
     error = "unable to activate storage 'iso' - directory '/mnt/pve/iso' does not exist or is unreachable"
     for second in range(first_error, 3000, 30):
         log.say(second, f"pvestatd[900]: {error}")
-    assert ("changes" in topics(log.analyze())) is is_candidate
+    assert any(change.role for change in log.analyze().history.changes) is is_candidate
 
 
 @pytest.mark.parametrize(("program", "actor", "account"), [("qm", "kim", "root@pam"), ("pvedaemon", "ada@pve", None)])

@@ -5,7 +5,7 @@ import random
 
 import pytest
 from support.bundles.query_outputs import query_output
-from support.checks.case_facts import leading_incident, missing_from, time_of_day, topics
+from support.checks.case_facts import leading_incident, missing_from, sequence_of, time_of_day, topics
 from support.command_line import run
 
 from pveforensics.authoring.run_examples import MemoryBundle
@@ -79,7 +79,7 @@ def test_an_unknown_line_in_place_of_the_cause_is_a_lead_and_harmless_on_a_healt
     failure = (LOST_LINK, FAILED_UNIT, OFFLINE_STORAGE, RESET)[seed % 4]
 
     case = analyze(log(f"05:59:{chance.randint(5, 59):02} {line}", *habit, *failure))
-    assert part in terminal_summary(make_document(case), 200).partition("\nLeads: ")[2].partition("\n\n")[0]
+    assert leads(case) == [row.text for row in sequence_of(case).activity if part in row.text]
     assert [part in text for text in leads(case)] == [True]
     assert all(part not in incident.cause.text for incident in case.summary.incidents)
 
@@ -318,7 +318,7 @@ def test_a_restart_of_the_network_below_a_running_guest_is_no_all_clear():
     assert missing_from(summary.headline, "network", "alpha") == []
 
 
-def test_a_restart_of_the_firewall_after_the_leading_incident_is_named():
+def test_a_restart_of_the_firewall_after_the_leading_incident_is_other_activity():
     lines = log(
         "06:00:00 systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV",
         "06:02:00 systemd[1]: Started pvestatd.service - PVE Status Daemon.",
@@ -326,8 +326,10 @@ def test_a_restart_of_the_firewall_after_the_leading_incident_is_named():
         "06:20:01 systemd[1]: Stopped pve-firewall.service - Proxmox VE firewall.",
         "06:20:03 systemd[1]: Started pve-firewall.service - Proxmox VE firewall.",
     )
-    (fact,) = (fact for fact in analyze(lines | WORKING).summary.facts if fact.topic == "later_work")
-    assert missing_from(fact.answer, "pve-firewall", "alpha") == []
+    activity = sequence_of(analyze(lines | WORKING)).activity
+    assert [time_of_day(row.at) for row in activity if not missing_from(row.text, "pve-firewall", "alpha")] == [
+        "06:20:00"
+    ]
 
 
 @pytest.mark.parametrize(("day_of_failure", "is_named"), [("2026-03-11", True), ("2026-03-14", False)])

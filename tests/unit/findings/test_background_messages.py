@@ -201,11 +201,6 @@ def test_a_new_storage_error_that_continues_prevents_an_all_clear(lines, is_all_
     assert (analyze(*lines).summary.status == "no_failure") is is_all_clear
 
 
-@pytest.mark.parametrize(
-    ("error", "until_s", "is_lead"),
-    [(SHARE_ERROR, 5400, True), (SHARE_ERROR, 3000, False), (KERNEL_ERROR, 5400, False)],
-)
-def test_a_storage_error_that_precedes_a_hang_and_ends_with_it_is_a_lead(error, until_s, is_lead):
-    case = analyze(*repeat(error, 2400, until_s), *repeat(HANG, 4200, 5400, 10))
-    leads = (lead for incident in make_document(case).summary.incidents for lead in incident.leads)
-    assert any("frob" in lead.text for lead in leads) is is_lead
+def test_a_storage_error_half_an_hour_before_a_hang_is_other_activity():
+    case = analyze(*repeat(SHARE_ERROR, 2400, 5400), *repeat(HANG, 4200, 5400, 10))
+    assert any("frob" in row.text for sequence in case.sequences for row in sequence.activity)

@@ -149,7 +149,7 @@ def test_no_known_guest_is_not_reported_as_no_impact():
     assert summary.impact == UNKNOWN_EFFECT
 
 
-def test_recent_changes_are_real_changes_before_the_incident():
+def test_a_candidate_cause_is_a_real_change_before_the_incident():
     def change(seconds, what, **keys):
         return Change(at(seconds), "alpha", what, evidence=(line("alpha", seconds),), **keys)
 
@@ -159,9 +159,10 @@ def test_recent_changes_are_real_changes_before_the_incident():
         change(500, "root logged in", kind="login", topic="login"),
         change(700, "corosync.conf was edited", subject="file:/etc/pve/corosync.conf"),
     ]
-    text = fact(account(finding(), changes=changes), "changes")
-    assert [change.what for change in changes if change.what in text] == ["corosync was upgraded"]
-    assert missing_from(text, "02:01:40", "candidate") == []
+    case = account(finding(), changes=changes)
+    assert [(each.what, each.role) for each in case.history.changes if each.role] == [(changes[0].what, "candidate")]
+    activity = " ".join(row.text for row in case.sequences[0].activity)
+    assert missing_from(activity, "corosync was upgraded", "vim", "corosync.conf") == []
 
 
 def test_a_relapse_is_counted_and_has_its_rows_in_the_timeline():
@@ -291,15 +292,14 @@ def test_a_guest_that_is_down_is_not_followed_by_doubt_that_the_problem_persists
     assert (case.summary.status, case.at_end.statement) == ("ongoing", "VM 100 is down.")
 
 
-def test_a_task_on_a_guest_is_a_recent_change_only_for_an_incident_of_that_guest():
+def test_a_task_on_a_guest_is_a_candidate_cause_only_for_an_incident_of_that_guest():
     changes = [
         Change(at(100), "alpha", "VM 7 was restored", "task", guest="vm:7", actor="ada@pve", subject="guest:vm:7")
     ]
     own, other = (replace(finding(guests=(guest,)), class_="task_failure") for guest in ("vm:7", "vm:8"))
-    assert "changes" not in [known.topic for known in account(other, changes=changes).summary.facts]
+    assert [change.role for change in account(other, changes=changes).history.changes] == [""]
     case = account(own, changes=changes)
-    assert missing_from(fact(case, "changes"), changes[0].what, "ada@pve") == []
-    assert missing_from(fact(case, "root_cause"), changes[0].what, "candidate") == []
+    assert missing_from(fact(case, "root_cause"), changes[0].what, "ada@pve", "candidate") == []
 
 
 @pytest.mark.parametrize(("second_node", "is_repeated"), [("alpha", True), ("beta", False)])

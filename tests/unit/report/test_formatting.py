@@ -165,7 +165,7 @@ def test_only_measured_steps_of_a_fence_are_counted(fenced):
     assert fold.result == "1 of 2 measured steps as expected; 1 could not be measured"
 
 
-def test_recent_changes_are_neither_logins_nor_later_than_the_failure(fenced):
+def test_the_appendix_lists_each_change_with_the_newest_first(fenced):
     changes = [
         schema.Change(at=at(-60), what="corosync was upgraded", kind="package"),
         schema.Change(at=at(-30), what="root logged in", kind="login"),
@@ -173,10 +173,7 @@ def test_recent_changes_are_neither_logins_nor_later_than_the_failure(fenced):
         schema.Change(at=at(3000), what="a kernel was installed", kind="kernel"),
     ]
     report = ToldReport(replace(fenced, changes=changes))
-    assert [row.text for row in details.recent_changes(report).rows] == ["corosync was upgraded."]
-    assert len(details.other_activity(report).rows) == 3
-    for fold in (details.recent_changes(report), details.other_activity(report)):
-        assert fold.result.startswith("Selected ")
+    assert [row.text.lower() for row in details.all_changes(report).rows] == [f"{each.what}." for each in changes[::-1]]
 
 
 def test_a_missing_source_is_stated_once_with_the_areas_that_it_concerns(fenced):
@@ -197,7 +194,7 @@ def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     assert sum(kind.total for kind in kinds) == 399
     assert len(listed) == incident_parts.MOST_LISTED
     assert sum(each.part is not None for each in listed) == incident_parts.MOST_IN_FULL
-    assert all(kind.incidents[0].part.rows and kind.incidents[0].part.cards for kind in kinds)
+    assert all(kind.incidents[0].part.cards for kind in kinds)
     page = report_html(document)
     assert len(page) < 1_500_000
     assert re.search(r"The JSON report .{0,30} has \d+ more incidents", page)

@@ -41,7 +41,7 @@ def test_every_outage_can_be_read_on_the_page(report, past_outages):
     for outage in past_outages:
         assert f'href="#{outage.incident}"' in page
         part = page.partition(f'id="{outage.incident}"')[2].partition('<details class="incident">')[0]
-        for element in ('class="headline"', 'class="guests unavailable"', 'class="story"', 'class="pane'):
+        for element in ('class="headline"', 'class="guests unavailable"', 'class="timed"', 'class="pane'):
             assert element in part
         assert "--at 2026-12-27T" in part
         assert "What happened" in part

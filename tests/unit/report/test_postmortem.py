@@ -78,7 +78,7 @@ def test_each_other_outage_has_one_line_and_no_events():
     sections = sections_of(case)
     others = sections["Summary"].partition("### Other outages")[2].strip().splitlines()
     assert len(others) == len(report.other_outages) > 1
-    assert len(re.findall(r"(?m)^\| \d", sections["Timeline"])) == len(report.timelines[report.lead_id])
+    assert len(re.findall(r"(?m)^\| \d", sections["Timeline"])) == len(report.sequences[report.lead_id].rows)
 
 
 @pytest.fixture(scope="module")
@@ -112,7 +112,8 @@ def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
 def test_the_collection_does_not_date_the_return_of_quorum(switch_outage):
     sections = split_sections(switch_outage)
     assert re.findall(r"(?m)^\|[^|]* (\S+) \|.*were back in the cluster", sections["Timeline"]) == ["10:01:47"]
-    assert re.search(r"10:05 .*started VM 104 on hv03", sections["Resolution"])
+    assert re.search(r"10:05:\d\d .*started VM 104 on hv03", sections["Timeline"])
+    assert "VM 104" not in sections["Resolution"]
 
 
 def test_the_repair_of_another_problem_appears_only_to_protect_data_and_stands_apart():

@@ -94,5 +94,4 @@ def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypat
     assert printed.endswith(" with Edit, and attach it.\nreport: out.html\n")
     assert "\nWHAT HAPPENED\n" in printed
     assert ("Status: " in printed) == (mode != "terminal")
-    for section in ("TIMELINE", "EVIDENCE"):
-        assert (f"\n{section}\n" in printed) == (mode != "terminal")
+    assert ("\nEVIDENCE\n" in printed) == (mode != "terminal")

@@ -24,3 +24,5 @@ def test_an_old_warning_has_a_narrative_only_as_the_subject(tmp_path, monkeypatc
     for selected in (lead_with_time(document, OLDEST), pipeline.analyze([str(tmp_path)], pack, Options(at=OLDEST))):
         assert selected.summary.incident == by_time[0].incident
         assert any(sentence.evidence for sentence in selected.summary.narrative)
+        (sequence,) = (each for each in selected.sequences if each.incident == by_time[0].incident)
+        assert [row.kind for row in sequence.rows] == ["failure", "recovery"]

@@ -1,0 +1,84 @@
+"""Selects the rows that preceded a failure whose cause is unknown. A lead is never called a cause."""
+
+from collections.abc import Iterator, Sequence
+from itertools import chain, zip_longest
+
+from pveforensics.findings.errors.error_messages import ErrorMessage
+from pveforensics.incidents.bearing import BearingTest
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.causes.aggravations import AddedHarm
+from pveforensics.incidents.causes.certainty import claimed_causes
+from pveforensics.incidents.causes.prerequisites import full_storage_of
+from pveforensics.incidents.failed_objects import is_stated_by
+from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.selection import NEAR_US
+from pveforensics.incidents.sequence.entries import Entry
+from pveforensics.incidents.sequence.subjects import period_of
+from pveforensics.model import LIKELY, CauseBasis
+from pveforensics.model.changes import ChangeRole
+from pveforensics.timebase import SECOND
+
+_MOST_LEADS = 3
+
+
+def has_open_cause(incident: AssessedIncident) -> bool:
+    """Return whether it is unknown why the first fault of an incident happened."""
+    root = incident.cause.finding
+    if not incident.has_failed or any(candidate.role is ChangeRole.CAUSE for candidate in incident.changes):
+        return False
+    if full_storage_of(root) or any(known.harm is AddedHarm.SECOND_COPY for known in incident.aggravations):
+        return False
+    if incident.cause.basis is CauseBasis.UNKNOWN:
+        return True
+    if incident.cause.basis is CauseBasis.STATED or root.headline.because or not is_failure(root):
+        return False
+    return bool(root.causes) and all(cause.confidence < LIKELY for cause in claimed_causes(root))
+
+
+def choose_leads(index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry]) -> list[Entry]:
+    """Return the latest actions and errors before the fault. They take turns, so that neither hides the other."""
+    onset_us, end_us = period_of(index, incident)
+    if incident.is_only_reported:
+        return [*_select_errors(incident, rows, onset_us - NEAR_US, end_us)][:_MOST_LEADS]
+    if not has_open_cause(incident):
+        return _select_unproven_trigger(incident, rows)
+    failed = failure_time(incident.cause.finding)
+    failed_us = failed.us if failed else onset_us
+    latest_first = sorted(rows, key=lambda row: -row.at.us)
+    actions = _select_actions(index, incident, latest_first, failed_us)
+    errors = _select_errors(incident, latest_first, failed_us - NEAR_US, failed_us + SECOND)
+    in_turns = [row for row in chain.from_iterable(zip_longest(actions, errors)) if row]
+    return sorted(in_turns[:_MOST_LEADS], key=lambda row: row.at.us)
+
+
+def _select_unproven_trigger(incident: AssessedIncident, rows: Sequence[Entry]) -> list[Entry]:
+    """Return an edit that only its reversal points to. No error confirms it, so the cause stays unknown."""
+    trigger = incident.trigger
+    if trigger is None or trigger.is_certain or incident.correction is None:
+        return []
+    return [row for row in rows if incident.cause.basis is CauseBasis.UNKNOWN and trigger.action in row.actions]
+
+
+def _select_actions(
+    index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry], failed_us: int
+) -> Iterator[Entry]:
+    """Yield the work that bears on the fault. What was done about an earlier sign of it belongs to the response."""
+    test = BearingTest([incident.cause.finding], index.case.history)
+    responses = {judged.action for judged in incident.response.actions} if incident.response else set()
+    for row in rows:
+        earlier = (action for action in row.actions if action.at.us <= failed_us and action not in responses)
+        work = (action for action in earlier if not (action.is_harmless or action.is_routine or action.is_of_system))
+        if any(map(test.bearing_of, work)):
+            yield row
+
+
+def _select_errors(incident: AssessedIncident, rows: Sequence[Entry], first_us: int, last_us: int) -> Iterator[Entry]:
+    """Yield the unknown errors that the affected nodes first logged in a period. A known one would be a finding."""
+    nodes = nodes_of(incident.view.findings)
+    for row in rows:
+        error = row.source
+        if not isinstance(error, ErrorMessage) or error.signature or is_stated_by(error, incident.view.group):
+            continue
+        if first_us <= row.at.us <= last_us and (error.node in nodes or not nodes):
+            yield row
