@@ -289,6 +289,8 @@ def test_after_random_edits_the_saved_files_say_what_the_screen_showed(edit, ope
         sources[version] = save(page, tmp_path / f"{version}.html")
         saved = open_report(tmp_path / f"{version}.html", script=False)
         assert saved.evaluate(WITHOUT_CONTROLS) == page.evaluate(WITHOUT_CONTROLS)
-    sentences = [text for text in seen if text.endswith(".")]
+    # A headline that nobody reworded keeps its short form, which a later status needs.
+    short_headline = page.locator("h1 > span").get_attribute("data-without-status")
+    sentences = [text for text in seen if text.endswith(".") and text != short_headline]
     on_screen = found_in("".join(screens.values()).replace("<", "&lt;"), sentences)
     assert set(found_in(sources["report"] + sources["brief"], sentences)) <= set(on_screen)

@@ -209,7 +209,8 @@ def test_a_recovered_outage_prints_on_two_pages_with_the_answer_on_the_first(ope
 
 
 def test_a_story_that_is_longer_than_a_page_begins_on_the_first(open_report):
-    page = open_report(recording_case("seven-outages"), script=False)
+    page = open_report(shared_case(demo_bundle()), script=False)
+    page.locator(".top").evaluate("header => { header.style.minHeight = '1000px'; }")
     assert without_spaces(page.locator(".impact thead").first.inner_text()) in printed_pages(page)[0]
 
 
