@@ -88,7 +88,6 @@ from pveforensics.summary.sequence.assemble import SequenceSources, write_sequen
 from pveforensics.summary.status_line import write_status
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.tickets.headline import describe_tickets
-from pveforensics.summary.tickets.nearest import describe_nearest_outages
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.summary.without_failure import (
     admit_accepted_failures,
@@ -456,7 +455,6 @@ def _key_facts(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedI
         yield key_facts.describe_configuration_risk(index)
         yield describe_pending_changes(index)
     elif lead.is_only_reported:
-        yield describe_nearest_outages(index, lead, index.case.outages)
         return
     elif is_risk(lead.view.head):
         yield describe_pending_changes(index)

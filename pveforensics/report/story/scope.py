@@ -15,7 +15,7 @@ from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
 
 _ALWAYS = frozenset(
     {"analysis_result", "findings", "internal_error", "latest_evidence", "later_shutdown"}
-    | {"nearest_outages", "requested_time", "ticket"}
+    | {"requested_time", "ticket"}
 )
 _WITHOUT_FAILURE = _ALWAYS | {"accepted", "not_checked", "working"}
 """An all-clear has to state its scope."""
@@ -44,8 +44,6 @@ def select_facts(view: Viewpoint) -> list[schema.KeyFact]:
 
 
 def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
-    if fact.topic == "nearest_outages" and view.incident.cause.brief:
-        return False  # A ticket that has a cause needs no other outage that could be meant.
     if view.is_failure:
         return fact.topic in _ALWAYS
     if view.is_requested_stop and fact.topic in ("not_checked", "working"):

@@ -44,7 +44,7 @@ from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.one_guest.opening import GuestOpener
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.stories.teller import Storyteller
-from pveforensics.summary.tickets.nearest import suggest_ticket
+from pveforensics.summary.tickets.suggestion import suggest_ticket
 from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import parse_moment
 

@@ -82,11 +82,6 @@ def test_a_firewall_that_likely_explains_a_ticket_is_named_with_its_ports():
     assert "TCP port 443" in whole_story(ticket_case("guest-firewall-lacks-port"))
 
 
-@pytest.mark.parametrize(("at", "is_offered"), [(9000, True), (90000, False), (2100, False)])
-def test_a_requested_stop_is_offered_instead_only_if_it_is_of_that_day_and_not_in_the_headline(nodes, at, is_offered):
-    nodes.task(2200, "stop", 100).task(2240, "start", 100)
-    case = nodes.analyze(end=100000, outages=("100",), at=time_at(at), ended=time_at(at + 900))
-    assert ("nearest_outages" in {fact.topic for fact in case.summary.facts}) is is_offered
 
 
 @pytest.mark.parametrize(
