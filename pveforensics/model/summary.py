@@ -157,7 +157,7 @@ class KeyFact(Struct, frozen=True):
     """One answer on the first screen, with the findings and lines that it rests on.
 
     `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
-    `not_checked`, `collect`, `latest_evidence`, `later_shutdown`, `requested_time`, `nearest_outages`, `ticket`,
+    `not_checked`, `collect`, `latest_evidence`, `later_shutdown`, `requested_time`, `ticket`,
     `findings`, `missing_logs`, `unexplained_boot`, `analysis_result` or `internal_error`.
     """
 

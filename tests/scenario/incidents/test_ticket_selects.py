@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.busy_nodes import BusyNodes, time_at
-from support.checks.case_facts import leading_incident, missing_from, whole_story
+from support.checks.case_facts import leading_incident, listed_rows, missing_from, whole_story
 from support.recordings.index import names_with_ticket
 from support.shared_cases import recording_case, ticket_case
 
@@ -82,8 +82,6 @@ def test_a_firewall_that_likely_explains_a_ticket_is_named_with_its_ports():
     assert "TCP port 443" in whole_story(ticket_case("guest-firewall-lacks-port"))
 
 
-
-
 @pytest.mark.parametrize(
     ("guest", "at", "ended"), [("100", 5100, None), ("200", 5040, 5400), ("100", 5400, 5400)], ids=str
 )
@@ -103,6 +101,12 @@ def test_a_ticket_about_one_of_two_stopped_guests_adds_no_count_of_its_own(nodes
         [text for part, text in story_of(case)[-1] if part == StoryPart.ALERT] for case in (answered, plain)
     )
     assert (answered.reported[0].confirmed, with_ticket) == (True, without)
+
+
+@pytest.mark.parametrize(("second", "is_listed"), [(5430, True), (9000, False)], ids=["last minute", "later"])
+def test_the_list_of_a_reported_outage_ends_with_its_ticket(nodes, second, is_listed):
+    case = nodes.task(second, "reboot", 100).analyze(outages=("100",), at=time_at(4800), ended=time_at(5400))
+    assert bool(listed_rows(case, "rebooted")) is is_listed
 
 
 def test_a_ticket_that_is_longer_than_the_failure_only_adds_its_row(nodes):
