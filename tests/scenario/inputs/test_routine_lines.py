@@ -381,7 +381,7 @@ def test_of_thousands_of_updates_each_guest_keeps_its_latest_without_a_gap(tmp_p
     simulation.save(tmp_path)
     events = analyze([str(tmp_path)], pack, Options(logs=False)).events
     options = [event.fields["options"] for event in events if event.kind == "guest.updated"]
-    assert options == ["-cores 8", *(f"-memory {number}" for number in range(1501, 2000))]
+    assert options == ["-cores 8", *(f"-memory {number}" for number in range(1501 - activity.MOST_ACTIVITIES, 2000))]
 
 
 def test_logins_from_changing_addresses_and_stray_logouts_do_not_all_become_events(tmp_path, pack):
@@ -475,7 +475,8 @@ def test_all_activity_of_the_last_day_and_of_an_earlier_outage_is_read_and_the_r
     case = analyzed(simulation, tmp_path, pack)
     for period in (outage, (27 * DAY, 28 * DAY)):
         assert activity_between(case, *period) == (count_work(simulation, *period), 0)
-    assert activity_between(case, 5 * DAY, 6 * DAY) == (0, count_work(simulation, 5 * DAY, 6 * DAY))
+    read, omitted = activity_between(case, 5 * DAY, 6 * DAY)
+    assert omitted == count_work(simulation, 5 * DAY, 6 * DAY) - read > read
     assert sum(activity_between(case, 0, 28 * DAY)) == count_work(simulation, 0, 28 * DAY)
     assert {each.node for each in case.history.omitted_activity} == {"alpha"}
 

@@ -19,7 +19,7 @@ A file with at most 1,200 routine lines has all of them restored. Of other files
 - The latest starts of backups that did not succeed, and the mounts around an error of a file system.
 - The latest configuration changes of each guest, about 500 in the bundle, and the last time sources of each file.
 - Logins and sudo commands, except those of an origin that has more than 200 in the file, such as another node.
-- Up to 500 further tasks, configuration changes, sudo commands and outside logins in the bundle: those of the last
+- Up to 250 further tasks, configuration changes, sudo commands and outside logins in the bundle: those of the last
   day, of the 30 minutes around an error, and of the day after one. The others are counted by the hour, except for the
   tasks that a task list has.
 - Starts and stops of services that have at most 200 of them in the file. This excludes monitoring agents and sessions

@@ -18,13 +18,13 @@ from pveforensics.sources.logs.routine.guest_updates import GuestUpdates, find_u
 from pveforensics.sources.logs.routine.sessions import SessionLines
 from pveforensics.timebase import SECOND
 
-MOST_ACTIVITIES = 500
+MOST_ACTIVITIES = 250
 """The limit for all logs together. What is kept for another reason comes on top."""
 
-_MOST_REPEATS = 20
-"""Further repeats of an action come last, so that a script displaces nothing. This many show its schedule."""
+_MOST_REPEATS = 30
+"""Further repeats of an action come last, so that a script displaces nothing. An hourly one stays whole."""
 
-_MOST_EXAMINED = 10 * MOST_ACTIVITIES
+_MOST_EXAMINED = 5_000
 
 _TASK = re.compile(rb" task UPID:[^:]*:([^:]*:[^:]*:[^:]*):([^:]*:([^:]*):\S*)")
 """The three numbers that identify a task, its type, guest and user, and its guest alone."""
@@ -35,7 +35,7 @@ _COMMAND = re.compile(rb"; COMMAND=(\S+(?: \S+)?)")
 class LoggedActivity(Struct, frozen=True, gc=False):
     """One thing that was done, with the positions of its lines in the log with the number `log`.
 
-    `period` is a `PeriodRank`, and `series` is what its repeats have in common.
+    `period` is a `PeriodRank`, and `series` is what its repeats have in common, in the last day or before it.
     """
 
     at: int
@@ -76,7 +76,7 @@ class ActivityLines:
             if task[3] in self._kept_guests:
                 continue
             lines = (position, *end_of_task.get(task[1], ()))
-            series = (node, task[2])
+            series = (node, task[2], periods[position] <= PeriodRank.LAST_DAY)
             self._found.append(LoggedActivity(log.at.item(position), periods[position], series, number, lines))
 
     def add_sessions(self, number: int, log: RoutineLog, node: str, sessions: SessionLines) -> None:
@@ -87,16 +87,17 @@ class ActivityLines:
             commands = {position: found[1] for position, found in log.search(_COMMAND, places)}
             for position, period in periods.items():
                 lines = (position, sessions.logouts[position]) if position in sessions.logouts else (position,)
-                series = (node, origin, commands.get(position))
+                series = (node, origin, commands.get(position), period <= PeriodRank.LAST_DAY)
                 self._found.append(LoggedActivity(log.at.item(position), period, series, number, lines))
 
-    def add_updates(self, updates: GuestUpdates) -> None:
-        """Note the updates of each guest from its first one in a period on.
+    def add_updates(self, updates: GuestUpdates, newest: Collection[tuple[int, int]]) -> None:
+        """Note the updates of each guest from its first one in a period on, except for the `newest`, which are kept.
 
         With a gap between them, an outdated value would pass for the previous one. So a later one never ranks lower.
         """
         for guest, every in updates.by_guest.items():
-            latest = sorted(update for update in every if update[0] <= self._periods.until_us)[-MOST_ACTIVITIES:]
+            older = (update for update in every if update[1:] not in newest)
+            latest = sorted(update for update in older if update[0] <= self._periods.until_us)[-MOST_ACTIVITIES:]
             periods = np.minimum.accumulate(self._periods.rank(np.array([at for at, _, _ in latest], np.int64)))
             # All that followed an earlier error would otherwise displace the other activity after it.
             periods[periods == PeriodRank.EARLIER_ERROR] = PeriodRank.DAY_AFTER_ERROR

@@ -38,7 +38,8 @@ class Omissions:
         for node, logs in self._omitted.items():
             counted = np.concatenate(self._restored[node])
             for number, keys in logs.items():
-                own = np.sort(keys[np.isin(keys, counted, invert=True)])
+                # Without `assume_unique`, the imports of `isin` would take longer than this method.
+                own = np.sort(keys[np.isin(keys, counted, assume_unique=True, invert=True)])
                 counted = np.concatenate((counted, own))
                 yield number, tuple(_by_hour(own // _KEYS_OF_SECOND * SECOND))
 

@@ -197,10 +197,11 @@ class _LinesAcrossLogs:
         last good backup before an end, a storm or an event in `news`.
         """
         event_times = self._storm_times.union(*ends, *(each.moments for each in news))
-        self._activity.add_updates(self._updates)
+        newest = set(self._updates.newest())
+        self._activity.add_updates(self._updates, newest)
         listed = set(self._activity.select())
         changes = [(change.log, change.position) for change in self._changes.at(ends, LIVED, listed)]
-        for number, position in (*listed, *changes, *self.backups.last_before(event_times), *self._updates.newest()):
+        for number, position in (*listed, *changes, *self.backups.last_before(event_times), *newest):
             self._places[number].add(position)
         self._changes, self._updates = GuestChanges(), GuestUpdates()  # They are large.
         return self._places
