@@ -26,10 +26,9 @@ def add_sequences(document: schema.Document) -> schema.Document:
 
 
 def _with_current_topics(incident: schema.IncidentSummary) -> schema.IncidentSummary:
-    """Return an incident without the topics of the sentences that are rows today. The top may have its change."""
-    of_change = NarrativeTopic.HEADLINE if incident.cause.change else NarrativeTopic.EXPLANATION
-    topics = {"prelude": NarrativeTopic.EXPLANATION.value, "change": of_change.value}
-    narrative = [replace(each, topic=topics.get(each.topic, each.topic)) for each in incident.narrative]
+    """Return an incident whose full sentence on its change is shown only if the top of the story has none."""
+    topic = NarrativeTopic.HEADLINE if incident.cause.change else NarrativeTopic.EXPLANATION
+    narrative = [replace(each, topic=topic.value) if each.topic == "change" else each for each in incident.narrative]
     return replace(incident, narrative=narrative)
 
 

@@ -10,6 +10,7 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.prerequisites import terms_in
+from pveforensics.incidents.circumstances.listed_changes import find_pending_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Change, Evidence, KeyFact, Phrase
@@ -32,10 +33,7 @@ _Dated = tuple[Instant, Change]
 
 def describe_pending_changes(index: CaseIndex) -> KeyFact | None:
     """Return the newest changes that await a start, reload or boot. Only the collected state shows that they do."""
-    pending = [
-        (change.at, change) for change in reversed(index.case.history.changes) if change.at and change.is_pending
-    ]
-    shown = _group_equal(pending)[:_MOST_SHOWN]
+    shown = _group_equal(find_pending_changes(index))[:_MOST_SHOWN]
     if not shown:
         return None
     first, *others = (f"{as_sentence(_describe_change(index, equal))} It is not in effect yet." for equal in shown)

@@ -56,8 +56,12 @@ def draw_incident(
     names = [lane.name for lane in lanes] + ([action_marks.LANE_NAME] if marks else [])
     wide, narrow = (Canvas(width, names, axis.window, clock, axis.breaks) for width in (WIDE, NARROW))
     unnamed = _draw(wide, lanes, labels, marks) | _draw(narrow, lanes, labels, marks)
-    legend = {state: name for state, name in _LEGEND.items() if state in unnamed} | action_marks.legend_of(marks)
+    legend = _name_states(unnamed) | action_marks.legend_of(marks)
     return Chart(wide, narrow, legend | (_BREAK_LEGEND if axis.breaks else {}), left_out)
+
+
+def _name_states(states: set[str]) -> dict[str, str]:
+    return {state: name for state, name in _LEGEND.items() if state in states}
 
 
 def _times_to_show(report: ReportContent, event_times: Sequence[int]) -> list[int]:
