@@ -9,10 +9,13 @@ sentences:
     link: no task holds it
   - text:
       - "The task that set it failed with “{lock.fields.error}”, and left the lock behind."
-      - {text: "{interrupted.at}, a migration was interrupted and left the lock behind.", when: lock.fields.lock=migrate}
-      - "{interrupted.at}, a {interrupted} task was interrupted and left the lock behind."
+      - {text: "{interrupted.at}, a migration was interrupted.", when: lock.fields.lock=migrate}
+      - "{interrupted.at}, a {interrupted} task was interrupted."
       - "A task removes its lock as its last step, so an interrupted task leaves the guest locked."
     replaces: cause
+  - text: "The interrupted task left the lock behind."
+    when: interrupted
+    unless: lock.fields.error
   - role: effect
     text: "{start_refused.at}, a start of {guests} was refused because of this lock."
     link: was refused

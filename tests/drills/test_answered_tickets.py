@@ -2,7 +2,7 @@
 
 import pytest
 from drill.truth import Truth, read_json
-from support.checks.case_facts import leading_incident, leading_rows, missing_from
+from support.checks.case_facts import leading_incident, leading_rows, listed_row
 from support.recordings.index import names_with_check, recording_file
 from support.shared_cases import recording_case, ticket_case
 
@@ -58,9 +58,8 @@ def test_a_restored_guest_gets_a_check_for_missing_data_unless_its_finding_has_o
 
 
 def test_the_story_has_the_reason_only_of_the_guest_that_a_power_loss_left_down():
-    narrative = leading_incident(ticket_case("nas-boots-after-node-with-clients")).narrative
-    (explanation,) = (sentence.text for sentence in narrative if sentence.kind == "failed_start")
-    assert missing_from(explanation, "VM 3002", "truenas") == []
+    failed_start = listed_row(ticket_case("nas-boots-after-node-with-clients"), "truenas was not online")
+    assert (failed_start.guests, failed_start.result) == (("vm:3002",), "no_effect")
 
 
 def test_the_save_by_the_hook_of_a_failed_container_is_no_edit():

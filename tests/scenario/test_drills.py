@@ -1,7 +1,7 @@
 """Outages and healthy setups from the lab. `tests/fixtures/recordings/README.md` explains their labels."""
 
 import pytest
-from support.checks.case_facts import leading_impact, leading_incident, leading_rows, time_of_day
+from support.checks.case_facts import leading_impact, leading_incident, leading_rows, listed_row, time_of_day
 from support.checks.invariants import find_contradictions
 from support.recordings.drill_recordings import DrillFacts, drill_names, first_screen, read_drill
 from support.shared_cases import recording_case
@@ -110,5 +110,5 @@ def test_a_fence_of_one_node_is_no_repeat_of_a_failed_switch():
 
 
 def test_nodes_that_were_stopped_one_after_another_do_not_share_one_time():
-    opening = recording_case("two-nodes-shut-down").summary.narrative[0].text
-    assert [text for text in ("pve2", "17:06:36", "pve3", "17:06:48") if text not in opening] == []
+    stops = listed_row(recording_case("two-nodes-shut-down"), "pve2", "pve3", "17:06:48")
+    assert time_of_day(stops.at) == "17:06:36"

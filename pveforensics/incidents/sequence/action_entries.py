@@ -138,10 +138,13 @@ def _finish(
     """Return the row of a step with its mark, and with what it brought about."""
     entry = entry_of_step(step)
     actions = entry.actions
-    aggravation = next((known for known in incident.aggravations if known.action in actions), None)
+    aggravations = (known for known in incident.aggravations if known.action in actions)
+    aggravation = max(aggravations, key=lambda known: known.action.at.us, default=None)
     stopped = [stop for action in actions for stop in stops.get(action, ())]
     mark = marks.get(actions[0], RowMark.NONE)
     is_decisive = bool(mark or aggravation) or (incident.trigger is not None and incident.trigger.action in actions)
+    # Without its shutdown, a node would seem to have worked between two failures.
+    is_decisive = is_decisive or (bool(stopped) and actions[0].verb is Verb.SHUT_DOWN)
     is_of_bystanders = actions[0].actor == START_AT_BOOT and all(
         row.subject not in entry.guests for row in incident.rows
     )

@@ -30,14 +30,14 @@ _CLASSES_OF_REQUESTS = ("planned_shutdown", "guest_stopped")
 
 def join_with_actions(states: Sequence[Entry], deeds: Sequence[Entry]) -> list[Entry]:
     """Return all rows, without the changes of state that are the very effect of a listed action."""
+    own = list(_without_boots(deeds, states))
     work = _WorkByObject(deeds)
     failed = {each.id: deed for deed in deeds if isinstance(deed.source, Deeds) for each in deed.source.failures}
     carriers = {
-        state: _find_failed_task(state, failed) or work.carrier_of(state) or _find_same_line(state, deeds)
+        state: _find_failed_task(state, failed) or work.carrier_of(state) or _find_same_line(state, own)
         for state in states
     }
     carried = group_by_key((carrier, state) for state, carrier in carriers.items() if carrier)
-    own = _without_boots(deeds, states)
     return [*(_with_effects(deed, carried[deed]) for deed in own), *(each for each in states if not carriers[each])]
 
 
@@ -136,8 +136,8 @@ def _is_plain_stop(finding: Finding) -> bool:
 def _with_effects(deed: Entry, states: Sequence[Entry]) -> Entry:
     """Return the row of an action with the weight of its effects, and with what their stories add."""
     weight = min((deed.weight, *(state.weight for state in states)))
-    # A story knows the content of a file, of which the action has only the time.
-    has_content = not any(map(is_only_file_time, deed.actions))
+    # A story knows the content of a file or the kernel of a boot, of which the action has only the time.
+    has_content = not any(is_only_file_time(action) or action.verb is Verb.BOOT for action in deed.actions)
     sentences = (sentence for state in states for sentence in state.sentences)
     remarks = [sentence for sentence in sentences if not (sentence.row_text and has_content)]
     return replace(deed, weight=weight, sentences=remarks)

@@ -7,8 +7,8 @@ from msgspec.structs import replace
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.incident_view import is_same_failure
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.sequence.entries import Entry, Weight
-from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.incidents.sequence.entries import Entry, Milestones, Weight
+from pveforensics.model import Evidence, Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -21,8 +21,7 @@ def add_sentences(
     for at, passage in _find_passages(narrative):
         lines = set(passage[0].evidence)
         nearby = (entry for entry in entries if abs(entry.at.us - at.us) <= SECOND and not entry.sentences)
-        failures = (entry for entry in nearby if entry.kind is RowKind.FAILURE)
-        same = [entry for entry in failures if not lines.isdisjoint(lines_of(entry.findings))]
+        same = [entry for entry in nearby if _is_described_by(entry, lines)]
         if not same:
             entries = _with_own_row(entries, _entry_of_passage(at, passage, incident), incident.view.head)
             continue
@@ -30,6 +29,13 @@ def add_sentences(
         entries = [replace(entry, is_repeat=True) if _is_named_with(entry, best) else entry for entry in entries]
         entries[entries.index(best)] = replace(best, sentences=passage, weight=min(best.weight, Weight.IMPORTANT))
     return entries
+
+
+def _is_described_by(entry: Entry, lines: set[Evidence]) -> bool:
+    """Return whether a sentence with these lines is about a failure, or about all the boots of a row."""
+    if isinstance(entry.source, Milestones):
+        return entry.source.reached[0].is_boot and lines.issuperset(entry.evidence)
+    return entry.kind is RowKind.FAILURE and not lines.isdisjoint(lines_of(entry.findings))
 
 
 def _with_own_row(entries: Sequence[Entry], narrated: Entry, head: Finding) -> list[Entry]:
@@ -46,7 +52,7 @@ def _is_named_with(entry: Entry, first: Entry) -> bool:
     """Return whether the sentence about a failure also names the same failure of something else, soon afterward."""
     is_soon = entry.kind is RowKind.FAILURE and 0 < entry.at.us - first.at.us < MINUTE and not entry.sentences
     is_elsewhere = (entry.nodes, entry.guests) != (first.nodes, first.guests)
-    return is_soon and is_elsewhere and is_same_failure(first.findings[0], entry.findings[0])
+    return is_soon and is_elsewhere and any(is_same_failure(each, entry.findings[0]) for each in first.findings[:1])
 
 
 def _find_passages(narrative: Sequence[NarrativeSentence]) -> Iterator[tuple[Instant, list[NarrativeSentence]]]:

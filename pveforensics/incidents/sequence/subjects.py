@@ -3,6 +3,7 @@
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from functools import cached_property
+from itertools import pairwise
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span
@@ -12,11 +13,12 @@ from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.triggers import NOTICED_US
 from pveforensics.incidents.disruptions import ROUNDING_US
-from pveforensics.incidents.failures import is_failed_start, is_failure, nodes_of
+from pveforensics.incidents.failures import is_failed_start, is_failure, is_orderly_shutdown, nodes_of
+from pveforensics.incidents.notable import find_final_stops, find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.incidents.tickets.actions import find_actions_on_subject
-from pveforensics.model import ImpactRow, OutageRow, Status
+from pveforensics.model import GuestOutage, ImpactRow, OutageRow, Status
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import FOREVER_US, MINUTE
@@ -82,7 +84,10 @@ class IncidentSubjects:
         operations = list(self._find_operations())
         yield from operations
         yield from self._find_work_on_nodes({action.node for action in operations})
-        yield from self._find_preludes()
+        failed_us = min((fault.start.us for fault in self._test.failures if fault.start), default=self.onset_us)
+        yield from self._find_preludes(self.onset_us - LOOK_BACK_US, failed_us)
+        for earlier, relapse in pairwise(self._incident.main.rows):
+            yield from self._find_preludes(max(earlier.end_us, relapse.start_us - LOOK_BACK_US), relapse.start_us)
 
     def find_reversal(self, change: Action) -> Iterator[Action]:
         """Yield the next change of the same thing, which can follow the recovery."""
@@ -99,8 +104,18 @@ class IncidentSubjects:
         of_guests = (row for row in incident.rows if row.kind == "guest" and not row.is_reported)
         periods = [(row.subject, row.stopped_at or row.start, row.end) for row in of_guests]
         periods += ((row.guest, row.start, row.end) for row in (*incident.impact, *incident.planned_downtimes))
+        # The rows lack a stop that was planned when it was made, and the last one of a guest that was left stopped.
+        periods += (
+            (stop.guest, stop.down_from, stop.down_from) for stop in (*incident.guests, *self._find_last_stops())
+        )
         spans = ((guest, (start.us, end.us if end else self.end_us)) for guest, start, end in periods if start)
         return group_by_key(dict.fromkeys(spans))
+
+    def _find_last_stops(self) -> list[GuestOutage]:
+        """Return the stops of the guests that came back from a round of shutdowns, but did not stay up."""
+        shutdowns = list(filter(is_orderly_shutdown, self._incident.view.group))
+        stops = find_guest_stops_of_round(self._index, shutdowns) if shutdowns else ()
+        return [own[-1] for own in find_final_stops(self._index, stops)]
 
     def _find_operations(self) -> Iterator[Action]:
         """Yield what took each guest down, what was tried while it was out, and what brought it back."""
@@ -134,12 +149,10 @@ class IncidentSubjects:
                     yield shutdown
             yield from actions[len(earlier) :]
 
-    def _find_preludes(self) -> Iterator[Action]:
-        """Yield what was done before the first failure to what then failed, or to something that this needs."""
-        failed_us = min((fault.start.us for fault in self._test.failures if fault.start), default=self.onset_us)
+    def _find_preludes(self, first_us: int, failed_us: int) -> Iterator[Action]:
+        """Yield what was done before a failure to what then failed, or to something that this needs."""
         resources = [*self._failed, *self._needed_storages]
-        period = self.onset_us - LOOK_BACK_US, failed_us + ROUNDING_US
-        for action in self._index.actions.around_resources(resources, *period):
+        for action in self._index.actions.around_resources(resources, first_us, failed_us + ROUNDING_US):
             if action.is_of_system and action.has_succeeded is not False:
                 continue
             belongs = self._precedes_on_guest if action.guest else self._precedes_on_need

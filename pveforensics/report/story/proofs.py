@@ -20,7 +20,7 @@ _ROUTINE = LazyPattern(
     r"Accepted publickey |Consumed .* CPU time|Cluster Engine \S+ starting up|: job errors$|: Source \S+ offline$"
 )
 """These lines date an event, but show no fault. The result of a job only says that one of its guests failed."""
-_SUCCESS = LazyPattern(r"(?:end task \S+|^TASK) OK$")
+_SUCCESS = LazyPattern(r"(?:end task \S+|^TASK|: (?:1 )?[0-9A-F]{8}) OK$")
 _FAULTY_STATE = LazyPattern(r"\b(?:crash|dead|DEGRADED|DOWN|DROP|FAULTED|frozen|stopped|SUSPENDED|UNAVAIL)\b|\b100%")
 _STATUS_RECORD = "pve-vm-"
 TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
@@ -104,7 +104,9 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
     shown = _select_logged(report, of_failure)[:1]
     events = [sentence for sentence in incident.narrative if sentence.topic != NarrativeTopic.DETAIL]
     triggers = _find_triggers(report, incident)
-    of_opening = _lines_of(report, triggers[:1] or events[:1])
+    # A task can end with OK although one of its steps failed.
+    of_event = [line for line in _lines_of(report, events[:1]) if not _SUCCESS.search(line.text)]
+    of_opening = _lines_of(report, triggers[:1]) or of_event
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
     origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
@@ -115,7 +117,7 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         reasons = _find_other_errors(report, incident, _lines_of(report, events))
     if not of_opening or (not triggers and events[0].topic == NarrativeTopic.FAILURE):
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
-    is_origin = of_opening[0] in _lines_of(report, origins)
+    is_origin = of_opening[0] in _select_logged(report, _lines_of(report, origins))
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
 
 

@@ -31,7 +31,7 @@ _LONGEST_OPTIONS = 160
 _HARMS = {
     AddedHarm.OLD_REPLICA: "That left the replica of {guest} outdated.",
     AddedHarm.NO_REPLICA: "{guest} had no replica on {node}.",
-    AddedHarm.REMOVED_REPLICA: "That was the last replication job of {guest}.",
+    AddedHarm.REMOVED_REPLICA: "That left {guest} without a replication job.",
     AddedHarm.WRONG_NODE: "Afterward, HA could place {guest} on {node}, which lacked its disk.",
     AddedHarm.NO_NODE: "Afterward, HA had no node on which it could recover {guest}.",
     AddedHarm.SECOND_COPY: "The first instance of {guest} was still running.",

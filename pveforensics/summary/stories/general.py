@@ -14,6 +14,7 @@ from pveforensics.incidents.causes.root_cause import find_ancestors
 from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk, lines_of
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.entries import TOGETHER_US
 from pveforensics.incidents.start_times import first_seen_in
 from pveforensics.model import STEADY_FROM, Course, Ending, Finding, NarrativeRole, NarrativeTopic, SentenceBasis
 from pveforensics.model.hedges import basis_at, hedge
@@ -94,7 +95,7 @@ class GeneralForm:
         at = self._time_of(group)
         # Those that came later have rows of their own.
         group = [each for each in group if at is None or start_us(each) - at.us < MINUTE] or group
-        clause = self._clause_of(group, at) + reason
+        clause = self._clause_of(group, at) + _name_last_time(group, at) + reason
         lines = lines_of(group)
         if at is None:
             # The time that would have confused the order is in the other activity.
@@ -147,6 +148,13 @@ class GeneralForm:
         minutes = self._incident.fence.last_minutes
         lines = [line for minute in minutes for line in minute.evidence] or lines_of(self._view.group)
         yield from (Statement(kinds.LOST_LOCK, text, lines) for text in describe_lost_locks(minutes))
+
+
+def _name_last_time(group: _Group, at: Instant | None) -> str:
+    """Return the words that date the last of some failures, if the exact time of the first does not hold for it."""
+    last = max(filter(None, map(failure_time, group)), default=None)
+    is_later = at and last and at.meaning is Meaning.ITSELF and last.us - at.us > TOGETHER_US
+    return f" (the last {sentence_time(last)})" if last and is_later and len(group) > 1 else ""
 
 
 def describe_reason(incident: AssessedIncident, group: _Group) -> str:

@@ -271,7 +271,7 @@ def test_an_edit_with_unknown_values_is_a_lead_only_if_an_option_can_explain_the
     assert any("dana" in lead.text for lead in leading_incident(report).leads) is is_named
 
 
-def test_the_repair_section_begins_with_what_ended_the_outage():
+def test_the_list_credits_only_a_person_who_ended_the_outage():
     unaided = lost_link("df -h")
     unaided.say(895, "corosync[800]:   [KNET  ] rx: host: 2 link: 0 is up")
     unaided.say(895, "corosync[800]:   [KNET  ] host: host: 2 (passive) best link: 0 (pri: 1)")
@@ -280,8 +280,9 @@ def test_the_repair_section_begins_with_what_ended_the_outage():
         report = outage.analyze()
         incident = leading_incident(report)
         assert any(step.result.is_credited and step.actor for step in incident.response) is is_credited
-        done = terminal_summary(make_document(report)).partition("WHAT WAS DONE\n")[2].partition("\n\n")[0]
-        assert ("ada@pve" in done) is is_credited
+        assert {row.actor for row in listed_rows(report) if row.result.is_credited} - {None} == (
+            {"ada@pve"} if is_credited else set()
+        )
 
 
 @pytest.mark.parametrize(("first_action_s", "purposes"), [(900, []), (1800, ["prevent"])])

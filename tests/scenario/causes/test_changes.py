@@ -8,7 +8,7 @@ import subprocess
 import pytest
 from support.bundles.edited_node import DAY, INTERFACES, START, STORAGES, VMIDS, EditedNode, guest_file, stamp
 from support.bundles.query_outputs import query_output
-from support.checks.case_facts import leading_incident, listed_row, missing_from
+from support.checks.case_facts import leading_incident, listed_row, marked_rows, missing_from
 from support.checks.invariants import find_contradictions
 from support.command_line import run
 from support.variations import seeds
@@ -133,7 +133,7 @@ def test_an_earlier_request_gives_the_old_value_and_the_page_shows_the_differenc
         == []
     )
     assert [command for command in commands(case) if "qm set" in command] == [RESTORE]
-    assert any(re.search("vmbr0.*vmbr7", row.label) for row in case.story)
+    assert [bool(re.search("vmbr0.*vmbr7", row.text)) for row in marked_rows(case, "trigger")] == [True]
     assert f"<del><samp>- net0: {NIC.format('vmbr0')}" in report_html(make_document(case))
     assert find_contradictions(case) == []
 

@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import cited_lines, leading_incident
+from support.checks.case_facts import cited_lines, leading_incident, marked_rows
 
 DROP = "iptables -I INPUT -p udp --dport 5405 -j DROP"
 ISO = "/var/lib/vz/template/iso/tools.iso"
@@ -116,18 +116,15 @@ def test_cron_has_killed_a_vm_only_if_it_named_its_process(pid, triggers):
 
 
 @pytest.mark.parametrize(
-    ("options", "second", "is_told"),
-    [
-        ("-ide2 local:iso/tools.iso,media=cdrom", 1980, True),
-        ("-ide2 local:iso/tools.iso,media=cdrom", 900, False),
-        ("-ide0 local:iso/other.iso,media=cdrom", 1980, False),
-    ],
+    ("vmid", "second", "is_listed"), [(100, 1980, True), (100, 900, True), (100, 100, False), (101, 1980, False)]
 )
-def test_the_attachment_of_what_a_start_misses_opens_the_story(options, second, is_told):
+def test_the_attachment_of_what_a_start_misses_opens_the_story_and_is_no_trigger(vmid, second, is_listed):
     log = RepairLog()
-    log.update(second, 100, options)
+    log.update(second, vmid, "-ide2 local:iso/tools.iso,media=cdrom")
     log.task(2000, "qmstart", 100, status=MISSING_ISO)
-    assert (second in told_seconds(log.analyze())) is is_told
+    report = log.analyze()
+    assert (second in told_seconds(report)) is is_listed
+    assert not marked_rows(report, "trigger")
 
 
 @pytest.mark.parametrize(("unit", "is_told"), [("pvestatd", True), ("chrony", False)])

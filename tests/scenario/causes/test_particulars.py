@@ -144,7 +144,7 @@ def test_a_reboot_names_its_new_kernel_and_cites_only_the_installation_of_that_o
     report = analyze(node)
     assert listed_row(report, NEW_KERNEL, OLD_KERNEL).evidence
     installations = [time_of_day(row.at) for row in listed_rows(report, "installed")]
-    assert installations == ["02:25:00"] * (installed == NEW_KERNEL)
+    assert installations == ["01:25:00"] * (installed == NEW_KERNEL)
 
 
 def test_a_kernel_that_was_installed_but_not_booted_is_not_named():

@@ -9,7 +9,6 @@ from support.checks.case_facts import (
     cause_rule,
     fields_of,
     leading_impact,
-    leading_incident,
     listed_rows,
     main_failure,
     time_of_day,
@@ -23,10 +22,6 @@ ZFS = "zfspool: tank\n\tpool tank\n\tcontent rootdir\n\nzfspool: fast\n\tpool fa
 
 def triggers(report):
     return [round(change.at.seconds_since(START)) for change in report.history.changes if change.role == "cause"]
-
-
-def sentences(report, kind):
-    return [sentence for sentence in leading_incident(report).narrative if sentence.kind == kind]
 
 
 def incident_of(report, rule):
@@ -81,7 +76,7 @@ def test_the_removal_of_the_last_replication_job_explains_a_missing_disk(command
     log.say(400, "pve-ha-crm[600]: recover service 'vm:100' from fenced node 'beta' to node 'alpha'")
     log.task(410, "qmstart", 100, "root@pam", "volume 'local-zfs:vm-100-disk-0' does not exist", "pve-ha-lrm")
     files = tree(f"{GUEST}scsi0: local-zfs:vm-100-disk-0\n", jobs=jobs)
-    rows = listed_rows(case(log.files() | files), "last replication job of VM 100")
+    rows = listed_rows(case(log.files() | files), "VM 100 without a replication job")
     assert len(rows) == bool(count)
     assert sum(row.count for row in rows) >= count
 
@@ -175,4 +170,4 @@ def test_a_mere_candidate_for_a_known_problem_is_not_listed_under_an_all_clear()
 
 def test_a_guest_that_was_left_stopped_after_a_planned_shutdown_is_mentioned():
     *_, last = (row for row in listed_rows(recording_case("scripted-guests")) if "vm:101" in row.guests)
-    assert time_of_day(last.at) == "10:58:37"
+    assert (time_of_day(last.at), last.text) == ("10:58:29", "A hook script shut down VM 101.")

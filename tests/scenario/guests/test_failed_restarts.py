@@ -113,7 +113,7 @@ def test_only_a_long_power_off_was_meant_to_last(case_of, boot, manner, shown_fr
     case = case_of(failed_restart(boot, manner))
     (guest,) = sum_rows(case.outages).guests
     assert seconds_of(guest.first) == (shown_from, boot + 100)
-    assert (610 in [row.at.us // SECOND - START for row in listed_rows(case)]) is (shown_from == 620)
+    assert listed_rows(case)[0].at.us // SECOND - START == 610
 
 
 def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_of):

@@ -3,7 +3,13 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, RepairLog
-from support.checks.case_facts import all_stories, headline_rules, leading_incident, what_happened
+from support.checks.case_facts import (
+    all_stories,
+    headline_rules,
+    leading_incident,
+    listed_rows,
+    time_of_day,
+)
 from support.recordings.index import recording_path
 from support.recordings.unpacking import unpack
 
@@ -47,7 +53,8 @@ def test_a_stop_is_an_outage_if_the_work_for_it_fails(work, failed_at, has_worke
     (outage,) = found.guest_outages
     assert (outage.planned, outage.incident) == (False, found.summary.incident)
     assert bool(outage.unplanned_from) is (failed_at == 1500)
-    assert "ada@pve stopped VM 100" in what_happened(found)
+    stop = listed_rows(found)[0]
+    assert (time_of_day(stop.at), stop.text) == ("02:05:00", "ada@pve shut down VM 100.")
 
 
 @pytest.mark.parametrize(("retried_at", "started_at", "onboot"), [(900, None, 0), (350, 400, 1), (900, 2900, 0)])

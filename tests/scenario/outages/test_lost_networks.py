@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
 from support.bundles.pve import case, pack
-from support.checks.case_facts import all_stories, headline_rules
+from support.checks.case_facts import all_stories, headline_rules, listed_rows, time_of_day
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.shared_cases import recording_case
 
@@ -356,14 +356,15 @@ def test_only_the_loss_of_its_own_uplink_cuts_off_a_node(command, nic, expected)
     ],
 )
 def test_a_replaced_port_is_named_with_the_command_that_applied_it(script, reload, deed):
-    summary = case(lost_nas(f"sed -i {script} /etc/network/interfaces", reload)).summary
-    assert deed in summary.headline
-    assert any(reload in sentence.text for sentence in summary.incidents[0].narrative)
+    report = case(lost_nas(f"sed -i {script} /etc/network/interfaces", reload))
+    assert deed in report.summary.headline
+    edit, application, *_ = listed_rows(report)
+    assert (edit.mark, deed in edit.text, reload in application.text) == ("trigger", True, True)
 
 
 def test_the_second_move_of_a_nic_is_named_as_the_trigger_of_its_relapse():
-    incidents = recording_case("guest-on-isolated-bridge").summary.incidents
-    assert any("vmbr20 again" in sentence.text for incident in incidents for sentence in incident.narrative)
+    moves = listed_rows(recording_case("guest-on-isolated-bridge"), "vmbr0 to vmbr20")
+    assert [(time_of_day(row.at), row.mark) for row in moves] == [("10:33:08", "trigger"), ("10:39:54", "trigger")]
 
 
 def steps_of(report):

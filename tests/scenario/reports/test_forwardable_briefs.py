@@ -121,12 +121,13 @@ def test_only_a_further_round_of_metric_errors_shows_that_a_poll_passed(seconds,
 
 
 def test_an_all_clear_beside_a_known_problem_tells_the_planned_stops():
-    assert [event.text.split(", ")[1][:6] for event in brief_of("ordinary-night-plain").events] == ["CT 244", "CT 241"]
+    rows = [row for row in brief_of("ordinary-night-plain").sequence if "backed up" in row.text]
+    assert [row.text[:6] for row in rows] == ["CT 244", "CT 241"]
 
 
 @pytest.mark.parametrize(("name", "is_told"), [("corosync-switch-rebooted", True), ("fenced-three-times", False)])
 def test_a_long_shutdown_between_two_periods_is_told(name, is_told):
-    assert any("shut down on request" in event.text for event in brief_of(name).events) is is_told
+    assert any("were shut down" in row.text for row in brief_of(name).sequence) is is_told
 
 
 def test_detached_guests_belong_to_the_incident_of_the_edit_that_cost_their_node_its_quorum():

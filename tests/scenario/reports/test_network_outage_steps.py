@@ -3,12 +3,11 @@
 import pytest
 from msgspec.structs import replace
 from support.bundles.storage_logs import BOOT, CFG, NFS, NODE, analyzed, polls, reboot, task, task_of_boot
-from support.checks.case_facts import fields_of, leading_incident, leading_rows, missing_from
+from support.checks.case_facts import fields_of, leading_incident, leading_rows, listed_row, listed_rows, missing_from
 from support.shared_cases import recording_case
 
 from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.sequence.rolling_restarts import join_rolling_restarts
-from pveforensics.model import NarrativeTopic
 from pveforensics.model.actions import Verb
 from pveforensics.timebase import MINUTE
 
@@ -53,7 +52,8 @@ def test_the_only_run_of_a_job_states_a_failure_that_was_a_side_effect(recording
 
 
 def test_the_reboot_before_a_missing_uplink_opens_the_story():
-    assert leading_incident(recording_case("wrong-bridge-port-corrected")).narrative[0].topic is NarrativeTopic.PRELUDE
+    case = recording_case("wrong-bridge-port-corrected")
+    assert listed_rows(case)[0] == listed_row(case, "pve1 was rebooted")
 
 
 def test_a_reboot_from_which_the_guests_returned_does_not_open_a_later_network_outage():
@@ -65,7 +65,7 @@ def test_a_reboot_from_which_the_guests_returned_does_not_open_a_later_network_o
     }
     case = analyzed(*task(500, "qmstart", 100), *restart, *((2000, f"kernel: {line}") for line in loss), files=files)
     assert "vm:100" in {row.subject for row in leading_rows(case)}
-    assert NarrativeTopic.PRELUDE not in {sentence.topic for sentence in leading_incident(case).narrative}
+    assert listed_rows(case)[0] == listed_row(case, "eno1", "lost its link")
 
 
 def test_guests_are_restarted_one_by_one_only_if_each_start_follows_its_own_shutdown():

@@ -7,6 +7,8 @@ from support.shared_cases import recording_case
 from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import tell_report
 
+ROWS = ("step", "occurrence")
+
 
 def statements_of(name, *parts):
     statements = tell_report(make_document(recording_case(name))).story.statements
@@ -23,11 +25,15 @@ def statements_of(name, *parts):
         ("oom-in-container", "terminated celery"),
         ("wrong-guest-destroyed", "lost"),
         ("snapshot-gone-from-pool", "could not find any snapshots"),
-        ("backup-killed", "could not be started"),
+        ("backup-killed", "the guest was locked"),
     ],
 )
 def test_a_fact_is_told_once(name, fact):
-    assert sum(fact in statement.text for statement in statements_of(name, "title", "lead", "alert", "events")) == 1
+    """The list has the events of the headline too, because it must read by itself."""
+    telling = [each for each in statements_of(name, "title", "lead", "alert", "events", "steps") if fact in each.text]
+    assert telling
+    assert sum(each.kind in ROWS for each in telling) <= 1
+    assert sum(each.kind not in ROWS for each in telling) <= 1
 
 
 def test_a_cause_that_the_headline_only_sums_up_keeps_its_sentence():
@@ -45,8 +51,8 @@ def test_what_several_nodes_point_to_is_only_likely():
 
 
 def test_the_story_says_how_a_crash_is_known():
-    first = statements_of("power-cut", "events")[0]
-    assert ("without a shutdown" in first.text, first.basis) == (True, "logged")
+    (end_of_log,) = (each for each in statements_of("power-cut", "events") if "without a shutdown" in each.text)
+    assert (end_of_log.basis, bool(end_of_log.evidence)) == ("derived", True)
 
 
 def test_an_unknown_cause_names_all_nodes_of_the_failure():

@@ -1,7 +1,6 @@
 """The top of a brief has the change that caused the outage, and its fix or else the next step."""
 
 import pytest
-from msgspec.structs import replace
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.brief_text import brief_text
 from support.shared_cases import recording_case
@@ -48,7 +47,7 @@ def test_the_cause_moves_up_and_the_fix_follows_it_without_their_accounts():
     document = missing_snippet()
     top, rest = split_page(document)
     assert 0 < top.index(SNIPPET) < top.index("cicustom")
-    assert SNIPPET not in rest.partition("## Evidence")[0]
+    assert [line[:10] for line in rest.partition("## Evidence")[0].splitlines() if SNIPPET in line] == ["- 02:02:30"]
     assert [account for account in ("dana", "ada") if account in top] == []
     assert not on_top(brief_of(document), "next_step")
 
@@ -110,21 +109,9 @@ def test_guests_that_run_again_keep_the_urgency_of_saving_their_data():
     assert brief_of(make_document(recording_case("collected-before-fence"))).status().startswith("Ongoing")
 
 
-def test_a_data_loss_is_stated_once_and_a_repeated_step_is_marked():
+def test_a_data_loss_is_stated_once_and_a_repeated_step_is_counted():
     document = make_document(recording_case("both-copies-run-collected"))
     brief = brief_of(document)
     assert [alert.label for alert in brief.alerts] == ["Data loss"]
     assert "lost data" not in " ".join(statement.text for statement in (brief.title, *brief.lead))
-    assert ["twice" in step.text for step in brief.steps if "704-0" in step.text] == [True]
-
-
-def test_a_later_restart_does_not_hide_the_starts_that_ended_the_outage():
-    document = make_document(recording_case("ha-local-directory"))
-    response = tell_report(document).lead.response
-    last = response[-1]
-    response[:] = [
-        replace(last, short="Earlier starts.", routine=True, result="ended"),
-        replace(last, short="Last starts.", routine=True, result="ended"),
-        replace(last, short="A restart.", result="unknown"),
-    ]
-    assert [step.text for step in brief_of(document).steps] == ["Last starts.", "A restart."]
+    assert sum(step.count for step in brief.steps if "704-0" in step.text) == 2

@@ -36,7 +36,7 @@ def test_a_drive_was_corrected_by_the_first_start_that_got_past_it(error, correc
     assert [second for second, text in fixes(case).items() if "ide0" in text] == [corrected_by]
     *_, retry = (row for row in listed_rows(case) if row.result == "no_effect")
     assert ("QEMU exited" in retry.text) is (corrected_by == 400)
-    assert (retry.at.seconds_since(START), retry.count) == ((200, 2) if error == NO_MEDIA else (400, 1))
+    assert (retry.at.seconds_since(START), retry.count) == ((400, 1) if corrected_by == 400 else (200, 2))
 
 
 def test_a_logged_edit_of_the_drive_is_the_only_fix():

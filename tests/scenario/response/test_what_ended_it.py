@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, RepairLog, failed_start
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, listed_rows
 from support.recordings.index import recording_path
 from support.recordings.unpacking import unpack
 from support.shared_cases import recording_case, shared_case
@@ -58,8 +58,8 @@ def test_the_stop_of_a_hung_guest_is_no_recovery():
 @pytest.mark.parametrize(
     ("name", "facts", "returns"),
     [
-        (POWER_CUT, ("22:42:50", "CT 160", "VM 150", "quorum"), {"vm:150": "23:12:27", "ct:160": "23:12:35"}),
-        ("thin-pool-not-activated", ("21:20:59", "local-lvm"), {"vm:100": "23:50:53", "ct:201": "23:52:30"}),
+        (POWER_CUT, ("boot of nuc", "CT 160", "VM 150", "quorum"), {"vm:150": "23:12:27", "ct:160": "23:12:35"}),
+        ("thin-pool-not-activated", ("boot of pve", "local-lvm"), {"vm:100": "23:50:53", "ct:201": "23:52:30"}),
     ],
 )
 def test_one_sentence_says_why_it_lasted_and_the_rows_say_until_when(name, facts, returns):
@@ -126,8 +126,8 @@ def test_a_shared_disk_of_a_guest_that_ran_twice_needs_a_check_although_its_repl
 
 
 def test_the_start_of_one_double_run_does_not_date_a_later_one():
-    (text,) = (sentence.text for sentence in recording_case(TAKEOVER).summary.narrative if "23:08:11" in sentence.text)
-    assert text.startswith("Starting at")
+    runs = [(clock(row.at), row.guests) for row in listed_rows(recording_case(TAKEOVER), "at the same time")]
+    assert runs == [("23:08:11", ("ct:160",)), ("23:09:46", ("vm:150",))]
 
 
 def step_at(log, second):
