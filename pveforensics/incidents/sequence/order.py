@@ -39,7 +39,8 @@ def _turn_of(entry: Entry) -> _Turn:
         is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
         return _Turn.RETRY if is_retry else _Turn.ACTION
     is_boot = isinstance(entry.source, Milestones) and entry.source.reached[0].is_boot
-    is_precondition = is_boot or isinstance(entry.source, Event) or entry.weight is Weight.SUPPORTING
+    is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
+    is_precondition = is_boot or isinstance(entry.source, Event) or is_stage_of_node
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
 
 

@@ -34,7 +34,7 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
     sentences = [sentence["text"] for sentence in report["summary"]["narrative"]]
     assert sentences[0] == "At 2026-03-14 01:11:13 UTC, NIC eno1 on gamma lost its link."
     assert "Why NIC eno1 on gamma lost its link." in sentences
-    assert LOST_NETWORK in [row["text"] for row in report["story"]]
+    assert [row["text"] for row in report["story"]][:2] == ["NIC eno1 on gamma lost its link.", LOST_NETWORK]
     (second_link,) = [step["remedy"] for step in report["steps"] if "redundant" in step["remedy"]["text"]]
     assert second_link["text"].startswith(
         "Bond eno1 on gamma with a second NIC, because it is the only uplink of vmbr0."
