@@ -1,6 +1,6 @@
 """Makes one row of an action and the changes of state that are its effects."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
 from msgspec.structs import replace
@@ -55,16 +55,31 @@ def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
     return None
 
 
+def without_narrated(activity: Iterable[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the activity without the single actions about which the sentence of a story is one of the `rows`."""
+    narrated = [row for row in rows if row.source is None]
+    return (each for each in activity if each.count > 1 or not any(_find_same_line(row, [each]) for row in narrated))
+
+
 def _times_in_common(action: Action, state: Entry) -> Iterator[int]:
     """Yield the start of an action whose line or file a row cites, and the end of a task that failed on its guest."""
-    path = action.resource.name if action.resource and is_only_file_time(action) else None
-    # A file of /etc/pve can be cited from the database of pmxcfs.
-    is_of_file = path is not None and any(line.path.endswith(path.removeprefix("/etc/pve")) for line in state.evidence)
-    if is_of_file or not set(action.evidence).isdisjoint(state.evidence):
+    if _cites_object(state, action) or not set(action.evidence).isdisjoint(state.evidence):
         yield action.at.us
     finding = state.finding
     if action.error and finding and (action.guest in finding.guests or finding.class_ == "task_failure"):
         yield action.last_us
+
+
+def _cites_object(state: Entry, action: Action) -> bool:
+    """Return whether a row cites the file whose time shows an action, or opens another line about its service."""
+    if action.resource is None:
+        return False
+    name = action.resource.name
+    if action.resource.kind is ResourceKind.SERVICE and state.source is None:
+        return any(line.node == action.node and f" {name}.service" in line.text for line in state.evidence[:1])
+    # A file of /etc/pve can be cited from the database of pmxcfs.
+    path = name.removeprefix("/etc/pve")
+    return is_only_file_time(action) and any(line.path.endswith(path) for line in state.evidence)
 
 
 class _WorkByObject:
