@@ -16,7 +16,7 @@ from pveforensics.model import Case, Finding, Options, Phrase
 from pveforensics.model.wording import name_guests
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
-from pveforensics.summary import assemble
+from pveforensics.summary import assemble, citations
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.headline_parts import HeadlinePart
 from pveforensics.summary.opening import Opening
@@ -111,6 +111,9 @@ class _Authors:
                 self._record(argument, frame.f_back)
 
     def _record(self, value: object, frame: FrameType) -> None:
+        # A function that only adds lines to some words has not written them.
+        if frame.f_globals["__name__"] == citations.__name__:
+            return
         if isinstance(value, Opening):
             self._record(value.headline, frame)
         if isinstance(value, HeadlinePart):

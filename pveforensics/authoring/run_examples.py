@@ -117,14 +117,19 @@ def compare_narrative(example: StoryExample, case: Case) -> str:
     rows = (row for sequence in case.sequences if sequence.incident for row in sequence.rows)
     listed = _join_without_dates(f"At {row.at.utc_words()}, {row.text}" for row in rows if row.at)
     got = (narrative or "no narrative") + (f" The list has: {listed}" if listed else "")
+    problem = _compare_phrases(example, narrative, listed)
+    return problem and f"{problem}; got {got}"
+
+
+def _compare_phrases(example: StoryExample, narrative: str, listed: str) -> str:
     remaining = {narrative: narrative, listed: listed}
     for phrase in example.says:
         text = narrative if phrase in narrative else listed
         if phrase not in remaining[text]:
-            return f"expected '{phrase}' in this order; got {got}"
+            return f"expected '{phrase}' in this order"
         remaining[text] = remaining[text].partition(phrase)[2]
     unwanted = (phrase for phrase in example.never if phrase in narrative or phrase in listed)
-    return next((f"expected no '{phrase}'; got {got}" for phrase in unwanted), "")
+    return next((f"expected no '{phrase}'" for phrase in unwanted), "")
 
 
 def _join_without_dates(sentences: Iterable[str]) -> str:

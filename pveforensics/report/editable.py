@@ -13,7 +13,7 @@ from pveforensics.report.story.reading import StoryReading
 from pveforensics.report.story.statements import StatementKind, split_sentences
 
 _ABOUT_DATA = (StatementKind.HAZARD, StatementKind.DATA_LOSS)
-_BEFORE_REASON = LazyPattern(r".*?(?=(?:, likely|, possibly|,)? because )|.*?\d:\d\d.*?(?=(?:, \w+ly)? after \D)")
+_BEFORE_REASON = LazyPattern(r".*?(?=(?:, \w+ly|,)? because )|.*?\d:\d\d.*?(?=(?:, \w+ly)? after \D)")
 """A headline is stored as text, and ends with its reason. An "after" that precedes the time is part of the failure."""
 
 Attributes = dict[str, str | None]

@@ -7,13 +7,12 @@ from msgspec.structs import replace
 
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.state_lines import lines_of_start, select_naming
+from pveforensics.incidents.circumstances.data_lines import lines_of_exposed_disks, lines_of_loss
+from pveforensics.incidents.circumstances.state_lines import select_naming
 from pveforensics.incidents.endings.outcome_lines import lines_of_outcome
 from pveforensics.incidents.failures import has_left_data, lines_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, Finding, ImpactRow, IncidentSummary
-from pveforensics.model.actions import Verb
-from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model import Evidence, Finding, IncidentSummary
 from pveforensics.summary.citations import first_lines
 
 
@@ -35,13 +34,13 @@ def lines_of_present(failures: Sequence[Finding]) -> list[Evidence]:
 def add_lines_of_state(index: CaseIndex, incident: AssessedIncident, summary: IncidentSummary) -> IncidentSummary:
     """Return the summary with the lines of its outcome, its hazard, its lost data and its exposed guests."""
     findings = incident.view.findings
-    losses = (line for row in incident.impact for line in _lines_of_loss(index, row, findings))
+    losses = (line for row in incident.impact for line in lines_of_loss(index, row, findings))
     lines = replace(
         summary.lines,
         outcome=first_lines(lines_of_outcome(index, incident)),
         hazard=first_lines(_lines_of_failovers(findings)),
         data_loss=first_lines(losses),
-        exposure=first_lines(_lines_of_exposed_disks(index, incident)),
+        exposure=first_lines(lines_of_exposed_disks(index, incident)),
     )
     return replace(summary, lines=lines)
 
@@ -53,25 +52,3 @@ def _lines_of_failovers(findings: Sequence[Finding]) -> Iterator[Evidence]:
         for recovery in (match.fields for match in matches_of([failover], "back")):
             on_new_node = (line for line in reversed(logged) if line.node == recovery["node_after"])
             yield from select_naming(recovery["guest"], (*on_new_node, *logged))
-
-
-def _lines_of_exposed_disks(index: CaseIndex, incident: AssessedIncident) -> Iterator[Evidence]:
-    """Yield the options that put the disks of guests on a failed storage, for the guests without a known effect."""
-    storages = {storage for failure in incident.view.problems for storage in failure.storages}
-    dependencies = index.case.history.dependencies
-    for row in incident.impact:
-        if row.observed in ("on_storage", "on_storage_before"):
-            options = (need.evidence for need in dependencies.state_of(dependencies.guest(row.guest)).requirements)
-            yield from (line for line in options if line and any(f"{name}:" in line.text for name in storages))
-
-
-def _lines_of_loss(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> list[Evidence]:
-    """Return the restore or the start by which a guest came back with older data, or the proof of another loss."""
-    if row.lost_by_restore:
-        actions = index.actions.on_resource(Resource(ResourceKind.GUEST, row.guest), row.start_us, row.end_us)
-        return [line for action in actions if action.verb is Verb.RESTORE for line in action.evidence]
-    if row.effect == "data_lost":
-        return lines_of(each for each in findings if each.impact.effect == "data_lost" and row.guest in each.guests)
-    if row.end is None or not (row.newer_data_on or row.data_age_s):
-        return []
-    return [*lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]

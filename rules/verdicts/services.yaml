@@ -95,6 +95,8 @@
 - kinds: [service.firewall_not_applied, service.firewall_logger_failed]
   verdict: trouble
   diagnose: [firewall]
+- kinds: [service.certificate_loaded, service.firewall_reloaded]
+  verdict: harmless
 - kinds: [service.module_broken]
   verdict: trouble
   diagnose: [packages, versions]

@@ -132,13 +132,13 @@ def test_the_readme_shows_the_headline_and_status_of_the_demo(demo_report):
     assert terminal_answer(demo_report).startswith(sample)
 
 
-def test_the_readme_shows_the_headline_status_and_repair_of_the_recording_that_it_names():
+def test_the_readme_shows_the_headline_status_and_list_of_the_recording_that_it_names():
     (recording,) = re.findall(r"pveforensics analyze (tests/\S+)", (ROOT / "README.md").read_text(encoding="utf-8"))
     report = json.loads(pveforensics.analyze(ROOT / recording).to_json())
     opening, _, rest = terminal_answer(report).partition("\n\nIMPACT\n")
-    (repair,) = [text for text in rest.split("\n\n") if text.startswith("WHAT WAS DONE\n")]
+    (events,) = [text for text in rest.split("\n\n") if text.startswith("WHAT HAPPENED\n")]
     _, sample = readme_samples()
-    assert sample == f"{opening}\n\n{repair}\n"
+    assert sample == f"{opening}\n\n{events}\n"
 
 
 def test_every_finding_class_is_documented():

@@ -1,6 +1,8 @@
 """The rows for everything else that was logged in a period: actions, logins, changes of state and new errors."""
 
+from bisect import bisect_right
 from collections.abc import Collection, Iterable, Iterator, Sequence
+from operator import attrgetter
 
 from msgspec.structs import replace
 
@@ -25,7 +27,7 @@ from pveforensics.index.by_node import group_neighbours
 from pveforensics.model import Evidence
 from pveforensics.model.actions import JOBS, Action, Login, Verb
 from pveforensics.model.sequence import RowKind
-from pveforensics.timebase import MINUTE
+from pveforensics.timebase import HOUR, MINUTE
 
 _MOST_REPEATS = 12
 """What occurs more often is one row with its count."""
@@ -47,6 +49,14 @@ def find_activity(
             last = error.last if error.last.us - error.at.us >= MINUTE else None
             nodes = (error.node,)
             yield Entry(at=error.at, kind=RowKind.ERROR, source=error, evidence=error.evidence, nodes=nodes, last=last)
+
+
+def count_unread(index: CaseIndex, period: Span) -> int:
+    """Return the sum of the omissions that touch a period. They are in order, and each lies within an hour."""
+    omitted = index.case.history.omitted_activity
+    first_us, last_us = period
+    first, end = (bisect_right(omitted, us, key=attrgetter("first.us")) for us in (first_us - HOUR, last_us))
+    return sum(each.count for each in omitted[first:end] if each.last.us >= first_us)
 
 
 def _action_entries(index: CaseIndex, actions: Iterable[Action]) -> Iterator[Entry]:

@@ -13,7 +13,7 @@ from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.action_entries import find_action_entries
 from pveforensics.incidents.sequence.activity import find_activity
 from pveforensics.incidents.sequence.change_entries import find_boot_entries, find_upgrade_entries
-from pveforensics.incidents.sequence.effects import join_with_actions
+from pveforensics.incidents.sequence.effects import join_with_actions, without_narrated
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Upgrade, Weight
 from pveforensics.incidents.sequence.equal_states import condense_restarts, join_neighbors, join_returns
 from pveforensics.incidents.sequence.listed_states import choose_states
@@ -104,7 +104,8 @@ class SequenceBuilder:
         listed.update(line for state in unlisted for line in state.evidence if state.kind is RowKind.FAILURE)
         sources = [row.source for row in rows if isinstance(row.source, Change)]
         yield from (entry for entry in find_boot_entries(self._index, period) if entry.source not in sources)
-        yield from filter(self._concerns_reader, (*unlisted, *find_activity(self._index, self._errors, period, listed)))
+        activity = without_narrated(find_activity(self._index, self._errors, period, listed), rows)
+        yield from filter(self._concerns_reader, (*unlisted, *activity))
 
     def _find_upgrades(
         self, incident: AssessedIncident, subjects: IncidentSubjects, rows: Sequence[Entry]
@@ -161,8 +162,8 @@ def _limit(rows: Sequence[Entry], others: Sequence[Entry], focus: Span, most: in
         distance_us = max(0, first_us - entry.at.us, entry.at.us - last_us)
         return (not is_work and distance_us > 0), distance_us + (0 if is_work else 1)
 
-    kept = sorted(others, key=rank)[:most]
-    return Listing(rows, in_order(kept), focus, len(others) - len(kept))
+    activity = sorted(others, key=rank)[:most]
+    return Listing(rows, in_order(activity), focus, len(others) - len(activity))
 
 
 def _lines_in(rows: Iterable[Entry]) -> Iterator[Evidence]:

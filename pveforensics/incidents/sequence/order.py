@@ -57,5 +57,5 @@ def shorten(entries: Sequence[Entry]) -> list[Entry]:
         return entry.weight, is_routine, min(position, last - position)
 
     needed = sum(entry.weight <= Weight.IMPORTANT for entry in entries)
-    room = min(MOST_ROWS, max(needed, USUAL_ROWS))
-    return [entries[position] for position in sorted(sorted(range(len(entries)), key=rank)[:room])]
+    most_rows = min(MOST_ROWS, max(needed, USUAL_ROWS))
+    return [entries[position] for position in sorted(sorted(range(len(entries)), key=rank)[:most_rows])]

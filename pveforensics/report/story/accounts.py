@@ -120,8 +120,7 @@ class AccountNames:
 
 def _accounts_in(doc: schema.Document) -> Iterator[str]:
     steps = (step for incident in doc.summary.incidents for step in incident.response if not step.automatic)
-    rows_of_lists = (row for sequence in doc.sequences for row in (*sequence.rows, *sequence.activity))
-    listed = (row for row in rows_of_lists if row.actor not in AUTOMATIC_ACTORS)
+    listed = (row for sequence in doc.sequences for row in (*sequence.rows, *sequence.activity))
     actors = (row.actor for rows in (steps, listed, doc.changes, doc.impact, doc.downtimes) for row in rows)
     yield from filter(None, actors)
     yield from (account for change in doc.changes for account in change.open_logins)

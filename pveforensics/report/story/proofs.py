@@ -99,6 +99,12 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
     return [line for line in lines if is_trouble(line.text)] if lines and _ROUTINE.search(lines[0].text) else lines
 
 
+def _find_origin(report: ReportContent, incident: schema.IncidentSummary) -> tuple[list[schema.Finding], _Lines]:
+    """Return the first fault with its proof, unless it is the main failure."""
+    origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
+    return origins, [line for origin in origins for line in _proof_of(report, origin.id)]
+
+
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     shown = _select_logged(report, of_failure)[:1]
@@ -109,8 +115,7 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
     of_opening = _lines_of(report, triggers[:1]) or of_event
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
-    origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
-    of_origin = [line for origin in origins for line in _proof_of(report, origin.id)]
+    origins, of_origin = _find_origin(report, incident)
     if shown:
         reasons = _find_reasons(report, incident, shown[0])
     else:

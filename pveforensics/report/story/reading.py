@@ -34,7 +34,7 @@ class StoryReading:
         self.lead = parts[StoryPart.LEAD]
         self.state = parts[StoryPart.STATUS]
         self.alerts = [alert for alert in parts[StoryPart.ALERT] if alert.kind != StatementKind.ACTION]
-        self.first_steps = [step for step in parts[StoryPart.ALERT] if step.kind == StatementKind.ACTION]
+        self.first_steps = _select(parts[StoryPart.ALERT], StatementKind.ACTION)
         """The commands in the box about a hazard to data."""
         self.other_matters = parts[StoryPart.OTHER_MATTERS]
         self.effects = parts[StoryPart.IMPACT]
@@ -46,12 +46,12 @@ class StoryReading:
         self.stated_cause = _find(parts[StoryPart.EVENTS], StatementKind.STATED_CAUSE)
         self.questions = parts[StoryPart.QUESTIONS]
         self.scope = parts[StoryPart.SCOPE]
-        self.steps = [step for step in parts[StoryPart.STEPS] if step.kind == StatementKind.STEP]
+        self.steps = _select(parts[StoryPart.STEPS], StatementKind.STEP)
         self.stated_fix = _find(parts[StoryPart.STEPS], StatementKind.STATED_FIX)
         self.notes = parts[StoryPart.NOTES]
         self.follow_ups = parts[StoryPart.FOLLOW_UP]
-        self.actions = [action for action in parts[StoryPart.REPAIR] if action.kind == StatementKind.ACTION]
-        self.cautions = [caution for caution in parts[StoryPart.REPAIR] if caution.kind == StatementKind.CAUTION]
+        self.actions = _select(parts[StoryPart.REPAIR], StatementKind.ACTION)
+        self.cautions = _select(parts[StoryPart.REPAIR], StatementKind.CAUTION)
 
     def status(self, clock: ReportClock | None = None) -> str:
         """Return the status with its times."""
@@ -100,6 +100,10 @@ class TeamReading(StoryReading):
     def activity_clock(self) -> ReportClock:
         """The same for the other activity, which can span more days."""
         return self.clock.with_rounding(is_rounded=False).for_list(time_us(row.at) for row in self.activity)
+
+
+def _select(statements: Iterable[schema.StoryStatement], kind: StatementKind) -> list[schema.StoryStatement]:
+    return [statement for statement in statements if statement.kind == kind]
 
 
 def _find(statements: Iterable[schema.StoryStatement], kind: StatementKind) -> schema.StoryStatement | None:

@@ -5,7 +5,9 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.model import SentenceBasis
 from pveforensics.model.case import FIX
+from pveforensics.model.hedges import hedge
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import RowKind, RowMark
 from pveforensics.model.wording import count_words
@@ -17,7 +19,7 @@ from pveforensics.report.story.viewpoint import Viewpoint
 _LABELS = {
     RowMark.TRIGGER.value: "Trigger",
     RowMark.FIX.value: "Fix",
-    RowMark.LIKELY_FIX.value: "Likely fix",
+    RowMark.LIKELY_FIX.value: hedge(SentenceBasis.LIKELY, "{Adjective} fix"),
     RowMark.WORKAROUND.value: "Workaround",
 }
 

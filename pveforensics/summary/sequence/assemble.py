@@ -1,8 +1,6 @@
 """Writes the lists of a case, and the timeline of its JSON report from the same entries."""
 
-from bisect import bisect_right
 from collections.abc import Collection, Iterator, Mapping, Sequence
-from operator import attrgetter
 from typing import NamedTuple
 
 from pveforensics.findings.errors.error_messages import ErrorMessages
@@ -12,20 +10,20 @@ from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.incident_view import view_alone
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.sequence.activity import count_unread
 from pveforensics.incidents.sequence.assemble import Listing, SequenceBuilder
 from pveforensics.incidents.sequence.chart_labels import choose_key_entries, choose_labeled
 from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
 from pveforensics.incidents.sequence.leads import choose_leads
 from pveforensics.incidents.sequence.state_entries import find_state_entries
 from pveforensics.model import IncidentCategory, NarrativeSentence, StoryRow
-from pveforensics.model.actions import OmittedActivity
 from pveforensics.model.sequence import EventSequence, RowKind
 from pveforensics.model.summary import Lead
 from pveforensics.model.wording import without_parentheses
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.sequence.rows import write_rows
 from pveforensics.summary.sequence.state_words import word_state, word_state_clause
-from pveforensics.timebase import FOREVER_US, HOUR, Instant
+from pveforensics.timebase import FOREVER_US, Instant
 
 _LINES_PER_ROW = 3
 
@@ -116,14 +114,8 @@ def _write_sequence(index: CaseIndex, incident: str, listing: Listing, fix: Inci
         start=start,
         end=index.end if last_us >= FOREVER_US else Instant(last_us),
         omitted=listing.omitted,
-        unread=_count_unread(index.case.history.omitted_activity, first_us, last_us),
+        unread=count_unread(index, listing.period),
     )
-
-
-def _count_unread(omitted: Sequence[OmittedActivity], first_us: int, last_us: int) -> int:
-    """Return the sum of the omissions that touch a period. They are in order, and each lies within an hour."""
-    first, end = (bisect_right(omitted, us, key=attrgetter("first.us")) for us in (first_us - HOUR, last_us))
-    return sum(each.count for each in omitted[first:end] if each.last.us >= first_us)
 
 
 def _write_timeline(index: CaseIndex, incident: str, states: Sequence[Entry]) -> Iterator[StoryRow]:

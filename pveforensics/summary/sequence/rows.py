@@ -30,12 +30,12 @@ def write_rows(logs: LogContext, entries: Sequence[Entry], fix: IncidentFix = In
     return tuple(_write_row(entry, _word_entry(logs, entry, entries, fix)) for entry in entries)
 
 
-def _write_row(entry: Entry, words: RowWords) -> SequenceRow:
+def _write_row(entry: Entry, wording: RowWords) -> SequenceRow:
     # The row of a failed task quotes its error itself.
     own = (each for each in entry.sentences if not (each.row_text or (entry.actions and each.kind == kinds.QUOTE.name)))
     remarks = "".join(f" {text}" for text in dict.fromkeys(sentence.text for sentence in own))
-    text = words.text + remarks + _word_earlier_login(entry)
-    short = words.short + remarks
+    text = wording.text + remarks + _word_earlier_login(entry)
+    short = wording.short + remarks
     source = entry.source
     result = source.steps[0].result if isinstance(source, Deeds) else ActionResult.UNKNOWN
     return SequenceRow(

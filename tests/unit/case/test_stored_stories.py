@@ -59,9 +59,9 @@ def test_a_statement_that_claims_a_fact_cites_lines_of_the_report(document):
 
 def test_people_and_addresses_are_values_of_a_statement():
     document = make_document(recording_case(WITH_LOGIN))
-    step = schema.ResponseStep(actor="root", text="It ended while root was logged in from 10.170.0.1.")
-    incidents = [replace(incident, response=[step]) for incident in document.summary.incidents]
-    story = ToldReport(replace(document, summary=replace(document.summary, incidents=incidents))).story
+    row = schema.SequenceRow(kind="action", actor="root", text="It ended while root was logged in from 10.170.0.1.")
+    sequences = [replace(sequence, rows=[row]) for sequence in document.sequences]
+    story = ToldReport(replace(document, sequences=sequences)).story
     (phrases,) = (statement.phrases for statement in story.statements if statement.kind == "step")
     mentions = [(phrase.role, phrase.text) for phrase in phrases if phrase.role]
     assert mentions == [("person", "root"), ("address", " from 10.170.0.1")]

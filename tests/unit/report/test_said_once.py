@@ -157,8 +157,8 @@ def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenc
     repeated = {each.text for each in narrative if each.role == "recovery" or each.topic == "failure"}
     assert repeated
     assert repeated.isdisjoint(event.text for event in brief.events)
-    # The title has the cause, and one event has its time.
-    assert " ".join(each.text for each in (*brief.lead, *brief.events)).count("lost its link") == 1
+    # The title has the cause, and one row has its time.
+    assert " ".join(each.text for each in (*brief.lead, *brief.sequence, *brief.events)).count("lost its link") == 1
     assert any("quorum" in event.text for event in brief.events)
     assert len(brief.follow_ups) <= 3
     cause, _, recovery = (line.text for line in brief.lines)

@@ -258,8 +258,12 @@ def test_the_line_of_another_incident_has_the_status_of_its_story():
         assert other.status == report.story_of(other.summary.incident).outcome.name
 
 
-def test_a_quotation_in_the_lead_is_not_repeated_among_the_events():
+def test_a_quotation_in_the_lead_is_repeated_only_in_the_row_of_the_onset():
     report = ToldReport(make_document(recording_case("bridge-port-corrected-by-reload")))
     (backup,) = (each for each in report.happened if each.kind == "backup-task-failed")
-    texts = [statement.text for statement in report.story_of(backup.incident).statements]
-    assert sum("sendmail" in text for text in texts) == 1
+    statements = report.story_of(backup.incident).statements
+    # The row of the onset always has the failure's own reason.
+    assert [each.kind for each in statements if "sendmail" in each.text] in (
+        ["remark", "step"],
+        ["remark", "occurrence"],
+    )

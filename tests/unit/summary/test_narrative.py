@@ -1,7 +1,8 @@
 """The sentences of "What happened": their order, their times, and what they hedge."""
 
 from msgspec.structs import replace
-from small_cases import NIC_HANG, NO_QUORUM, account, chain, downtime, finding, line, meant, node, rebooted, reset
+from small_cases import NIC_HANG, NO_QUORUM, account, at, chain, downtime, finding, line, meant, node, rebooted, reset
+from support.checks.case_facts import listed_row, listed_rows
 
 from pveforensics.model import Cause, Course, Criticality, GuestEffect, Headline, Interval, Reason
 from pveforensics.rulepack.traits import shipped_traits
@@ -40,7 +41,7 @@ def test_the_chain_runs_from_the_first_fault_to_the_failure():
     case = account(nic_hang(), finding(start=560, end=700))
     assert [(sentence.role, sentence.text) for sentence in case.summary.narrative] == [
         ("trigger", f"At {DAY} 02:09:00 UTC, NIC eno1 hung."),
-        ("effect", f"At {DAY} 02:09:20 UTC, alpha lost quorum, likely as a result."),
+        ("effect", f"At {DAY} 02:09:20 UTC, alpha lost quorum."),
     ]
 
 
@@ -69,12 +70,13 @@ def test_the_restart_of_a_guest_is_left_to_the_table():
     assert after_reset(downtime("vm:105", 600, 680)) == []
 
 
-def test_a_hedged_sentence_is_only_likely():
-    case = account(nic_hang(), finding(start=560, end=700))
+def test_a_hedged_sentence_and_its_row_are_only_a_guess():
+    case = account(nic_hang(), finding(start=560, end=700, confidence=0.7))
     assert [(sentence.kind, sentence.basis) for sentence in case.summary.narrative] == [
         ("failure", "logged"),
-        ("failure", "likely"),
+        ("failure", "possible"),
     ]
+    assert [row.basis for row in listed_rows(case)[:2]] == ["logged", "inferred"]
 
 
 def test_a_failed_first_start_is_told_with_its_reason():
@@ -84,11 +86,12 @@ def test_a_failed_first_start_is_told_with_its_reason():
     case = account(
         *findings, incidents=chain(*findings), intervals=downtime("vm:105", 600, 680), nodes=[rebooted("alpha")]
     )
-    assert told(case, "effect", "recovery") == ["VM 105 first failed to start because bridge vmbr1 did not exist."]
+    assert listed_row(case, "VM 105 could not be started because bridge vmbr1 did not exist").at == at(650)
 
 
-def test_a_time_is_not_repeated():
-    assert told(account(nic_hang(), finding(start=540)), "effect")[0].startswith("At the same time, alpha lost quorum")
+def test_rows_of_one_second_stand_alone_and_the_cause_comes_first():
+    rows = listed_rows(account(nic_hang(), finding(start=540)))
+    assert [row.text for row in rows] == ["NIC eno1 hung.", "alpha lost quorum.", "alpha regained quorum."]
 
 
 def test_a_hang_of_guests_is_told_once():

@@ -52,7 +52,7 @@ def test_the_wait_for_quorum_after_a_boot_is_no_key_row():
 def test_a_run_of_equal_rows_is_one_key_row():
     case = account(*(nic_hang(start) for start in (400, 440, 480, 520)), finding(start=560, end=700))
     assert [row.text for row in case.story if row.key and "NIC" in row.text] == [
-        "NIC eno1 hung. This recurred 3 times, most recently on 14 Mar at 02:08."
+        "NIC eno1 hung. This recurred 3 times, most recently at 2026-03-14 02:08:40 UTC."
     ]
 
 

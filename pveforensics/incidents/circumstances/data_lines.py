@@ -1,0 +1,33 @@
+"""Finds the lines that show which guests lost data, or had it on a failed storage."""
+
+from collections.abc import Iterator, Sequence
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.state_lines import lines_of_start, select_naming
+from pveforensics.incidents.failures import lines_of
+from pveforensics.incidents.record import AssessedIncident
+from pveforensics.model import Evidence, Finding, ImpactRow
+from pveforensics.model.actions import Verb
+from pveforensics.model.dependencies import Resource, ResourceKind
+
+
+def lines_of_exposed_disks(index: CaseIndex, incident: AssessedIncident) -> Iterator[Evidence]:
+    """Yield the options that put the disks of guests on a failed storage, for the guests without a known effect."""
+    storages = {storage for failure in incident.view.problems for storage in failure.storages}
+    dependencies = index.case.history.dependencies
+    for row in incident.impact:
+        if row.observed in ("on_storage", "on_storage_before"):
+            options = (need.evidence for need in dependencies.state_of(dependencies.guest(row.guest)).requirements)
+            yield from (line for line in options if line and any(f"{name}:" in line.text for name in storages))
+
+
+def lines_of_loss(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> list[Evidence]:
+    """Return the restore or the start by which a guest came back with older data, or the proof of another loss."""
+    if row.lost_by_restore:
+        actions = index.actions.on_resource(Resource(ResourceKind.GUEST, row.guest), row.start_us, row.end_us)
+        return [line for action in actions if action.verb is Verb.RESTORE for line in action.evidence]
+    if row.effect == "data_lost":
+        return lines_of(each for each in findings if each.impact.effect == "data_lost" and row.guest in each.guests)
+    if row.end is None or not (row.newer_data_on or row.data_age_s):
+        return []
+    return [*lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]
