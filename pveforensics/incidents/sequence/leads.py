@@ -13,7 +13,7 @@ from pveforensics.incidents.failed_objects import is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
-from pveforensics.incidents.sequence.entries import Entry
+from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.subjects import period_of
 from pveforensics.model import LIKELY, CauseBasis
 from pveforensics.model.changes import ChangeRole
@@ -69,7 +69,9 @@ def _select_actions(
     for row in rows:
         earlier = (action for action in row.actions if action.at.us <= failed_us and action not in responses)
         work = (action for action in earlier if not (action.is_harmless or action.is_routine or action.is_of_system))
-        if any(map(test.bearing_of, work)):
+        bearing = list(filter(test.bearing_of, work))
+        # A program that saves dozens of files at once touches a relevant one by chance.
+        if bearing and (row.weight is not Weight.ROUTINE or bearing == row.actions):
             yield row
 
 
