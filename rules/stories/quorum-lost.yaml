@@ -6,7 +6,7 @@ when: quorum_lost
 sentences:
   - text:
       - "Between {quorum_lost.time} and {last_turn.time}, {nodes} lost quorum in turn[[, each with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)]][[{reason}]]."
-      - "Between {quorum_lost.time} and {last_loss.time}, {nodes} lost quorum[[ with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)]][[{reason}]]."
+      - "{quorum_lost.at}, {nodes} lost quorum (the last at {last_loss.time})[[ with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)]][[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum with {loss.fields.votes} of {loss.fields.expected} votes ({loss.fields.needed} needed)[[{reason}]]."
       - "{quorum_lost.at}, {nodes} lost quorum[[{reason}]]."
     link: lost quorum
@@ -79,7 +79,7 @@ examples:
         Mar 14 02:13:21 beta corosync[1532]:   [QUORUM] Members[1]: 2
         Mar 14 02:30:00 beta CRON[2201]: (root) CMD (true)
     expect:
-      says: ["Between 02:13:14 and 02:13:21, alpha and beta"]
+      says: ["At 02:13:14, alpha and beta lost quorum (the last at 02:13:21)"]
   - name: two nodes lose quorum in turn
     base: three-nodes
     lines:
