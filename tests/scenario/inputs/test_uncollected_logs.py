@@ -1,5 +1,7 @@
 """Logs that `collect` shortened or left out for their size are named as gaps."""
 
+from support.checks.report_text import report_text
+
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
@@ -23,7 +25,7 @@ def test_the_report_names_the_logs_and_their_nodes(tmp_path):
     case = analyze([str(tmp_path)], load_pack(examples=False))
     document = make_document(case)
     assert case.complete
-    for output in (" ".join(terminal_answer(document).split()), report_html(document)):
+    for output in (" ".join(terminal_answer(document).split()), report_text(report_html(document))):
         assert "The collection on alpha reached its size limit" in output
         assert "lacks the older lines of var/log/syslog, as well as var/log/syslog.1." in output
         assert "The logs of beta are incomplete" in output

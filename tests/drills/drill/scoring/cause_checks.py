@@ -42,8 +42,20 @@ def _explanation(comparison: Comparison, incident: Json) -> str:
     leads = [lead for lead in incident["leads"] if not is_mere_login(lead)]
     # A sentence about what is unknown may list possible causes, but names none.
     story = [sentence for sentence in incident["narrative"] if sentence.get("role") != "unknown"]
-    statements = [*story, *leads, *filter(None, [incident["cause"]])]
+    statements = [*story, *_rows_about_fault(comparison, incident), *leads, *filter(None, [incident["cause"]])]
     return "\n".join([incident["headline"], *(statement["text"] for statement in statements)])
+
+
+def _rows_about_fault(comparison: Comparison, incident: Json) -> list[Json]:
+    """Return the listed failures, the trigger and the rows of the fault. Whoever repaired it has rows too."""
+    own = (each for each in comparison.report.get("sequences", ()) if each["incident"] == incident["incident"])
+    faults = comparison.actions("fault")
+
+    def is_about_fault(row: Json) -> bool:
+        is_fault = any(happened_at(action, seconds(row["at"])) for action in faults)
+        return is_fault or row["kind"] == "failure" or row["mark"] == "trigger"
+
+    return [row for sequence in own for row in sequence["rows"] if is_about_fault(row)]
 
 
 def check_bystanders(comparison: Comparison) -> Complaints:
