@@ -25,22 +25,29 @@ class Holdup(NamedTuple):
     booted: Instant
     guests: tuple[str, ...]
     until: Instant
+    peers: tuple[str, ...] = ()
+    """The other nodes whose guests are among `guests`, because they waited for the same thing."""
 
 
 def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
     """Return what cost the guests of an incident the most time after a boot, unless it is the main failure itself."""
     found = filter(None, (_holdup_of(index, outage) for outage in index.outages_in(view.incident.id)))
-    further = (one for one in found if one.obstacle.rule != view.head.rule)
-    alike = group_by_key(
-        ((one.node, one.booted.us, one.obstacle.rule, one.obstacle.headline.because), one) for one in further
-    )
+    further = [one for one in found if one.obstacle.rule != view.head.rule]
+    late = (one for one in further if one.until.us - one.booted.us > _STARTUP_US)
+    alike = group_by_key(((one.node, one.booted.us, *_reason_of(one)), one) for one in late)
     worst = max(alike.values(), key=lambda group: sum(one.until.us - one.booted.us for one in group), default=None)
     if worst is None:
         return None
-    # A guest that started much later than the first one was waiting for something else by then.
     first = min(worst, key=lambda one: one.until)
-    prompt = (one for one in worst if one.until.us - first.until.us <= _STARTUP_US)
-    return first._replace(guests=tuple(guest for one in prompt for guest in one.guests))
+    equal = (one for one in further if _reason_of(one) == _reason_of(first))
+    # A guest that started much later than the first one was waiting for something else by then.
+    prompt = [one for one in equal if abs(one.until.us - first.until.us) <= _STARTUP_US]
+    peers = tuple(sorted({one.node for one in prompt} - {first.node}))
+    return first._replace(guests=tuple(guest for one in prompt for guest in one.guests), peers=peers)
+
+
+def _reason_of(holdup: Holdup) -> tuple[str, str]:
+    return holdup.obstacle.rule, holdup.obstacle.headline.because
 
 
 def with_risks_of_holdup(index: CaseIndex, holdup: Holdup | None, risks: Sequence[Finding]) -> list[Finding]:
@@ -55,7 +62,7 @@ def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:
     if outage.planned or start is None or end is None or end.meaning.is_latest:
         return None
     boot = index.series(f"node:{node}", "running").starts.first_after(start)
-    if boot is None or boot.start is None or end.us - boot.start.us <= _STARTUP_US:
+    if boot is None or boot.start is None or end <= boot.start:
         return None
     obstacles = list(filter(is_failure, index.look_up(outage.obstacles)))
     if any(has_failed_to_start(obstacle) and node not in obstacle.nodes for obstacle in obstacles):

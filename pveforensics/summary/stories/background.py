@@ -161,14 +161,16 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident) -> Iterator[Statem
     if holdup is None or is_failed_start(holdup.obstacle):
         return
     obstacle = holdup.obstacle
+    nodes = list_nodes([holdup.node, *holdup.peers])
     if obstacle.class_ == "quorum_loss":
-        reason = f" because {holdup.node} was waiting for quorum"
+        waiting = "those nodes were" if holdup.peers else f"{holdup.node} was"
+        reason = f" because {waiting} waiting for quorum"
     elif obstacle.class_ == "storage_failure":
         reason = f" because {in_mid_sentence(describe([obstacle], logs), logs.nodes)}"
     else:
         reason = stated_reason(obstacle)
     # The guests return one by one, and some time after the obstacle is gone, so only their rows date that.
-    text = f"After the boot of {holdup.node}, {list_guests(holdup.guests)} stayed down{reason}."
+    text = f"After the boot of {nodes}, {list_guests(holdup.guests)} stayed down{reason}."
     lines = lines_of([obstacle])
     yield Statement(kinds.HOLDUP, text, lines, "stayed down", holdup.until)
 

@@ -5,11 +5,11 @@ title: "{guests} was paused[[ on {node}]]"
 summary: "{guests} was paused[[ on {node}]][[ from {pause.start}]][[ until {pause.end}]]. {pause.fields.how}"
 phrases:
   pause.fields.how:
-    io-error: "QEMU paused it after an I/O error on one of its disks."
-    internal-error: "QEMU paused it after an internal error of KVM."
-    guest-panicked: "Its operating system had crashed."
-    suspended: "Its operating system had gone to sleep."
-    signaled: "A signal had stopped its QEMU process."
+    io-error: "The pause followed an I/O error on a disk."
+    internal-error: "The pause followed an internal error of KVM."
+    guest-panicked: "The guest operating system had crashed."
+    suspended: "The guest operating system had gone to sleep."
+    signaled: "A signal had stopped the QEMU process."
     "*": "No task of Proxmox VE had requested the pause."
 check: {name: "Pauses of guests that the recorder saw", fallback: true}
 course: outage
