@@ -70,8 +70,8 @@ def _find_requested_stops(view: Viewpoint, covered: Collection[str], end_us: int
     """Return the rows of each piece of work that began on the last day, and that the story has nowhere else."""
     if view.is_old_news or (view.id and not view.has_happened):
         return []  # Beside a known problem or a risk, the headline and the scope have that work.
-    untold = _list_untold_rows(view, covered)
-    recent = (row for row in find_interruptions(restore_rows(untold), end_us) if row.start_us >= end_us - DAY)
+    omitted = _list_omitted_rows(view, covered)
+    recent = (row for row in find_interruptions(restore_rows(omitted), end_us) if row.start_us >= end_us - DAY)
     by_work = group_by_key((row.incident, as_estimate(row)) for row in sorted(recent, key=attrgetter("start_us")))
     loose = by_work.pop(None, [])
     # Without an incident of its own, a story has the stops of single guests in its scope.
@@ -80,13 +80,13 @@ def _find_requested_stops(view: Viewpoint, covered: Collection[str], end_us: int
     return [rows for rows in (*by_work.values(), *concurrent) if any((row.duration_s or 0) >= long_s for row in rows)]
 
 
-def _list_untold_rows(view: Viewpoint, covered: Collection[str]) -> list[schema.OutageRow]:
+def _list_omitted_rows(view: Viewpoint, covered: Collection[str]) -> list[schema.OutageRow]:
     """Return the planned rows that are neither a step of the story nor among its later stops."""
     later_stops = (sentence for sentence in view.incident.narrative if sentence.kind == kinds.LATER_STOP.name)
     cited = {key for sentence in later_stops for key in sentence.evidence}
     requested = (row for row in view.report.doc.outages if row.planned and row.incident not in covered)
-    untold = (row for row in requested if view.id not in row.step_of and cited.isdisjoint(row.evidence))
-    return list(untold)
+    omitted = (row for row in requested if view.id not in row.step_of and cited.isdisjoint(row.evidence))
+    return list(omitted)
 
 
 def _length_of_long_stop_s(view: Viewpoint) -> float:
