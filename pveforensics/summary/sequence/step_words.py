@@ -157,11 +157,18 @@ def _describe_failure(steps: _Step, reason: str) -> str:
 
 
 def _word_reason(deeds: Deeds, others: Sequence[Entry]) -> str:
+    """Return why a task failed, or that an earlier row has its error."""
+    task = deeds.steps[0].action
+    earlier = ((action, other.source) for other in others for action in other.actions if action.at < task.at)
+    alike = (row for action, row in earlier if (action.resource, action.error) == (task.resource, task.error))
+    if task.error and any(isinstance(row, Deeds) and _word_own_reason(row) for row in alike):
+        return " with the same error"
+    return _word_own_reason(deeds)
+
+
+def _word_own_reason(deeds: Deeds) -> str:
     """Return why a task failed, or else its error. The command of a timeout says nothing about its reason."""
     task = deeds.steps[0].action
-    earlier = (action for other in others for action in other.actions if action.at < task.at)
-    if task.error and any((action.resource, action.error) == (task.resource, task.error) for action in earlier):
-        return " with the same error"
     if stated := next((each for each in deeds.failures if each.headline.because), None):
         doubt = hedge(likely_if(stated.headline.inferred), ", {adverb}")
         return f"{doubt} because {name_guests(stated.headline.because)}"
