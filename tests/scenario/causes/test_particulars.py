@@ -220,7 +220,7 @@ def test_a_loss_on_one_node_names_the_server_but_does_not_blame_it():
     ("name", "server"), [("share-hangs-in-backup", "10.40.0.50"), ("nfs-hang-in-backup", "10.77.10.20")]
 )
 def test_a_story_that_has_the_server_names_it_once(name, server):
-    assert sum(server in each.text for each in leading_incident(recording_case(name)).narrative) == 1
+    assert sum(server in line for line in what_happened(recording_case(name)).splitlines()) == 1
 
 
 @pytest.mark.parametrize("name", ["nas-dies", "nas-cut-from-one-node", "cable-pulled-plain", "switch-reboots"])

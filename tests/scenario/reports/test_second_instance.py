@@ -1,13 +1,13 @@
-"""The start of a second instance on a replica is one event, and the narrative reports it once."""
+"""The start of a second instance on a replica is one event, and the story reports it once."""
 
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import what_happened
 from support.shared_cases import recording_case
 
 
 def _recovery_and_its_sentences(name):
     case = recording_case(name)
     recovery = next(finding for finding in case.findings if finding.rule == "came-back-with-old-data")
-    return recovery, [each for each in leading_incident(case).narrative if each.link == recovery.headline.says]
+    return recovery, [line for line in what_happened(case).splitlines() if recovery.headline.says in line]
 
 
 def test_second_instance_is_no_separate_recovery():
