@@ -137,20 +137,21 @@ def installation(version):
 
 
 @pytest.mark.parametrize("installed", [NEW_KERNEL, "6.11.11-1-pve", ""])
-def test_a_reboot_names_its_new_kernel_and_cites_only_the_installation_of_that_one(installed):
+def test_a_reboot_names_its_new_kernel_and_lists_one_installation(installed):
     node = rebooted_node(NEW_KERNEL)
     if installed:
         node.files["alpha/var/log/dpkg.log"] = installation(installed)
     report = analyze(node)
     assert listed_row(report, NEW_KERNEL, OLD_KERNEL).evidence
-    installations = [time_of_day(row.at) for row in listed_rows(report, "installed")]
-    assert installations == ["01:25:00"] * (installed == NEW_KERNEL)
+    installations = [(time_of_day(row.at), installed in row.text) for row in listed_rows(report, "installed")]
+    assert installations == [("01:25:00", True)] * bool(installed)
 
 
-def test_a_kernel_that_was_installed_but_not_booted_is_not_named():
+def test_a_kernel_that_was_installed_but_not_booted_has_only_its_installation():
     node = rebooted_node(OLD_KERNEL)
     node.files["alpha/var/log/dpkg.log"] = installation(NEW_KERNEL)
-    assert not explanations(analyze(node), NEW_KERNEL)
+    (row,) = explanations(analyze(node), NEW_KERNEL)
+    assert (time_of_day(row.at), "installed" in row.text) == ("01:25:00", True)
 
 
 @pytest.mark.parametrize(
