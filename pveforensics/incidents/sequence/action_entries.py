@@ -129,6 +129,13 @@ def _find_starts_at_boot(index: CaseIndex, boot: Action) -> Iterator[Action]:
         yield from (action for action in _follow_on_node(index, boot) if action.actor == START_AT_BOOT)
 
 
+def _is_incidental(first: JudgedAction, guests: Sequence[str], incident: AssessedIncident) -> bool:
+    """Return whether a step is an automatic move that repaired nothing, or the start of bystanders at a boot."""
+    action = first.action
+    is_of_bystanders = action.actor == START_AT_BOOT and all(row.subject not in guests for row in incident.rows)
+    return is_of_bystanders or (action.is_automatic and action.verb is Verb.MIGRATE and not first.result.is_credited)
+
+
 def _finish(
     step: Sequence[JudgedAction],
     incident: AssessedIncident,
@@ -145,10 +152,6 @@ def _finish(
     is_decisive = bool(mark or aggravation) or (incident.trigger is not None and incident.trigger.action in actions)
     # Without its shutdown, a node would seem to have worked between two failures.
     is_decisive = is_decisive or (bool(stopped) and actions[0].verb is Verb.SHUT_DOWN)
-    is_of_bystanders = actions[0].actor == START_AT_BOOT and all(
-        row.subject not in entry.guests for row in incident.rows
-    )
-    is_move = actions[0].is_automatic and actions[0].verb is Verb.MIGRATE and not step[0].result.is_credited
-    is_incidental = is_move or is_of_bystanders
+    is_incidental = _is_incidental(step[0], entry.guests, incident)
     weight = Weight.ESSENTIAL if is_decisive else Weight.SUPPORTING if is_incidental else entry.weight
     return replace(entry, source=Deeds(step, stopped, aggravation=aggravation), mark=mark, weight=weight)

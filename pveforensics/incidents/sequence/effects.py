@@ -55,10 +55,24 @@ def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
     return None
 
 
-def without_narrated(activity: Iterable[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
-    """Yield the activity without the single actions about which the sentence of a story is one of the `rows`."""
+def without_listed(activity: Iterable[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the activity without the actions that the `rows` report from another line: as a story, or as a boot."""
     narrated = [row for row in rows if row.source is None]
-    return (each for each in activity if each.count > 1 or not any(_find_same_line(row, [each]) for row in narrated))
+    boots_us = group_by_key(boot for row in rows for boot in _boots_in(row))
+    for entry in activity:
+        is_narrated = entry.count == 1 and any(_find_same_line(row, [entry]) for row in narrated)
+        are_listed = [
+            any(abs(us - boot_us) <= STEP_PAUSE_US for us in boots_us[node]) for node, boot_us in _boots_in(entry)
+        ]
+        if not (is_narrated or (are_listed and all(are_listed))):
+            yield entry
+
+
+def _boots_in(entry: Entry) -> Iterator[tuple[str, int]]:
+    """Yield the node and the time of each boot in a row, which can be an action or a milestone."""
+    yield from ((action.node, action.at.us) for action in entry.actions if action.verb is Verb.BOOT)
+    if isinstance(entry.source, Milestones):
+        yield from ((each.node, each.at.us) for each in entry.source.reached if each.is_boot)
 
 
 def _times_in_common(action: Action, state: Entry) -> Iterator[int]:
