@@ -38,8 +38,12 @@ def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
     worst = max(alike.values(), key=lambda group: sum(one.until.us - one.booted.us for one in group), default=None)
     if worst is None:
         return None
-    first = min(worst, key=lambda one: one.until)
-    equal = (one for one in further if _reason_of(one) == _reason_of(first))
+    return _join_equal(min(worst, key=lambda one: one.until), further)
+
+
+def _join_equal(first: Holdup, holdups: list[Holdup]) -> Holdup:
+    """Return a holdup with the guests and nodes that waited for the same thing."""
+    equal = (one for one in holdups if _reason_of(one) == _reason_of(first))
     # A guest that started much later than the first one was waiting for something else by then.
     prompt = [one for one in equal if abs(one.until.us - first.until.us) <= _STARTUP_US]
     peers = tuple(sorted({one.node for one in prompt} - {first.node}))
