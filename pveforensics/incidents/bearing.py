@@ -188,6 +188,12 @@ class BearingTest:
         return [owner for owner in owners if owner not in self.failed]
 
     @cached_property
+    def storages_of_volumes(self) -> set[Resource]:
+        """The storages of the volumes in the errors, as shared ones and on each failed node."""
+        names = {term.partition(":")[0] for term in self._terms if ":" in term}
+        return {Resource(ResourceKind.STORAGE, name, node) for name in names for node in ("", *self.nodes)}
+
+    @cached_property
     def obstructing_guests(self) -> list[Resource]:
         """The guests for whose startup delay others waited."""
         waits = (match.first.fields.get("waits_for") for failure in self.failures for match in failure.facts)

@@ -9,7 +9,6 @@ from msgspec.structs import replace
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.action_results import (
-    STOPS,
     JudgedAction,
     grade_actions,
     mark_futile_reboot,
@@ -26,12 +25,11 @@ from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes, with_return_of_link
 from pveforensics.incidents.fix.evident_repairs import can_have_edited, name_repair_of_path, with_evident_repairs
 from pveforensics.incidents.fix.workarounds import mark_workaround
-from pveforensics.incidents.impact.downtime import has_dated_stop
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime
 from pveforensics.incidents.option_effects import is_beside_failure
-from pveforensics.model import Finding, GuestOutage, OutageRow, Status
+from pveforensics.model import Finding, OutageRow, Status
 from pveforensics.model.actions import (
     Action,
     ActionTrace,
@@ -103,7 +101,7 @@ def find_response(
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
     actions = _without_chores(_without_other_edits(actions, test), test)
     actions = _without_repeated_values(index, actions)
-    actions = [_mark_idle_stop(index, name_repair_of_path(index, failures, step)) for step in actions]
+    actions = [name_repair_of_path(index, failures, step) for step in actions]
     actions = [mark_workaround(index, failures, step) for step in actions]
     actions = [_apart_from_later_lock(view.head, step) for step in actions]
     notification = find_notification(index, failures, first_sign)
@@ -183,26 +181,6 @@ def _is_worth_listing(judged: JudgedAction) -> bool:
     action = judged.action
     is_doubtful = action.is_harmless or (action.guest and action.trace is ActionTrace.FILE_TIME and not action.actor)
     return judged.is_final_change or judged.result.is_credited or not is_doubtful
-
-
-def _mark_idle_stop(index: CaseIndex, step: JudgedAction) -> JudgedAction:
-    """Return a step, which is marked if its task found the guest stopped. A request to HA still changes a state."""
-    action = step.action
-    is_stop_task = action.verb in STOPS and action.trace is ActionTrace.TASK and action.has_succeeded is True
-    if not (is_stop_task and action.guest) or step.result is not ActionResult.UNKNOWN:
-        return step
-    downtimes = index.downtimes_of(action.guest).touching(action.at.us, action.at.us)
-    if not any(_was_stopped_throughout(down, action) for down in downtimes):
-        return step
-    return replace(step, action=replace(action, is_idle_stop=True))
-
-
-def _was_stopped_throughout(down: GuestOutage, action: Action) -> bool:
-    """Return whether the logged stop of a guest preceded an action, and its next start followed it."""
-    if down.state != "stopped" or down.down_from is None or not has_dated_stop(down.interval):
-        return False
-    is_earlier = down.down_from.us + ROUNDING_US < action.at.us
-    return is_earlier and (down.down_to is None or action.last_us < down.down_to.us)
 
 
 def _without_other_edits(steps: Sequence[JudgedAction], test: BearingTest) -> list[JudgedAction]:

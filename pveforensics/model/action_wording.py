@@ -90,9 +90,17 @@ def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str
         return f"A backup of {thing}"
     if first.is_idle_stop:
         return f"A stop of {thing}"
+    if first.verb is Verb.RESTART and all(map(_lacks_effect_on_service, actions)):
+        return f"A restart of {thing}{ending}"
     if first.is_unconfirmed_start:
         return f"A start of {thing} through HA"
     return ""
+
+
+def _lacks_effect_on_service(action: Action) -> bool:
+    """Return whether only a command line shows an action on a service, whose name may be mistyped."""
+    is_of_service = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
+    return is_of_service and bool(action.command) and action.end is None
 
 
 def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, names_node: bool = True) -> str:

@@ -111,6 +111,7 @@ def _crm_command(at: Instant, event: Event) -> Iterator[Action]:
 
 def find_maintenance(view: TimelineIndex) -> Iterator[Action]:
     """Yield each requested start and end of the maintenance mode. A node also enters that mode by shutting down."""
+    requested: set[str] = set()
     for at, event in view.events_of_all("crm_node_state_changed"):
         node = event.fields["node"]
         transition = (event.fields["from"], event.fields["to"])
@@ -119,9 +120,14 @@ def find_maintenance(view: TimelineIndex) -> Iterator[Action]:
             is_automatic = view.times_of(node, "node_shutdown_requested").any_between(at.us - MINUTE, at.us)
         elif transition == ("maintenance", "online"):
             verb = Verb.DISABLE
-            is_automatic = view.times_of(node, "boot_started").any_between(at.us - 3 * MINUTE, at.us)
+            # A requested mode outlasts a reboot.
+            has_booted = view.times_of(node, "boot_started").any_between(at.us - 3 * MINUTE, at.us)
+            is_automatic = has_booted and node not in requested
         else:
             continue
+        requested.discard(node)
+        if verb is Verb.ENABLE and not is_automatic:
+            requested.add(node)
         if not is_automatic:
             resource = Resource(ResourceKind.NODE, node)
             yield Action(

@@ -68,6 +68,9 @@ def _ends_of_stops(view: TimelineIndex, node: str) -> Mapping[tuple[str, int], D
 
 def _can_be_restart(view: TimelineIndex, unit: str, begun: Action, at: Instant) -> bool:
     """Return whether a line at this time can still belong to the same request as a stop."""
+    tasks = view.events_between(begun.node, begun.at.us - SECOND, begun.at.us, "task.start")
+    if any((task.fields["type"], task.fields["tid"]) == ("srvstop", unit) for _, task in tasks):
+        return False
     stop = _ends_of_stops(view, begun.node).get((unit, begun.last_us))
     return stop.is_restart if stop else at.us - begun.last_us <= _LONGEST_RESTART_US
 

@@ -156,6 +156,7 @@ def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resou
     form = look_up_task(task.type)
     has_failed = bool(task.status) and not task.has_succeeded
     is_long_freeze = form.freezes and task.end is not None and task.end.seconds_since(at) >= _NOTICED_FREEZE_S
+    can_leave_lock = form.freezes and has_failed
     return Action(
         at,
         task.node,
@@ -170,5 +171,5 @@ def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resou
         error_lines=task.evidence[-1:] if has_failed else (),
         part=form.part,
         detail=form.detail,
-        is_routine=form.is_routine and not is_long_freeze,
+        is_routine=form.is_routine and not (is_long_freeze or can_leave_lock),
     )

@@ -11,6 +11,7 @@ from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.incidents.sequence.idle_stops import mark_idle_stop
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
 from pveforensics.incidents.sequence.subjects import IncidentSubjects
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
@@ -24,7 +25,7 @@ _LIMITS_OF_STEPS = 8, 20
 
 
 def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: IncidentSubjects) -> list[Entry]:
-    """Return the rows in order of time, and then those of the decisive changes that no action shows."""
+    """Return the rows in order of time, and then those of the decisive changes and scripts that no action shows."""
     decisive = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
     edits = {known.change: _action_of(index, known) for known in decisive}
     marks = _find_marks(incident, filter(None, edits.values()))
@@ -34,7 +35,15 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     entailed = set(chain.from_iterable(stops.values()))
     own = [judged for judged in actions if judged.action not in entailed]
     entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)]
-    return [*entries, *(_entry_of_change(known) for known in decisive if edits[known.change] is None)]
+    changes = (_entry_of_change(known) for known in decisive if edits[known.change] is None)
+    return [*entries, *changes, *_find_cron_entry(incident)]
+
+
+def _find_cron_entry(incident: AssessedIncident) -> Iterator[Entry]:
+    """Yield the script that the follow-up asks about. A line of cron with the very command is the stop itself."""
+    run = incident.particulars.cron_run
+    if run and not run.is_proven:
+        yield Entry(at=run.at, kind=RowKind.ACTION, source=run, evidence=tuple(run.evidence), nodes=(run.node,))
 
 
 def _gather(
@@ -49,7 +58,8 @@ def _gather(
     # The response adds its conclusions to an action, which then no longer equals that of the history.
     judged = set(map(_identify, actions[: len(steps)]))
     others = {_identify(action): action for action in reversed(actions) if _identify(action) not in judged}
-    return sorted((*steps, *map(without_verdict, reversed(others.values()))), key=lambda step: step.action.at.us)
+    gathered = (*steps, *map(without_verdict, reversed(others.values())))
+    return sorted((mark_idle_stop(index, step) for step in gathered), key=lambda step: step.action.at.us)
 
 
 def _identify(action: Action) -> Hashable:

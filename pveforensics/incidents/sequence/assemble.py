@@ -26,7 +26,7 @@ from pveforensics.incidents.sequence.logged_events import (
 from pveforensics.incidents.sequence.logins import add_logins
 from pveforensics.incidents.sequence.narrated import add_sentences
 from pveforensics.incidents.sequence.order import USUAL_ROWS, in_order, shorten
-from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects
+from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects, is_only_file_time
 from pveforensics.incidents.sequence.task_errors import add_error
 from pveforensics.model import Change, Event, Evidence, NarrativeSentence
 from pveforensics.model.sequence import RowKind
@@ -142,8 +142,15 @@ def _select_work(entries: Sequence[Entry], stated: Sequence[Entry]) -> list[Entr
     work = [entry for entry in events if not _find_stated_effects(entry, stated)]
     notable = [entry for entry in work if entry.weight <= Weight.SUPPORTING]
     if notable or stated:
-        return notable
+        return _without_earlier_file_times(notable)
     return [entry for entry in work if entry.weight is Weight.REPEATED]
+
+
+def _without_earlier_file_times(work: Sequence[Entry]) -> list[Entry]:
+    """Return the work without the files that were saved long before its last logged piece. Programs save files too."""
+    saves = {entry for entry in work if entry.actions and all(map(is_only_file_time, entry.actions))}
+    logged_us = max((entry.at.us for entry in work if entry not in saves), default=0)
+    return [entry for entry in work if entry not in saves or entry.at.us >= logged_us - LOOK_BACK_US]
 
 
 def _find_stated_effects(work: Entry, stated: Sequence[Entry]) -> list[Entry]:

@@ -9,6 +9,7 @@ from msgspec import Struct
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.causes.aggravations import Aggravation
+from pveforensics.incidents.circumstances.particulars import CronRun
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.model import Event, Evidence, Finding, NarrativeSentence, StoryRow
@@ -89,7 +90,18 @@ class Comebacks(NamedTuple):
 
 
 EntrySource = (
-    FailureEdge | Milestones | Deeds | Upgrade | Comebacks | Event | Change | Login | ErrorMessage | StoryRow | None
+    FailureEdge
+    | Milestones
+    | Deeds
+    | Upgrade
+    | Comebacks
+    | CronRun
+    | Event
+    | Change
+    | Login
+    | ErrorMessage
+    | StoryRow
+    | None
 )
 """A `StoryRow` is the event that heads a report without an incident. With None, the `sentences` are all there is."""
 
@@ -126,6 +138,11 @@ class Entry(Struct, frozen=True, kw_only=True, eq=False):
     def findings(self) -> Sequence[Finding]:
         """The findings whose start or end it is."""
         return self.source.findings if isinstance(self.source, FailureEdge) else ()
+
+    @property
+    def is_boot(self) -> bool:
+        """Whether it is the milestone at which nodes booted."""
+        return isinstance(self.source, Milestones) and self.source.reached[0].is_boot
 
     @property
     def actions(self) -> list[Action]:

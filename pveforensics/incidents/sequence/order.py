@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from enum import IntEnum, auto
 
-from pveforensics.incidents.sequence.entries import Entry, Milestones, Weight
+from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.state_entries import order_of
 from pveforensics.model import Event
 from pveforensics.model.actions import SYSTEMD
@@ -38,9 +38,8 @@ def _turn_of(entry: Entry) -> _Turn:
     if entry.kind is RowKind.ACTION:
         is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
         return _Turn.RETRY if is_retry else _Turn.ACTION
-    is_boot = isinstance(entry.source, Milestones) and entry.source.reached[0].is_boot
     is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
-    is_precondition = is_boot or isinstance(entry.source, Event) or is_stage_of_node
+    is_precondition = entry.is_boot or isinstance(entry.source, Event) or is_stage_of_node
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
 
 
@@ -54,7 +53,7 @@ def shorten(entries: Sequence[Entry]) -> list[Entry]:
     def rank(position: int) -> tuple[Weight, bool, int]:
         entry = entries[position]
         is_routine = any(action.is_of_system and action.has_succeeded is not False for action in entry.actions)
-        return entry.weight, is_routine, min(position, last - position)
+        return entry.weight, is_routine or entry.is_boot, min(position, last - position)
 
     needed = sum(entry.weight <= Weight.IMPORTANT for entry in entries)
     most_rows = min(MOST_ROWS, max(needed, USUAL_ROWS))

@@ -74,8 +74,10 @@ class IncidentSubjects:
 
     def find_actions(self) -> Iterator[Action]:
         """Yield what belongs to the list by its object. The response has judged the rest of what was done meanwhile."""
+        # Only an outage that no line shows can have come from any earlier work.
+        first_us = self.onset_us - (LOOK_BACK_US if self._incident.is_only_reported else 0)
         for match in self._incident.tickets if self._incident.rests_on_tickets else ():
-            on_subject = find_actions_on_subject(self._index, match, self.onset_us - LOOK_BACK_US, self.end_us)
+            on_subject = find_actions_on_subject(self._index, match, first_us, self.end_us)
             yield from (action for action in on_subject if action.part != METADATA)
         if late := self._incident.late_ticket:
             yield from find_actions_on_subject(self._index, late, self.end_us, late.end_us)
@@ -127,9 +129,10 @@ class IncidentSubjects:
                     lag_us = STEP_PAUSE_US if action.verb in INTERRUPTIONS else 0
                     was_in_progress = action.at.us <= start_us <= action.last_us + lag_us
                     is_removal = action.verb is Verb.REMOVE and not action.part
-                    is_operation = action.verb in _OPERATIONS or is_removal
-                    is_meanwhile = action.at.us >= start_us and is_operation
-                    if is_meanwhile or (was_in_progress and action.verb in _STOPPING):
+                    is_meanwhile = action.at.us >= start_us and (action.verb in _OPERATIONS or is_removal)
+                    # A guest can hang long before a line shows it to be down.
+                    is_symptom = action.has_succeeded is False and action.at.us >= self.onset_us
+                    if is_meanwhile or is_symptom or (was_in_progress and action.verb in _STOPPING):
                         yield action
 
     def _find_work_on_nodes(self, hosts: set[str]) -> Iterator[Action]:
@@ -178,7 +181,8 @@ class IncidentSubjects:
         if action.resource not in self._failed:
             return self._test.bearing_of(action) >= Bearing.NEEDED
         if action.verb in _WORK or action.is_of_snapshot:
-            has_just_failed = action.has_succeeded is False and action.last_us >= failed_us - NOTICED_US
+            recent_us = max(failed_us - NOTICED_US, self._last_start_us(action.guest, failed_us))
+            has_just_failed = action.has_succeeded is False and action.last_us >= recent_us
             is_since_last_run = action.verb in _OPERATIONS and action.at.us >= self._last_run_us
             return action.last_us + ROUNDING_US >= failed_us or has_just_failed or is_since_last_run
         if action.is_ha_request:
@@ -194,6 +198,10 @@ class IncidentSubjects:
         ]
         if own and ends == own:
             return FOREVER_US  # Most options take effect only with the next start.
+        return self._last_start_us(guest, failed_us)
+
+    def _last_start_us(self, guest: str, failed_us: int) -> int:
+        """Return when a guest last started before a failure, or 0."""
         starts_us = self._index.case.history.guest_starts_us.get(guest, ())
         earlier = bisect_left(starts_us, failed_us - ROUNDING_US)
         return starts_us[earlier - 1] if earlier else 0
@@ -201,7 +209,9 @@ class IncidentSubjects:
     def _precedes_on_need(self, action: Action, failed_us: int) -> bool:
         """Return whether an action changed a need, or interrupted it just before. A restart shows its harm at once."""
         is_of_whole_storage = action.resource in self._needed_storages and not action.part
-        is_own = is_of_whole_storage or action.resource in self._failed
+        # The task that deletes a volume names only its storage.
+        removes_volume = action.verb is Verb.REMOVE and action.resource in self._test.storages_of_volumes
+        is_own = is_of_whole_storage or removes_volume or action.resource in self._failed
         is_needed = is_own or self._test.bearing_of(action) >= Bearing.NEEDED
         if not is_needed or action.part == METADATA or action.verb in _POWER_VERBS:
             return False

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.circumstances.particulars import CronRun
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry, Upgrade
@@ -62,6 +63,8 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
         return word_step(entry, others, fix)
     elif isinstance(source, Upgrade):
         return _word_upgrade(source.changes)
+    elif isinstance(source, CronRun):
+        return RowWords(f"Cron ran `{source.command}` on {source.node}.", f"A cron job ran on {source.node}.")
     elif isinstance(source, Comebacks):
         returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
         text = word_comebacks(source.returns, returns)

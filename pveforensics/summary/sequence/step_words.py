@@ -24,10 +24,12 @@ from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, name_guests, sort_names
 from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.quotes import quote_error, quote_message
-from pveforensics.timebase import HOUR, MINUTE, Instant, Meaning
+from pveforensics.timebase import HOUR, Instant, Meaning
 
 _MOST_NAMES = 3
 _LONGEST_OPTIONS = 160
+_STATUS_WITHOUT_RESULT = "unexpected status"
+"""A task has it if its process ended without a result. After a crash, no line has that status or its time."""
 _HARMS = {
     AddedHarm.OLD_REPLICA: "That left the replica of {guest} outdated.",
     AddedHarm.NO_REPLICA: "{guest} had no replica on {node}.",
@@ -79,7 +81,7 @@ def word_repeats(entry: Entry) -> str:
 def _word_last_of_series(actions: Sequence[Action]) -> str:
     """Return when the last object had its turn, if the time of the row would mislead about it."""
     first, last = actions[0].at, actions[-1].at
-    return f" (the last at {_time_after(first, last)})" if last.us - first.us >= MINUTE else ""
+    return f" (the last at {_time_after(first, last)})" if last.us - first.us > 2 * STEP_PAUSE_US else ""
 
 
 def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Iterator[str]:
@@ -147,6 +149,8 @@ def _describe_failure(steps: _Step, reason: str) -> str:
     if all(judged.action.lacked_quorum and judged.action.node == node for judged in steps):
         return f"{attempts} failed while {node} had no quorum."
     task = steps[0].action
+    if len(steps) == 1 and task.error == _STATUS_WITHOUT_RESULT:
+        return "It was interrupted."
     if len(steps) == 1 and task.end and task.end.us - task.at.us > STEP_PAUSE_US:
         return f"It failed at {_time_after(task.at, task.end)}{reason}."
     if reason:

@@ -1,0 +1,95 @@
+"""A row says no more than its lines show, and the list has the work that belongs to its outage and no earlier one."""
+
+import pytest
+from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
+from support.checks.case_facts import listed_row, listed_rows
+
+MISSING_ISO = "volume 'local:iso/tools.iso' does not exist"
+
+
+def seconds_of(rows):
+    return [row.at.seconds_since(START) for row in rows]
+
+
+@pytest.mark.parametrize(("is_logged", "words"), [(True, "kim restarted pvestatd"), (False, "was requested by kim")])
+def test_a_restart_is_only_requested_unless_systemd_logs_it(is_logged, words):
+    log = RepairLog()
+    log.sudo(400, "systemctl restart pvestatd")
+    if is_logged:
+        log.restart(400, "pvestatd")
+    assert words in listed_row(log.analyze(), "pvestatd").text
+
+
+@pytest.mark.parametrize(("has_task", "verbs"), [(True, ["stopped", "started"]), (False, ["restarted"])])
+def test_a_requested_stop_and_a_prompt_start_are_no_restart(has_task, verbs):
+    log = RepairLog()
+    if has_task:
+        log.task(400, "srvstop", "pveproxy")
+    log.restart(400, "pveproxy")
+    rows = listed_rows(log.analyze(), "pveproxy")
+    assert [word for row in rows for word in row.text.split() if word.endswith(("stopped", "started"))] == verbs
+
+
+@pytest.mark.parametrize(("has_run_since", "seconds"), [(True, []), (False, [150])])
+def test_a_failed_task_before_a_good_start_is_not_part_of_the_next_outage(has_run_since, seconds):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(150, "qmshutdown", 100, "eve@pve", "unexpected status")
+    if has_run_since:
+        log.task(155, "qmstop", 100)
+        log.task(160, "qmstart", 100)
+    log.task(180, "qmstop", 100)
+    log.task(200, "qmstart", 100, status=TOO_MANY_CORES)
+    log.task(960, "qmstart", 100)
+    assert seconds_of(listed_rows(log.analyze(), "eve@pve")) == seconds
+
+
+@pytest.mark.parametrize(("status", "texts"), [("unexpected status", ["It was interrupted."]), ("OK", [])])
+def test_a_snapshot_during_an_outage_is_listed_if_it_was_interrupted(status, texts):
+    log = failed_start()
+    log.task(300, "qmsnapshot", 100, "eve@pve", status)
+    assert [row.text.partition(". ")[2] for row in listed_rows(log.analyze(), "eve@pve")] == texts
+
+
+@pytest.mark.parametrize(("storage", "seconds"), [("local", [150]), ("nas", [])])
+def test_a_deleted_volume_is_listed_for_the_storage_of_the_missing_one(storage, seconds):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(150, "imgdel", storage, "eve@pve")
+    log.task(180, "qmshutdown", 100)
+    log.task(200, "qmstart", 100, status=MISSING_ISO)
+    log.task(960, "qmstart", 100)
+    assert seconds_of(listed_rows(log.analyze(), "eve@pve")) == seconds
+
+
+@pytest.mark.parametrize(("has_shut_down", "count"), [(False, 2), (True, 0)])
+def test_the_maintenance_mode_ends_on_request_after_a_boot_if_it_began_on_request(has_shut_down, count):
+    log = RepairLog()
+    if has_shut_down:
+        log.say(390, "pve-ha-lrm[464]: got shutdown request with shutdown policy 'migrate'")
+    log.say(400, "pve-ha-crm[409]: node 'alpha': state changed from 'online' => 'maintenance'")
+    log.say(700, "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP PREEMPT_DYNAMIC")
+    log.say(760, "pve-ha-crm[398]: node 'alpha': state changed from 'maintenance' => 'online'")
+    actions = log.analyze().history.actions
+    assert sum(action.part == "the maintenance mode" for action in actions) == count
+
+
+def test_a_stop_of_a_guest_that_was_down_is_only_a_request():
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(200, "qmstop", 100, "bo@pve")
+    log.task(500, "qmshutdown", 100, "eve@pve")
+    log.task(1500, "qmstart", 100)
+    case = log.analyze()
+    assert "already down" in listed_row(case, "eve@pve").text
+    assert "already down" not in listed_row(case, "bo@pve").text
+
+
+@pytest.mark.parametrize(("second", "seconds"), [(198, [198]), (20, [])])
+def test_a_script_of_cron_is_listed_if_it_ran_just_before_the_stop(second, seconds):
+    log = RepairLog()
+    log.task(10, "qmstart", 100)
+    log.say(second, "CRON[3990]: (root) CMD (/usr/local/sbin/night-off)")
+    log.task(200, "qmshutdown", 100, "root@pam", program="qm")
+    log.task(1500, "qmstart", 100)
+    assert seconds_of(listed_rows(log.analyze(), "night-off")) == seconds
