@@ -65,7 +65,7 @@ def test_the_terminal_and_the_server_name_the_archive(tmp_path, name, content, f
 
 @pytest.mark.parametrize(
     ("name", "content"),
-    [("user.log", b""), ("syslog.2.gz", gzip.compress(b"")), ("etc.tar", tar_of({"etc/pve/": b""}))],
+    [("user.log", b""), ("syslog.2.gz", gzip.compress(b"", mtime=0)), ("etc.tar", tar_of({"etc/pve/": b""}))],
 )
 def test_an_empty_log_or_directory_is_no_damage(tmp_path, name, content):
     assert analyze_beside_log(tmp_path, name, content).returncode == 0

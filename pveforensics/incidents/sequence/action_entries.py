@@ -13,7 +13,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.incidents.sequence.idle_stops import mark_idle_stop
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
-from pveforensics.incidents.sequence.subjects import IncidentSubjects
+from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -30,6 +30,7 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     edits = {known.change: _action_of(index, known) for known in decisive}
     marks = _find_marks(incident, filter(None, edits.values()))
     concluded = [*marks, *filter(None, edits.values()), *_find_known_actions(incident)]
+    concluded += _find_untried_edits(index, incident, subjects.onset_us)
     actions = _gather(index, incident, subjects, concluded)
     stops = {judged.action: list(_find_entailed_stops(index, judged.action)) for judged in actions}
     entailed = set(chain.from_iterable(stops.values()))
@@ -71,6 +72,12 @@ def _action_of(index: CaseIndex, known: CandidateChange) -> Action | None:
     guest = Resource(ResourceKind.GUEST, change.guest) if change.guest else None
     nearby = index.actions.on_resource(guest, known.at.us - MINUTE, known.at.us + MINUTE)
     return next((each for each in nearby if each.change == change or set(each.evidence) & set(change.evidence)), None)
+
+
+def _find_untried_edits(index: CaseIndex, incident: AssessedIncident, onset_us: int) -> Iterator[Action]:
+    """Yield the recent changes to what the failures need, of which nothing shows that they were harmless."""
+    recent = (known for known in incident.changes if known.at.us >= onset_us - LOOK_BACK_US)
+    yield from filter(None, (_action_of(index, known) for known in recent if known.role is ChangeRole.CANDIDATE))
 
 
 def _entry_of_change(known: CandidateChange) -> Entry:
