@@ -13,7 +13,7 @@ from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.action_entries import find_action_entries
 from pveforensics.incidents.sequence.activity import find_activity
 from pveforensics.incidents.sequence.change_entries import find_boot_entries, find_upgrade_entries
-from pveforensics.incidents.sequence.effects import join_with_actions, without_listed
+from pveforensics.incidents.sequence.effects import join_with_actions, without_effects, without_listed
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Upgrade, Weight
 from pveforensics.incidents.sequence.equal_states import condense_restarts, join_neighbors, join_returns
 from pveforensics.incidents.sequence.listed_states import choose_states
@@ -104,7 +104,8 @@ class SequenceBuilder:
         listed.update(line for state in unlisted for line in state.evidence if state.kind is RowKind.FAILURE)
         sources = [row.source for row in rows if isinstance(row.source, Change)]
         yield from (entry for entry in find_boot_entries(self._index, period) if entry.source not in sources)
-        activity = find_activity(self._index, self._errors, period, listed)
+        activity = list(find_activity(self._index, self._errors, period, listed))
+        unlisted = without_effects(unlisted, [*rows, *activity])
         yield from filter(self._concerns_reader, without_listed((*unlisted, *activity), rows))
 
     def _find_upgrades(

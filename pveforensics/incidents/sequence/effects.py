@@ -41,6 +41,12 @@ def join_with_actions(states: Sequence[Entry], deeds: Sequence[Entry]) -> list[E
     return [*(_with_effects(deed, carried[deed]) for deed in own), *(each for each in states if not carriers[each])]
 
 
+def without_effects(states: Sequence[Entry], rows: Sequence[Entry]) -> list[Entry]:
+    """Return the changes of state that say more than an action in one of the `rows`."""
+    work = _WorkByObject(rows)
+    return [state for state in states if not work.carrier_of(state)]
+
+
 def _find_failed_task(state: Entry, by_finding: Mapping[str, Entry]) -> Entry | None:
     is_start = state.kind is RowKind.FAILURE and len(state.findings) == 1
     return by_finding.get(state.findings[0].id) if is_start else None
@@ -55,8 +61,12 @@ def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
     return None
 
 
-def without_listed(activity: Iterable[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
-    """Yield the activity without the actions that the `rows` report from another line: as a story, or as a boot."""
+def without_listed(activity: Sequence[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the activity without the actions that the `rows` report from another line: as a story, an effect or a boot."""
+    anonymous = _WorkByObject(
+        [entry for entry in activity if entry.count == 1 and not any(each.actor for each in entry.actions)]
+    )
+    causes = {anonymous.carrier_of(row) for row in rows if row.findings}
     narrated = [row for row in rows if row.source is None]
     boots_us = group_by_key(boot for row in rows for boot in _boots_in(row))
     for entry in activity:
@@ -64,7 +74,7 @@ def without_listed(activity: Iterable[Entry], rows: Sequence[Entry]) -> Iterator
         are_listed = [
             any(abs(us - boot_us) <= STEP_PAUSE_US for us in boots_us[node]) for node, boot_us in _boots_in(entry)
         ]
-        if not (is_narrated or (are_listed and all(are_listed))):
+        if not (is_narrated or entry in causes or (are_listed and all(are_listed))):
             yield entry
 
 
@@ -133,7 +143,9 @@ def _objects_of(state: Entry) -> list[Sequence[str]]:
     if any(finding.class_ == "planned_shutdown" for finding in state.findings):
         return [state.nodes, ["corosync"]]
     seen = (observation.resource for finding in state.findings for observation in finding.observations)
-    return [sorted({resource.name for resource in seen if resource.kind is ResourceKind.SERVICE})]
+    services = {resource.name for resource in seen if resource.kind is ResourceKind.SERVICE}
+    units = {match.first.fields.get("unit", "") for finding in state.findings for match in finding.facts}
+    return [sorted(services or filter(None, units))]
 
 
 def _has_effect(action: Action, state: Entry) -> bool:
