@@ -188,7 +188,6 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         "last": found.last.utc_words() if found.last is not None and not is_return else "",
         "diverged_at": refusals[0][0].utc_words() if refusals else "",
         "data": _describe_data(found, age_text),
-        "interval": "" if age_text else _scheduled_interval(configuration, job),
         "allowed": "" if is_return else _exceeded_interval(job, age),
         "disks": ", ".join(
             f"{key} up to {upper_bound_words(seconds + found.unseen_s)}" for key, seconds in differing_ages.items()
@@ -245,13 +244,6 @@ def _describe_data(found: RecoveredGuest, age: str) -> str:
         return f"data up to {age} old"
     is_replica = not found.left_over and found.away_s is None
     return "only the data of its last sync" if is_replica else "data of unknown age"
-
-
-def _scheduled_interval(configuration: Configuration, job: ReplicationJob) -> str:
-    """Return the longest time between the runs of an enabled job in words. It does not show that the job ran."""
-    configured = configuration.jobs_by_id.get(job.id)
-    interval_s = longest_interval(configured.schedule) if configured and not configured.disabled else None
-    return duration_words(interval_s) if interval_s else ""
 
 
 def _exceeded_interval(job: ReplicationJob, age_s: float | None) -> str:

@@ -84,9 +84,6 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
             elif match.first.fields.get("maybe_copied_at"):
                 text = _describe_possible_copy(match.first.fields)
                 yield Statement(kinds.OLD_DATA, text, lines_of([failover]), at=failover.start)
-            elif failover.impact.effect == "data_lost" and match.first.fields.get("interval"):
-                text = _describe_schedule(match.first.fields)
-                yield Statement(kinds.OLD_DATA, text, lines_of([failover]), at=failover.start)
 
 
 def _describe_possible_copy(recovery: Mapping[str, str]) -> str:
@@ -94,14 +91,6 @@ def _describe_possible_copy(recovery: Mapping[str, str]) -> str:
         f"Before the recovery, {recovery['node_before']} had booted and logged in to {recovery['node_after']} "
         f"at {recovery['maybe_copied_at']}, as a replication run does. "
         f"Such a run may have copied the newest data of {list_guests([recovery['guest']])}, but the logs do not prove it."
-    )
-
-
-def _describe_schedule(recovery: Mapping[str, str]) -> str:
-    guest = list_guests([recovery["guest"]])
-    return (
-        f"The replication of {guest} is scheduled at least every {recovery['interval']}, "
-        "but the logs do not show when it last ran."
     )
 
 

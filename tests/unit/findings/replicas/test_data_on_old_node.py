@@ -390,10 +390,10 @@ def test_a_job_can_run_back_at_once_to_a_node_that_never_went_down(on_old_node, 
     assert report.repairs[0].steps[0].command == "pvesr disable 100-0"
 
 
-@pytest.mark.parametrize(("name", "interval"), [("due", "15 min"), ("disabled", "")])
-def test_logins_give_a_replica_no_age_and_only_an_enabled_job_has_a_schedule(name, interval):
+@pytest.mark.parametrize("name", ["due", "disabled"])
+def test_logins_give_a_replica_no_age(name):
     recovery = restored((LIKELY_RUNS | UNLIKELY_RUNS)[name])
-    assert (recovery["age"], recovery["interval"]) == ("", interval)
+    assert recovery["age"] == ""
 
 
 def before_recovery(on_new_node, on_old_node=""):
