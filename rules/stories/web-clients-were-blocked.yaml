@@ -2,7 +2,7 @@ id: web-clients-were-blocked
 title: A firewall rule blocked the web interface until the firewall was turned off
 rules: web-clients-were-blocked
 sentences:
-  - text: "The firewall rule that rejected the web clients also blocks {block.fields.also}."
+  - text: "The firewall rule that blocked the web clients also blocks {block.fields.also}."
     cite: block
   - text: "{block.end.at}, {block.fields.file} was last saved, with the firewall disabled."
     covers: firewall-logger-not-reloaded

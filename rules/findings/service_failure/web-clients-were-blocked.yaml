@@ -11,7 +11,7 @@ headline:
   since: "has likely been unreachable"
   now: "is likely unreachable"
   recovered: "was reachable again"
-  because: "the firewall rule in line {block.fields.number} of {block.fields.file} rejected the connections"
+  because: "the firewall rule in line {block.fields.number} of {block.fields.file} blocked the connections"
 impact: {interrupts: cluster, harm: none}
 criticality: medium
 severity_reason: "the node could not be managed through the web interface or the API"

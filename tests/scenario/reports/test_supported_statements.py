@@ -19,3 +19,8 @@ def advice_of(case, rule):
 def test_the_schedule_at_the_collection_does_not_describe_an_earlier_failover():
     story = whole_story(episode("customers-2/13-weekly-replica-started-manually"))
     assert missing_from(story, "last sync", "every 2 min") == ["every 2 min"]
+
+
+def test_a_rule_that_drops_connections_is_not_said_to_reject_them():
+    case = episode("customers-2/26-firewall-lockout")
+    assert missing_from(case.summary.headline + whole_story(case), "blocked the connections", "reject") == ["reject"]
