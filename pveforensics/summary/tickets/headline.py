@@ -113,7 +113,7 @@ def _describe_ticket(logs: LogContext, match: TicketMatch) -> str:
     if match.verdict in (TicketVerdict.CONFIRMED, TicketVerdict.SHORTER_FAILURE):
         return report
     if match.verdict is TicketVerdict.RELATED_FAILURE:
-        return f"{report} No such outage was found, so this report is about another incident of that time."
+        return f"{report} The logs do not confirm that outage, but they show this incident at about that time."
     return f"{report} No such outage was found in the logs."
 
 

@@ -421,3 +421,16 @@ def test_a_stop_of_corosync_does_not_give_its_length_to_the_web_interface(tmp_pa
 def test_a_lasting_stop_of_corosync_is_ongoing_only_if_it_answers_the_ticket(tmp_path, subject, is_ongoing):
     case = answer(with_stopped_corosync(quiet_node(1), 30), tmp_path, subject, at=32)
     assert (case.summary.status is Status.ONGOING, bool(case.at_end.ongoing)) == (is_ongoing, is_ongoing)
+
+
+@pytest.mark.parametrize(("with_outage", "is_confirmed"), [(with_kill, True), (None, False)])
+def test_a_related_failure_is_not_said_to_be_another_incident(tmp_path, with_outage, is_confirmed):
+    node = quiet_node(2)
+    if with_outage:
+        with_outage(node, 30, 50)
+    else:
+        for minute in range(30, 50):
+            node.log(minute, NEIGHBORS)
+    selection = answer(node, tmp_path, "erp", at=35, ended=50).summary.selection
+    assert ("do not confirm" in selection) is not is_confirmed
+    assert "another incident" not in selection
