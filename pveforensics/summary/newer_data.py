@@ -28,6 +28,10 @@ _BLOCKED = (
     "The newer data of {guests} exists only on {nodes}. "
     "Replication fails without a common snapshot, and deleting or recreating its job destroys that data."
 )
+_BLOCKED_IN_DOUBT = (
+    "Newer data of {guests} may still be on {nodes}. Replication last failed for lack of a common snapshot. "
+    "A successful run destroys that data, and so does deleting or recreating the job."
+)
 
 
 def describe_left_data(findings: Sequence[Finding]) -> str:
@@ -67,7 +71,7 @@ def _describe_fates(recoveries: Sequence[_Recovery]) -> Iterator[str]:
 
 
 def _choose_pattern(recovery: _Recovery) -> str:
-    if recovery["blocked"] == "yes" and recovery["newer_data"] not in IN_DOUBT:
-        return _BLOCKED
+    if recovery["blocked"] == "yes":
+        return _BLOCKED_IN_DOUBT if recovery["newer_data"] in IN_DOUBT else _BLOCKED
     pattern = _FATES[recovery["newer_data"]]
     return _MAYBE_COPIED if pattern == _ONLY_THERE and recovery["maybe_copied_at"] else pattern
