@@ -404,7 +404,9 @@ def _doubled_interval(
 ) -> Interval:
     """Return the interval in which a guest ran twice, from its second `start` while it also ran on node `other`."""
     fields = {"guest": start.guest, "vmid": start.guest.partition(":")[2], "other": other, "by": by}
-    return Interval(f"guest:{start.guest}@{start.node}", "doubled", start.at, end, fields, tuple(dict.fromkeys(lines)))
+    # The start of the first instance was an ordinary one, so it must not be the line that a reader is shown.
+    evidence = tuple(dict.fromkeys((*start.evidence, *lines)))
+    return Interval(f"guest:{start.guest}@{start.node}", "doubled", start.at, end, fields, evidence)
 
 
 def _recovered_from_running_node(view: TimelineIndex, changes: list[GuestChange]) -> Iterator[Interval]:

@@ -33,11 +33,11 @@ fix:
   - text: "Check the file systems and databases on shared disks. If they are damaged, restore the last backup from before {twice.start} to a new VMID. Back up replicated disks on both nodes before you choose one"
     aim: protect_data
     urgency: doubtful
-    where: {replica.fields.overwritten: {not: "yes"}}
+    where: {replica.fields.guest: ""}
   - text: "Check the file systems and databases on {replica.fields.shared_disks}, which both instances had open. If they are damaged, restore the last backup from before {twice.start} to a new VMID"
     aim: protect_data
     urgency: doubtful
-    where: {replica.fields.overwritten: "yes", replica.fields.shared_disks: {not: ""}}
+    where: {replica.fields.shared_disks: {not: ""}}
 why: |
   The directory of a guest's configuration in /etc/pve determines the node that owns the guest. If that file is moved
   while the old node is still running, manually or after quorum was forced, two instances can write to the same disk.

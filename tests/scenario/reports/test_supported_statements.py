@@ -3,8 +3,9 @@
 from pathlib import Path
 
 import pytest
+from support.bundles import pve
 from support.checks.case_facts import missing_from, whole_story
-from support.shared_cases import shared_case
+from support.shared_cases import recording_case, shared_case
 
 from pveforensics.model.newer_data import NewerData
 from pveforensics.summary.newer_data import _describe_fates
@@ -36,3 +37,25 @@ def test_only_a_job_that_can_run_is_said_to_overwrite_data(newer_data, blocked):
     recovery = {"guest": "ct:120", "node_before": "alpha", "maybe_copied_at": ""}
     (text,) = _describe_fates([recovery | {"newer_data": newer_data, "blocked": blocked}])
     assert ("overwrites" in text, "destroys" in text) == (blocked != "yes", blocked == "yes")
+
+
+def test_a_guest_that_ran_twice_on_replicas_has_no_shared_disks_to_check():
+    case = recording_case("both-copies-run")
+    assert "shared disks" not in advice_of(case, "running-on-two-nodes")
+    assert "pvesr disable" in case.repairs[0].steps[0].command
+
+
+def test_a_guest_that_ran_twice_without_a_replica_has_its_disks_checked_and_cites_the_second_start():
+    logs = {
+        "alpha/var/log/syslog": "Mar 14 01:00:00 alpha pvedaemon[1600]: VM 100 started with PID 40211.\n"
+        "Mar 14 01:10:00 alpha CRON[2101]: (root) CMD (true)\n"
+        "Mar 14 01:20:00 alpha pvestatd[1501]: status update time (6.1 seconds)\n"
+        "Mar 14 01:40:00 alpha qmeventd[50121]: Starting cleanup for 100\n",
+        "beta/var/log/syslog": "Mar 14 01:00:00 beta CRON[2101]: (root) CMD (true)\n"
+        "Mar 14 01:15:00 beta pvedaemon[1600]: VM 100 started with PID 50211.\n"
+        "Mar 14 01:40:00 beta CRON[2101]: (root) CMD (true)\n",
+    }
+    report = pve.case(logs, rules=True)
+    (twice,) = (finding for finding in report.findings if finding.rule == "running-on-two-nodes")
+    assert "shared disks" in advice_of(report, "running-on-two-nodes")
+    assert twice.evidence[0].node == "beta"
