@@ -47,7 +47,7 @@ steps:
   - role: change
     unless: stopped_peers
     text: >-
-      Restore the corosync network connection[[ of {node}]][[ on {links}]]. Check the cable, the switch port and its VLAN,
+      Restore the corosync network connection[[ of {nodes}]][[ on {links}]]. Check the cable, the switch port and its VLAN,
       and that UDP ports 5405 to 5412 are open, also in iptables and nftables on the peers. Quorum returns automatically.
     acts: [reconnect nodes, restore the network]
     changes: [quorum]

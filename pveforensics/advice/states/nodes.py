@@ -159,13 +159,14 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
         return
     cluster = context.case.history.cluster
     node = nodes[0]
-    addresses = (address for member in cluster.members if member.name == node for address in member.addresses)
+    members = (member for member in cluster.members if member.name in nodes)
+    links = (network_of(context.view, member.name).interfaces_with(member.addresses) for member in members)
     findings += [each for each in context.open_findings("node-cut-off") if node in each.nodes]
     facts: RepairFacts = {
         **rejoin_facts(context, node),
         "node": node,
         "nodes": nodes,
-        "links": network_of(context.view, node).interfaces_with(addresses),
+        "links": sort_names({name for names in links for name in names}),
         "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
         "are_peers_running": len(context.nodes) > 1 and not context.nodes_in(*_OFF, NodeState.UNKNOWN),
         "stopped_peers": _stopped_peers(context, nodes),

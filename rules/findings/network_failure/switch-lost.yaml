@@ -25,10 +25,10 @@ find:
 causes:
   - {name: network, cause: network, prior: 1.0, decided_by: "the switch log for a restart, a power loss, a firmware update or disabled ports"}
 diagnose:
-  - text: "Check the NIC and corosync links on each node"
+  - text: "Check the NICs on each node"
     on: "every node"
-    command: "ip -br link; corosync-cfgtool -n"
-    expect: "every NIC in use shows `UP`, and every corosync link shows `connected`."
+    command: "ip -br link"
+    expect: "every NIC in use shows `UP`."
 avoid:
   - text: "Do not replace NICs or reboot nodes before you have checked the switch. Guests that are waiting for storage usually resume when the network recovers"
 fix:

@@ -59,3 +59,10 @@ def test_a_guest_that_ran_twice_without_a_replica_has_its_disks_checked_and_cite
     (twice,) = (finding for finding in report.findings if finding.rule == "running-on-two-nodes")
     assert "shared disks" in advice_of(report, "running-on-two-nodes")
     assert twice.evidence[0].node == "beta"
+
+
+def test_the_network_is_restored_on_every_node_without_quorum():
+    case = episode("customers-1/08-all-nodes-fenced")
+    (step,) = (step for repair in case.repairs for step in repair.steps if "switch port" in step.text)
+    assert missing_from(step.text, "bne-pve1", "bne-pve2", "bne-pve3") == []
+    assert missing_from(advice_of(case, "switch-lost"), "NICs", "corosync links") == ["corosync links"]
