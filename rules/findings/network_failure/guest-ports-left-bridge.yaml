@@ -23,14 +23,16 @@ guests: "{port.fields.guest}"
 impact: {effect: unreachable, text: "Detached from bridge {port.fields.bridge}"}
 find:
   - {as: port, state: bridge.lost_guest, on: same}
+  - {as: restart, event: service.stopped, where: {unit: networking.service}, on: same, between: [port.start - 2s, port.start + 2s], optional: true}
+proof: [port]
 diagnose: []
 avoid: []
 fix: []
 prevent:
   - text: "Apply network changes with `ifreload -a`, and move the running guests to another bridge before you rename or remove theirs"
-    where: {restarted: ""}
-  - text: "Apply network changes with `ifreload -a`, because a restart of {port.fields.restarted} detaches running guests"
-    where: {restarted: {not: ""}}
+    where: {restart.fields.unit: ""}
+  - text: "Apply network changes with `ifreload -a`, because a restart of networking.service detaches running guests"
+    where: {restart.fields.unit: {not: ""}}
 why: |
   Proxmox VE attaches the port of a guest when the guest starts. A bridge that is created again has only the ports in
   /etc/network/interfaces, so its running guests stay without a network.

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from support.bundles import pve
+from support.bundles.storage_logs import analyzed
 from support.checks.case_facts import missing_from, whole_story
 from support.shared_cases import recording_case, shared_case
 
@@ -66,3 +67,18 @@ def test_the_network_is_restored_on_every_node_without_quorum():
     (step,) = (step for repair in case.repairs for step in repair.steps if "switch port" in step.text)
     assert missing_from(step.text, "bne-pve1", "bne-pve2", "bne-pve3") == []
     assert missing_from(advice_of(case, "switch-lost"), "NICs", "corosync links") == ["corosync links"]
+
+
+def test_a_restart_of_the_network_gets_no_advice_on_renaming_bridges():
+    case = episode("customers-2/33-networking-restarted")
+    assert missing_from(advice_of(case, "guest-ports-left-bridge"), "networking.service", "rename") == ["rename"]
+    assert "detached" in whole_story(case)
+
+
+def test_a_bridge_that_went_down_without_a_restart_gets_that_advice():
+    ports = ("2(tap100i0) entered disabled", "1(eno1) entered disabled")
+    lines = [(1000, f"kernel: vmbr0: port {port} state") for port in ports]
+    lines += [(1004, "kernel: vmbr0: port 1(eno1) entered forwarding state")]
+    lines += [(1300, "kernel: vmbr0: port 2(tap100i0) entered forwarding state")]
+    advice = advice_of(analyzed(*lines), "guest-ports-left-bridge")
+    assert missing_from(advice, "networking.service", "rename") == ["networking.service"]
