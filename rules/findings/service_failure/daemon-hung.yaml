@@ -30,7 +30,7 @@ breaks: "work:{unit}@{node}"
 find:
   - {as: hang, state: service.stalled, on: same}
 diagnose:
-  - text: "If {hang.fields.name} hangs again, check what its processes are waiting for before you restart it"
+  - text: "If {hang.fields.name} stops responding, check what its processes are waiting for before you restart it"
     on: "{node}"
     command: "ps -eo pid,stat,wchan:32,args"
     expect: "state `D` points to a storage or to /etc/pve, and state `T` to a signal that stopped the process."

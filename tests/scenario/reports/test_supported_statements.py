@@ -82,3 +82,8 @@ def test_a_bridge_that_went_down_without_a_restart_gets_that_advice():
     lines += [(1300, "kernel: vmbr0: port 2(tap100i0) entered forwarding state")]
     advice = advice_of(analyzed(*lines), "guest-ports-left-bridge")
     assert missing_from(advice, "networking.service", "rename") == ["networking.service"]
+
+
+def test_the_check_of_a_daemon_does_not_presuppose_a_hang_that_the_story_omits():
+    advice = advice_of(episode("customers-1/31-autostart-dropped"), "daemon-hung")
+    assert missing_from(advice, "pvestatd", "again") == ["again"]
