@@ -45,7 +45,7 @@ from pveforensics.summary.headline_parts import (
     remark,
 )
 from pveforensics.summary.impact import is_grave
-from pveforensics.summary.incident_lines import lines_of_guests
+from pveforensics.summary.incident_lines import lines_of_first_stop, lines_of_guests
 from pveforensics.summary.recent_changes import headline_sentences, lines_of_change
 from pveforensics.summary.remarks import (
     describe_downtime,
@@ -254,8 +254,10 @@ def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart, clo
     news = (alike for alike in (lasting, restored) if not stated.issuperset(guest.first.subject for guest in alike))
     for alike in news:
         if not _repeats_failure(incident, alike, headline):
-            ending = _earlier_start(incident, alike, clock) + _doubt_about_end(incident, alike)
-            lines = lines_of_guests(incident, {guest.first.subject for guest in alike})
+            earlier_start = _earlier_start(incident, alike, clock)
+            ending = earlier_start + _doubt_about_end(incident, alike)
+            of_start = lines_of_first_stop(incident, alike) if earlier_start else ()
+            lines = (*of_start, *lines_of_guests(incident, {guest.first.subject for guest in alike}))
             yield cited(f" {describe_downtime(incident, alike)}{ending}.", lines)
 
 

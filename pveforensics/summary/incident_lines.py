@@ -12,6 +12,7 @@ from pveforensics.incidents.circumstances.state_lines import select_naming
 from pveforensics.incidents.endings.outcome_lines import lines_of_outcome
 from pveforensics.incidents.failures import has_left_data, lines_of
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import Evidence, Finding, IncidentSummary
 from pveforensics.summary.citations import first_lines
 
@@ -24,6 +25,13 @@ def lines_of_guests(incident: AssessedIncident, guests: Collection[str]) -> Iter
     # Requested stops get their rows only after all incidents are ranked.
     stops = (stop for stop in incident.planned_downtimes if stop.guest in guests)
     yield from (line for stop in stops for line in select_naming(stop.guest, stop.evidence)[:1])
+
+
+def lines_of_first_stop(incident: AssessedIncident, totals: Sequence[SubjectTotal]) -> list[Evidence]:
+    """Return what shows the start of the earliest of these downtimes, which can be a requested stop."""
+    first = min((total.first for total in totals), key=lambda row: row.start_us)
+    opening = (row for row in incident.rows if (row.subject, row.start_us) == (first.subject, first.start_us))
+    return [line for row in opening for line in row.proof]
 
 
 def lines_of_present(failures: Sequence[Finding]) -> list[Evidence]:

@@ -9,6 +9,7 @@ sentences:
     link: resets itself
     unless: is_doubtful
     at: reset
+    cite: expiry
   - role: effect
     text: "{reset.at}, {nodes} were[[ {doubt}]] reset by their watchdogs[[{reason}]]."
     link: reset by their watchdogs

@@ -11,6 +11,7 @@ sentences:
         when: without_quorum
       - "{lost_lock}"
     at: reset
+    cite: expiry
   - role: effect
     text: "{reset.at}, {nodes} {nodes:was|were}[[ {doubt}]] reset by {nodes:its watchdog|their watchdogs}[[{reason}]]."
     link: [reset by its watchdog, reset by their watchdogs]

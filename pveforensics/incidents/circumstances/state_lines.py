@@ -106,7 +106,18 @@ def lines_of_result(index: CaseIndex, task: Action) -> list[Evidence]:
     """Return the line with the result of a guest's task, and then its own lines. A start at boot logs no result."""
     ends = index.event_series(task.node, "task.end").by_time.around(task.end, SAME_TIME_US) if task.end else ()
     own = (end for end in ends if any(end.fields.get("upid", "?") in line.text for line in task.evidence))
-    return [*(line for end in own for line in end.evidence[:1]), *task.evidence]
+    results = [line for end in own for line in end.evidence[:1]]
+    return [*(results or _lines_of_unit_start(index, task)), *task.evidence]
+
+
+def _lines_of_unit_start(index: CaseIndex, task: Action) -> list[Evidence]:
+    """Return the line in which systemd started the container of a start task."""
+    if task.verb is not Verb.START or not task.guest:
+        return []
+    unit = f"pve-container@{number_of(task.guest)}"
+    last_us = (task.end or task.at).us + SAME_TIME_US
+    starts = index.event_series(task.node, "service.started").by_time.touching(task.at.us, last_us)
+    return [line for start in starts if start.fields.get("unit") == unit for line in start.evidence[:1]]
 
 
 def _lines_without_quorum(index: CaseIndex, node: str, lines: Sequence[Evidence]) -> Sequence[Evidence]:

@@ -118,3 +118,32 @@ def test_an_all_clear_says_what_was_not_found_and_in_which_logs():
 @pytest.mark.parametrize(("name", "is_anything_down"), [("qemu-process-killed", True), ("power-cut", False)])
 def test_the_status_knows_whether_anything_is_down(name, is_anything_down):
     assert ToldReport(make_document(recording_case(name))).story.outcome.is_anything_down == is_anything_down
+
+
+FIRST_CUSTOMERS = "../customers-1/"
+
+
+@pytest.mark.parametrize(
+    ("episode", "kind", "words", "line"),
+    [
+        ("03-ha-local-directory", "event", "resets itself", r"watchdog expired"),
+        ("08-all-nodes-fenced", "event", "resets itself", r"watchdog expired"),
+        ("03-ha-local-directory", "occurrence", "lost quorum", r"non-primary component"),
+        ("26-bridge-port-wrong", "remark", "starting at", r" 01:54:"),
+    ],
+)
+def test_a_statement_cites_the_event_that_it_is_about(episode, kind, words, line):
+    report = report_of(FIRST_CUSTOMERS + episode)
+    assert re.search(line, first_line(report, find_statement(report, kind, words)))
+
+
+@pytest.mark.parametrize(
+    ("episode", "subject", "line"),
+    [
+        ("06-breaker-takes-two-of-three-nodes", "ct:310", r"Started pve-container@310"),
+        ("26-bridge-port-wrong", "ct:110", r" 01:54:"),
+    ],
+)
+def test_a_row_of_a_container_cites_its_first_stop_or_its_completed_start(episode, subject, line):
+    report = report_of(FIRST_CUSTOMERS + episode)
+    assert re.search(line, first_line(report, next(row for row in report.story.impact if subject in row.subjects)))

@@ -1,15 +1,19 @@
 """The facts about nodes that were reset by their watchdogs."""
 
+from collections.abc import Iterator
+
 from pveforensics.incidents.causes.certainty import basis_of_failure, claimed_causes
 from pveforensics.incidents.causes.fences import WITHOUT_QUORUM, describe_lost_locks, find_fence_facts, mechanism_clause
 from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
+from pveforensics.model import Evidence
 from pveforensics.model.hedges import hedge
 from pveforensics.summary.stories.general import describe_reason
 from pveforensics.timebase import MINUTE
 
 FACTS = {
     "reset": "The resets, if each node had one and all happened at about the same time.",
+    "expiry": "The lines in which the watchdogs expired, if any were logged.",
     "doubt": "`likely` or `possibly`, if it is not confirmed that the watchdog caused the resets.",
     "without_quorum": "Each node was without quorum in its last minute.",
     "is_cluster_without_quorum": "That is true of every node of the cluster.",
@@ -28,11 +32,13 @@ def find_facts(context: StoryContext) -> StoryFacts:
     node_count = len(nodes_of(context.group))
     minutes = find_fence_facts(context.index, context.group, context.finding).last_minutes
     lines = [line for minute in minutes for line in minute.evidence]
+    of_expiry = list(_lines_of_expiry(context))
     without_quorum = {minute.node for minute in minutes if minute.fields["mechanism"] in WITHOUT_QUORUM}
     lost_lock = " ".join(describe_lost_locks(minutes))
     is_split = bool(context.findings_of("cluster-split-completely"))
     return {
         "reset": context.fact_of(context.group),
+        "expiry": StoryFact(bool(of_expiry), of_expiry),
         "doubt": hedge(basis_of_failure(context.finding), "{adverb}"),
         "without_quorum": StoryFact(len(without_quorum) == node_count, lines),
         "is_cluster_without_quorum": 1 < len(without_quorum) == context.index.count_nodes(context.finding.start),
@@ -40,6 +46,14 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "lost_lock": StoryFact(lost_lock, lines),
         "reason": _reason_behind_mechanism(context) if lost_lock else describe_reason(context.incident, context.group),
     }
+
+
+def _lines_of_expiry(context: StoryContext) -> Iterator[Evidence]:
+    for fence in context.group:
+        for node in fence.nodes:
+            expiries = context.index.event_series(node, "watchdog_expired").by_time
+            for expiry in expiries.around(fence.start, _TOGETHER_US) if fence.start else ():
+                yield from expiry.evidence[:1]
 
 
 def _happened_together(context: StoryContext) -> bool:
