@@ -44,7 +44,9 @@ def join_with_actions(states: Sequence[Entry], deeds: Sequence[Entry]) -> list[E
 def without_effects(states: Sequence[Entry], rows: Sequence[Entry]) -> list[Entry]:
     """Return the changes of state that say more than an action in one of the `rows`."""
     work = _WorkByObject(rows)
-    return [state for state in states if not work.carrier_of(state)]
+    boots = {boot for row in rows if row.actions for boot in _boots_in(row)}
+    others = (state for state in states if not (state.is_boot and boots.issuperset(_boots_in(state))))
+    return [state for state in others if not work.carrier_of(state)]
 
 
 def _find_failed_task(state: Entry, by_finding: Mapping[str, Entry]) -> Entry | None:
