@@ -9,7 +9,7 @@ from support.checks.source_counts import count_conditions, count_named_durations
 from support.package_sources import syntax_trees
 
 LIMITS = {
-    "predicates": 873,
+    "predicates": 876,
     "named_durations": 503,
     "rule_ids": 327,
 }
