@@ -85,6 +85,7 @@ def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report
     row = remove(page, page.locator(".sequence li").first)
     include(page, CHANGE)
     press(page, "Cause and fix")
+    page.locator("dialog").get_by_label(gone[0]).check()
     answer(page, What_caused=f"A cable was pulled. {MARKUP}")
     press(page, "Add an event")
     answer(page, Time="7:30", What_happened="The rack was moved.", Mark="Cause")
@@ -251,6 +252,26 @@ def test_the_other_activity_is_filtered_by_guest_and_node(edit, small):
     control(fold.locator("li", has_text=LOGIN))
     assert CHANGE in fold.locator("li:visible").inner_text()
     assert fold.locator(":focus").inner_text() == "Include"
+
+
+def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(edit, fenced):
+    page = edit(fenced)
+    headline, before = words_of(page.locator("h1")), page.evaluate(ALL_WORDS)
+    for position, mark in enumerate(("Cause", "Fix", "Fix")):
+        control(page.locator(".sequence li").nth(position))
+        answer(page, Mark=mark)
+    press(page, "Status")
+    answer(page, Status="recovered", Time="23:58")
+    assert page.evaluate(ALL_WORDS) == before
+    assert page.locator(".marked .mark").all_text_contents() == ["Cause", "Fix", "Fix"]
+    assert page.locator(".losses").is_hidden()
+    press(page, "Cause and fix")
+    answer(page, What_caused="A cable was pulled.", What_fixed="It was plugged in.")
+    assert words_of(page.locator("h1 + p")) == "A cable was pulled."
+    assert "because" not in page.title()
+    assert page.locator("[data-kind=question]").count() > 0
+    page.locator(".losses li", has_text=headline).get_by_role("button").click()
+    assert page.title() == headline
 
 
 RANDOM_EDIT = """([choices, text]) => {

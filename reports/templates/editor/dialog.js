@@ -6,6 +6,8 @@ const selectField = (choices, value) =>
   make("select", {}, ...choices.map(([key, label]) => new Option(label, key, false, key === value)));
 const checkbox = (label, value, checked) =>
   make("label", { className: "choice" }, make("input", { type: "checkbox", value, checked }), label);
+const checkboxGroup = (legend, boxes) =>
+  make("fieldset", { hidden: !boxes.length }, make("legend", {}, legend), ...boxes);
 const checkedIn = root => all(root, ":checked").map(input => input.value);
 const hint = text => make("p", { className: "hint" }, text);
 

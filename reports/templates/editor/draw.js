@@ -1,6 +1,4 @@
 // Applies the edits to a copy of a story, for the report and for the brief. Whatever they withdraw is deleted from it.
-const REPLACED_BY_CAUSE = "[data-kind=cause], [data-kind=question], [data-kind=test]";
-const REPLACED_BY_FIX = "[data-kind=fix]";
 const OF_REPAIR = "[data-key=repair], [data-kind=next_step], [data-in-repair]"; // The brief has only its goals.
 const KEPT_FOR_OWN_OUTAGE = `[data-stated], .timed li, .status *, [data-kind=gap], [data-key=title],
   [data-key=subject], [data-no-outage] [data-key=chart]`;
@@ -8,13 +6,13 @@ const END_OF_LOGS = "the end of the logs";
 
 // Returns what the edits state in place of the analysis. It is decided once, so that both versions agree.
 const statementsIn = (story, edits) => {
-  const states = (key, label) => Boolean(edits.texts[key]?.Text) || Object.values(edits.marks).includes(label);
   const found = story.dataset.status, stated = edits.status?.name;
+  const isOver = stated === "recovered";
   return {
-    hasCause: states("cause", "Cause"),
-    hasFix: states("fix", "Fix"),
-    isRecovered: stated === "recovered",
-    contradictsStatus: Boolean(stated) && found !== "unknown" && (found === "recovered") !== (stated === "recovered"),
+    hasCause: Boolean(edits.texts.cause?.Text),
+    // What is left to do after a logged recovery is still due, and a caution can outlast the outage.
+    endsRepair: isOver && found === "ongoing" && !story.querySelector("#repair .dont") && !edits.shown.repair,
+    contradictsStatus: Boolean(stated) && found !== "unknown" && (found === "recovered") !== isOver,
     outcome: edits.isOwnOutage ? "" : story.dataset.outcome,
     clock: clockOf(story),
     end: story.dataset.end,
@@ -28,9 +26,8 @@ const isWithdrawn = (item, edits, stated) => {
   // A sentence that the administrator has reworded no longer says what the analysis found.
   if (item.dataset.key in edits.texts || item.querySelector(".edited")) return false;
   return (edits.isOwnOutage && !item.matches(KEPT_FOR_OWN_OUTAGE))
-    || (stated.hasCause && item.matches(REPLACED_BY_CAUSE))
-    || (stated.hasFix && item.matches(REPLACED_BY_FIX))
-    || ((edits.shown.repair === false || (stated.isRecovered && !edits.shown.repair)) && item.matches(OF_REPAIR))
+    || (stated.hasCause && item.matches("[data-kind=cause]"))
+    || ((edits.shown.repair === false || stated.endsRepair) && item.matches(OF_REPAIR))
     || (stated.contradictsStatus && item.matches("[data-kind=remark]"));
 };
 
@@ -101,7 +98,7 @@ const drawItems = (page, edits, stated, mask) => {
   for (const item of all(page, "[data-key]")) {
     const { key, withoutStatus, withoutCause } = item.dataset;
     const shorter = (stated.contradictsStatus && withoutStatus) || (stated.hasCause && withoutCause);
-    const texts = edits.texts[key] ?? (shorter && { Text: shorter });
+    const texts = edits.texts[key] ?? (shorter && !edits.shown[key] && { Text: shorter });
     if (isWarning(item)) {
       if (key in edits.comments) addComment(item, mask(edits.comments[key]));
     } else if (isWithdrawn(item, edits, stated)) {
@@ -115,6 +112,7 @@ const drawItems = (page, edits, stated, mask) => {
       if (key in edits.texts || stated.contradictsStatus) delete item.dataset.withoutStatus;
     }
   }
+  if (stated.hasCause) page.querySelector("h1").after(Object.assign(itemOf(page, "cause"), { className: "lead" }));
   if (edits.status) drawStatus(page, edits.status, stated);
   if (edits.isOwnOutage) page.querySelector(".events > h2").textContent = "What happened";
   return withdrawn;
@@ -128,7 +126,7 @@ const tidy = (page, withdrawn) => {
 const drawReport = (story, edits) => {
   const stated = statementsIn(story, edits);
   placeRows(story, edits);
-  markRows(story, edits, stated.hasFix);
+  markRows(story, edits);
   const withdrawn = drawItems(story, edits, stated, text => text);
   tidy(story, withdrawn);
   if (edits.isOwnOutage) {

@@ -5,7 +5,7 @@
   const button = name => editor.querySelector(`[data-do=${name}]`);
   const unedited = document.querySelector("main"), reportStyle = document.styleSheets[0];
   const currentPage = () => document.querySelector("main");
-  let view = null, savedState = session.state, opener = null;
+  let view = null, savedState = session.state, opener = null, earlierLosses = [];
 
   const makeControl = (task, label, item) => {
     const control = make("button", { type: "button", className: "control" }, label);
@@ -49,15 +49,33 @@
     }
   };
 
+  // Whatever an edit takes with it is named, and can be restored at once.
+  const listLosses = () => {
+    const losses = lossesIn(view).filter(({ name, isRequested }) => !isRequested && !earlierLosses.includes(name));
+    const items = losses.map(loss => {
+      const control = make("button", { type: "button", ariaLabel: `Restore: ${loss.name.slice(0, 80)}` }, "Restore");
+      control.addEventListener("click", () => {
+        session.edit(edits => restoreLoss(edits, loss));
+        redrawAround(control);
+      });
+      return make("li", {}, control, " ", loss.name);
+    });
+    const list = editor.querySelector(".losses");
+    list.replaceChildren(...items);
+    list.hidden = !items.length;
+    if (items.length) message.textContent = "This edit also removed:";
+  };
+
   const updateTools = () => {
     const hasOutage = !("noOutage" in view.story.dataset);
     outageField.value = session.outage;
     button("undo").disabled = session.states.length === 1;
-    button("restore").hidden = !missingItems(view).length;
+    button("restore").hidden = !lossesIn(view).length;
     button("stateCause").hidden = button("stateStatus").hidden = !hasOutage;
     button("stateOutage").textContent = hasOutage ? "State another outage" : "State the outage";
     for (const note of all(editor, ".hint")) note.hidden = note.dataset.version !== versionField.value;
     message.textContent = `Editing the ${versionField.value}`;
+    listLosses();
   };
 
   const redraw = () => {
@@ -121,10 +139,12 @@
     save() {
       saveFile(versionField.value);
       savedState = session.state;
+      listLosses();
       message.textContent = `Saved the ${versionField.value}.`;
     },
     copy(control) {
       const page = compose(session.outage, session.edits)[versionField.value];
+      listLosses();
       message.textContent = copyStory(page) ? "Copied." : "Not copied.";
       control.focus();
     },
@@ -145,6 +165,7 @@
 
   const run = control => {
     const name = control.dataset.do, item = control.closest("[data-key]");
+    earlierLosses = lossesIn(view).map(loss => loss.name);
     if (name in COMMANDS) COMMANDS[name](control, item);
     else openDialog(...TASKS[name](view, item), () => redrawAround(control));
   };

@@ -40,11 +40,10 @@ const placeRows = (story, edits) => {
   fold.querySelector("summary > span").textContent = `${count} ${count === 1 ? "event" : "events"}.`;
 };
 
-const markRows = (story, edits, hasFix) => {
+const markRows = (story, edits) => {
   for (const row of all(story, ".sequence li")) {
     const label = edits.marks[row.dataset.key];
-    const isFoundFix = row.querySelector(".mark")?.textContent === "Fix" && !row.querySelector(".marked");
-    if (label !== undefined || (hasFix && isFoundFix)) removeAll(row, ".mark, .marked");
+    if (label !== undefined) removeAll(row, ".mark, .marked");
     if (!label) continue;
     const source = "added" in row.dataset ? "" : sourceNote("marked by the administrator");
     const mark = make("span", { className: "marked" }, " ", make("b", { className: "mark" }, label), source);

@@ -102,8 +102,17 @@ const TASKS = {
   stateCause({ page }) {
     const questions = [["cause", "What caused it?", textField], ["fix", "What fixed it?", textField]];
     const [fields, store] = statedFields(page, questions);
-    const note = hint("Your answers replace the cause and the fix that the logs suggest. You can also mark a row.");
-    return ["Cause and fix", [note, ...fields], { OK: store }];
+    const note = hint("Your cause appears below the headline, and replaces the one that the logs suggest.");
+    // Only the administrator knows whether an answer settles these.
+    const related = all(page, "[data-kind=question], [data-kind=test], [data-kind=fix]");
+    const boxes = related.filter(item => !isRow(item) && !isWarning(item))
+      .map(item => checkbox(nameItem(item), item.dataset.key, false));
+    const outdated = checkboxGroup("Also remove, if no longer true", boxes);
+    const storeAll = edits => {
+      store(edits);
+      for (const key of checkedIn(outdated)) removeItem(edits, key);
+    };
+    return ["Cause and fix", [note, ...fields, outdated], { OK: storeAll }];
   },
   addNote({ page }) {
     const [fields, store] = statedFields(page, [["ticket", "Ticket number", lineField], ["note", "Note", textField]]);
@@ -154,13 +163,24 @@ const TASKS = {
     return ["State the outage", [fields, labeled("Headline", headline)], { OK: store }];
   },
   restore(view) {
-    const boxes = missingItems(view).map(item => checkbox(nameItem(item), item.dataset.key, false));
-    const list = make("fieldset", {}, make("legend", {}, "Removed or replaced"), ...boxes);
-    return ["Restore", [list], { OK: edits => checkedIn(list).forEach(key => { edits.shown[key] = true; }) }];
+    const losses = lossesIn(view);
+    const list = checkboxGroup("Removed or replaced", losses.map(({ name }, place) => checkbox(name, place, false)));
+    return ["Restore", [list], { OK: edits => checkedIn(list).forEach(place => restoreLoss(edits, losses[place])) }];
   },
 };
 
-// A removed row is under the other activity instead, and the chart follows the table.
-const missingItems = ({ page, original }) =>
-  all(original, "[data-key]").filter(item => !isRow(item) && !itemOf(page, item.dataset.key))
-    .filter(item => item.dataset.key !== "chart" || session.edits.shown.chart === false);
+// Returns what the page has lost. A removed row is under the other activity instead.
+const lossesIn = ({ page, original }) => {
+  const { texts, shown } = session.edits;
+  const isLost = item => {
+    const { key } = item.dataset, drawn = itemOf(page, key);
+    return key === "title" ? !(key in texts) && textOf(drawn) !== textOf(item) : !drawn && !isRow(item);
+  };
+  return all(original, "[data-key]").filter(isLost).map(item => {
+    const { key } = item.dataset;
+    const name = key === "title" ? `Part of the headline: ${nameItem(item)}` : nameItem(item);
+    return { keys: [key], name, isRequested: shown[key] === false };
+  });
+};
+
+const restoreLoss = (edits, { keys }) => keys.forEach(key => { edits.shown[key] = true; });
