@@ -274,6 +274,24 @@ def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(ed
     assert page.title() == headline
 
 
+def test_the_chart_loses_only_what_was_changed_and_the_editor_says_so(edit, fenced):
+    page = edit(fenced)
+    labels, row = page.locator("svg.wide path[data-of=labels]"), page.locator("[data-key=row1]")
+    count = labels.count()
+    remove(page, page.locator(".follow-up li").last)
+    control(row)
+    answer(page, What=f"{words_of(row)} and its shop")
+    assert labels.count() == count > 1
+    remove(page, page.locator(".sequence li", has_text="link").first)
+    assert 0 < labels.count() < count
+    assert page.locator(".losses li", has_text="Label in the chart").count() == count - labels.count()
+    control(row)
+    answer(page, Until="23:59")
+    assert page.locator("[data-key=chart]").count() == 0
+    page.locator(".losses li", has_text="Timeline chart").get_by_role("button").click()
+    assert page.locator("[data-key=chart]").is_visible()
+
+
 RANDOM_EDIT = """([choices, text]) => {
   const pick = list => list[Math.floor(choices.pop() * list.length)];
   const all = selector => [...document.querySelectorAll(selector)].filter(each => !each.closest("[hidden]"));

@@ -73,32 +73,12 @@ const makeAppendix = (story, edits, withdrawn) => {
   return Object.assign(makeFold("Appendix", contents, [...guests, ...repairs, ...panes, sources]), { id: "appendix" });
 };
 
-// The labels of the chart and the notes in the logs have the words of the analysis too.
-const removeEchoes = (report, edits, withdrawn) => {
-  const hasRemoval = Object.values(edits.shown).includes(false);
-  if (withdrawn.length || hasRemoval) {
-    // A note that ends without a period only explains the numbers in its line.
-    for (const note of all(report, ".pane tr[data-l] > :nth-child(5)")) {
-      if (note.parentElement.id || note.textContent.endsWith(".")) note.replaceChildren();
-    }
-    removeAll(report, ".lead-up .reading");
-  }
-  if (hasRemoval || withdrawn.some(item => item.dataset.key in edits.texts)) {
-    for (const chart of all(report, "svg:has([data-of=labels])")) {
-      const [, , width, height] = chart.getAttribute("viewBox").split(" ");
-      const top = chart.querySelector(".grid")?.getAttribute("y1") ?? 0;
-      removeAll(chart, "[data-of=labels]");
-      chart.setAttribute("viewBox", `0 ${top} ${width} ${height - top}`);
-    }
-  }
-};
-
 const removeDeadLinks = report => {
   const ids = new Set(all(report, "[id]").map(element => element.id));
   for (const link of all(report, "a[href^='#']")) if (!ids.has(link.getAttribute("href").slice(1))) link.remove();
 };
 
-// Returns the `main` element of both versions.
+// Returns the `main` element of both versions, and the echoes that the report has lost.
 const compose = (outage, edits) => {
   const story = originalStory(outage), brief = originalBrief(outage);
   const { stated, withdrawn } = drawReport(story, edits);
@@ -106,8 +86,8 @@ const compose = (outage, edits) => {
   // The steps that a reworded follow-up led to need no longer fit it.
   for (const key of Object.keys(edits.texts)) removeAll(story, `.follow-up [data-key="${key}"] > a`);
   const report = make("main", {}, story, makeAppendix(story, edits, withdrawn), ...copyOf("main > footer"));
-  removeEchoes(report, edits, withdrawn);
+  const echoes = removeEchoes(report, originalStory(outage), edits);
   removeDeadLinks(report);
   if (hasEdits(edits)) for (const page of [report, brief]) page.querySelector(".edit-legend").hidden = false;
-  return { report, brief };
+  return { report, brief, echoes };
 };

@@ -118,8 +118,9 @@ const drawItems = (page, edits, stated, mask) => {
   return withdrawn;
 };
 
-const tidy = (page, withdrawn) => {
-  followInChart(page, withdrawn.filter(item => item.matches("tr")).map(row => row.dataset.key));
+const tidy = (page, edits, withdrawn) => {
+  const changed = withdrawn.filter(item => item.matches("tr:not([data-stated])") && contradictsChart(item, edits));
+  followInChart(page, edits.shown.chart ? [] : changed.map(row => row.dataset.key));
   for (const group of all(page, "[data-group]")) group.hidden = !group.querySelector("[data-key]:not([hidden])");
 };
 
@@ -128,7 +129,7 @@ const drawReport = (story, edits) => {
   placeRows(story, edits);
   markRows(story, edits);
   const withdrawn = drawItems(story, edits, stated, text => text);
-  tidy(story, withdrawn);
+  tidy(story, edits, withdrawn);
   if (edits.isOwnOutage) {
     for (const name of ["noOutage", "outcome"]) delete story.dataset[name];
     story.dataset.status = "unknown";
@@ -150,6 +151,6 @@ const maskNames = text => {
 const drawBrief = (brief, drawnStory, edits, stated) => {
   const withdrawn = drawItems(brief, edits, stated, maskNames);
   listInBrief(brief, drawnStory, edits, maskNames);
-  tidy(brief, withdrawn);
+  tidy(brief, edits, withdrawn);
   for (const time of all(brief, "[data-utc]")) delete time.dataset.utc;
 };

@@ -81,7 +81,7 @@
   const redraw = () => {
     const version = versionField.value, pages = compose(session.outage, session.edits), { scrollY } = window;
     const original = version === "brief" ? originalBrief(session.outage) : originalStory(session.outage);
-    view = { page: pages[version], story: pages.report.firstChild, original };
+    view = { page: pages[version], story: pages.report.firstChild, original, echoes: pages.echoes };
     all(view.page, "[data-key]").forEach(addControl);
     view.page.classList.add("editing");
     useStyle(version);

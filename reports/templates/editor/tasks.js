@@ -1,6 +1,8 @@
 // What the administrator can do. Each task returns the title, the fields and the answers of its dialog.
 // `view` has the drawn `page`, the drawn `story` of the report, and the `original` of the page.
 const MARKS = [["", "Nothing"], ["Cause", "Cause"], ["Fix", "Fix"]];
+const LOST_CHART = "The Timeline chart, which shows the impact as it was logged";
+const LOST_LANE = "The bar of a changed Impact row in the chart";
 const TASK_OF_KEY = {
   status: "stateStatus", cause: "stateCause", fix: "stateCause", ticket: "addNote", note: "addNote",
 };
@@ -170,17 +172,19 @@ const TASKS = {
 };
 
 // Returns what the page has lost. A removed row is under the other activity instead.
-const lossesIn = ({ page, original }) => {
+const lossesIn = ({ page, original, echoes }) => {
   const { texts, shown } = session.edits;
   const isLost = item => {
     const { key } = item.dataset, drawn = itemOf(page, key);
     return key === "title" ? !(key in texts) && textOf(drawn) !== textOf(item) : !drawn && !isRow(item);
   };
-  return all(original, "[data-key]").filter(isLost).map(item => {
+  const losses = all(original, "[data-key]").filter(isLost).map(item => {
     const { key } = item.dataset;
-    const name = key === "title" ? `Part of the headline: ${nameItem(item)}` : nameItem(item);
+    const name = { title: `Part of the headline: ${nameItem(item)}`, chart: LOST_CHART }[key] ?? nameItem(item);
     return { keys: [key], name, isRequested: shown[key] === false };
   });
+  const hasLostLane = all(page, ".chart .lane").length < all(original, ".chart .lane").length;
+  return [...losses, ...hasLostLane ? [{ keys: ["chart"], name: LOST_LANE }] : [], ...echoes];
 };
 
 const restoreLoss = (edits, { keys }) => keys.forEach(key => { edits.shown[key] = true; });
