@@ -168,7 +168,7 @@ def test_a_warning_about_data_only_takes_a_comment(edit, fenced, tmp_path):
     answer(page, Comment="No data was missing.")
     assert page.locator("#repair .control").count() == 0
     press(page, "State another outage")
-    answer(page, What_was_out="*", Headline="The shop was down.", Status="recovered")
+    answer(page, What_was_out="*", Name="Shop", Headline="The shop was down.", Status="recovered")
     kept = [text, *repair, "No data was missing. (stated by the administrator)"]
     assert found_in(save(page, tmp_path / "saved.html"), kept) == kept
 
@@ -230,7 +230,9 @@ def test_an_outage_is_stated_on_a_page_without_one_by_keyboard_on_a_phone(open_r
     dialog.get_by_label("What was out").select_option("*")
     dialog.get_by_label(CHANGE).press("Space")
     check_access(page)
-    answer(page, Start="9:05", End="9:30", Headline="The web shop was down.")
+    answer(page, Name="Web shop", Start="9:05", End="9:30", Headline="The web shop was down.")
+    cells = page.locator(".impact tbody .words")
+    assert cells.all_text_contents() == ["Web shop", "Unavailable", "09:05", "09:30", "25 min"]
     assert page.title() == "The web shop was down. (stated by the administrator)"
     assert "No failure" not in page.locator("main").inner_text()
     assert CHANGE in page.locator(".sequence").inner_text()
@@ -290,6 +292,22 @@ def test_the_chart_loses_only_what_was_changed_and_the_editor_says_so(edit, fenc
     assert page.locator("[data-key=chart]").count() == 0
     page.locator(".losses li", has_text="Timeline chart").get_by_role("button").click()
     assert page.locator("[data-key=chart]").is_visible()
+
+
+def test_an_added_impact_row_reaches_both_versions_and_can_be_removed_after_saving(edit, small, tmp_path):
+    page = edit(small)
+    rows = page.locator(".impact tbody tr").count()
+    press(page, "Add an impact")
+    answer(page, What_was="VM 778 (shop)", Start="9:05", End="10:30")
+    assert page.locator(".losses").is_hidden()
+    for version in ("brief", "report"):
+        show_version(page, version)
+        assert page.locator(".impact tbody tr").count() == rows + 1
+        added = ["VM 778 (shop) (stated by the administrator)", "Down 09:05 10:30 1 h 25 min"]
+        assert found_in(save(page, tmp_path / "saved.html"), added) == added
+    page = edit(tmp_path / "saved.html")
+    remove(page, page.locator(".impact tbody tr").last)
+    assert "VM 778" not in save(page, tmp_path / "again.html")
 
 
 RANDOM_EDIT = """([choices, text]) => {

@@ -95,6 +95,7 @@ const followInChart = (page, changedRows) => {
 // Returns the items whose original words are gone. `mask` prepares typed text for this version.
 const drawItems = (page, edits, stated, mask) => {
   const withdrawn = [], title = itemOf(page, "title");
+  addImpactRows(page, edits, stated.clock);
   for (const item of all(page, "[data-key]")) {
     const { key, withoutStatus, withoutCause } = item.dataset;
     const shorter = (stated.contradictsStatus && withoutStatus) || (stated.hasCause && withoutCause);

@@ -71,7 +71,7 @@
     outageField.value = session.outage;
     button("undo").disabled = session.states.length === 1;
     button("restore").hidden = !lossesIn(view).length;
-    button("stateCause").hidden = button("stateStatus").hidden = !hasOutage;
+    button("addImpact").hidden = button("stateCause").hidden = button("stateStatus").hidden = !hasOutage;
     button("stateOutage").textContent = hasOutage ? "State another outage" : "State the outage";
     for (const note of all(editor, ".hint")) note.hidden = note.dataset.version !== versionField.value;
     message.textContent = `Editing the ${versionField.value}`;

@@ -6,6 +6,7 @@ const noEdits = () => ({
   marks: {}, // The label of a row, or "" for none.
   times: {}, // The time of an added row.
   status: null, // { name, at }
+  outageStart: null, // When the outage began that the administrator stated.
   isOwnOutage: false, // Whether the page is about an outage that the administrator stated.
 });
 

@@ -95,6 +95,22 @@ const proposeHeadline = (clock, subject, start, end) => {
 
 const TASKS = {
   addEvent: view => eventTask(view),
+  addImpact({ story }) {
+    const clock = clockOf(story), start = timeFields(clock, "Start"), end = timeFields(clock, "End");
+    const what = lineField("", { required: true }), effect = lineField("Down", { required: true });
+    const names = make("datalist", { id: "impact-names" }, ...Object.values(SUBJECTS).map(name => new Option(name)));
+    what.setAttribute("list", names.id);
+    const ongoing = checkbox("Still ongoing", "", false);
+    const store = edits => {
+      if (!typedLine(what)) return;
+      const isOngoing = ongoing.firstChild.checked;
+      const period = periodCells(clock, start.at, isOngoing ? null : end.at, isOngoing);
+      const key = `${ADDED_IMPACT}${Date.now()}-${session.states.length}`;
+      edits.texts[key] = { What: typedLine(what), Effect: typedLine(effect), ...period };
+    };
+    const fields = [labeled("What was affected", what), names, labeled("Effect", effect)];
+    return ["Add an impact", [...fields, start.element, end.element, ongoing], { OK: store }];
+  },
   edit(view, item) {
     const { key } = item.dataset, row = isRow(item) && itemOf(view.story, key);
     if (isWarning(item)) return commentTask(item);
@@ -124,8 +140,15 @@ const TASKS = {
     if ("noOutage" in view.story.dataset) return TASKS.stateOutage(view);
     const [name, time] = statusFields(view.story, "Time, if known");
     const canReset = session.edits.status && !session.edits.isOwnOutage;
+    const store = edits => {
+      edits.status = { name: name.value, at: time.at };
+      if (!itemOf(view.story, OUTAGE_IMPACT)) return;
+      const end = name.value === "recovered" ? time.at : null;
+      const { Until, Duration } = periodCells(clockOf(view.story), edits.outageStart, end, name.value === "ongoing");
+      edits.texts[OUTAGE_IMPACT] = { ...edits.texts[OUTAGE_IMPACT], Until, Duration };
+    };
     const answers = {
-      OK: edits => { edits.status = { name: name.value, at: time.at }; },
+      OK: store,
       ...canReset && { "Use the original": edits => { edits.status = null; } },
     };
     const note = hint("The state at the end of the logs and the steps that protect data stay on the page.");
@@ -137,8 +160,10 @@ const TASKS = {
     const subject = selectField([["", "Select a guest or node"], ...Object.entries(SUBJECTS), ["*", "Something else"]]);
     const start = timeFields(clock, "Start"), [name, end] = statusFields(story, "End");
     const headline = textField("", { required: true, rows: 2 }), activity = make("fieldset", { hidden: true });
+    const what = lineField("", { required: true });
     subject.required = true;
     subject.addEventListener("input", () => {
+      what.value = SUBJECTS[subject.value] ?? "";
       // The web interface has the rows of its node.
       const wanted = subject.value.replace(/^web:/, "node:");
       const own = rows.filter(row => wanted === "*" || subjectsOf(row).includes(wanted));
@@ -147,7 +172,7 @@ const TASKS = {
       activity.replaceChildren(make("legend", {}, legend), ...boxes);
       activity.hidden = !subject.value;
     });
-    const fields = make("div", {}, labeled("What was out", subject), activity);
+    const fields = make("div", {}, labeled("What was out", subject), labeled("Name under Impact", what), activity);
     fields.append(start.element, labeled("Status", name), end.element);
     const endTime = () => name.value === "recovered" ? end.at : null;
     let proposed = "";
@@ -160,7 +185,10 @@ const TASKS = {
       const included = checkedIn(activity);
       for (const { dataset: { key } } of rows) edits.shown[key] = included.includes(key);
       setText(edits, "title", typedLine(headline));
-      Object.assign(edits, { isOwnOutage: true, status: { name: name.value, at: endTime() } });
+      Object.assign(edits, { isOwnOutage: true, outageStart: start.at, status: { name: name.value, at: endTime() } });
+      const period = periodCells(clock, start.at, endTime(), name.value === "ongoing");
+      edits.texts[OUTAGE_IMPACT] = { What: typedLine(what), Effect: "Unavailable", ...period };
+      delete edits.shown[OUTAGE_IMPACT];
     };
     return ["State the outage", [fields, labeled("Headline", headline)], { OK: store }];
   },

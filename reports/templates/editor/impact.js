@@ -1,0 +1,61 @@
+// The rows that the administrator adds to the Impact table. Their cells are among the texts of the edits.
+const ADDED_IMPACT = "impact-", OUTAGE_IMPACT = `${ADDED_IMPACT}outage`;
+
+const writeDuration = (start, end) => {
+  const seconds = (Date.parse(end) - Date.parse(start)) / 1000, minutes = Math.round(seconds / 60);
+  if (!(seconds > 0)) return "";
+  if (seconds < 120 && seconds % 60) return `${seconds} s`;
+  const parts = [[Math.floor(minutes / 60), "h"], [minutes % 60, "min"]];
+  return parts.filter(([count]) => count).flat().join(" ");
+};
+
+const periodCells = (clock, start, end, isOngoing) => {
+  const write = at => at ? writeTime(clock, at) : "Unknown";
+  return { From: write(start), Until: isOngoing ? "Ongoing" : write(end), Duration: writeDuration(start, end) };
+};
+
+// A page without a logged impact has no table yet, and perhaps no section for it.
+const impactTable = page => {
+  const isReport = "story" in page.dataset;
+  if (!page.querySelector(".impact")) {
+    const section = make("section", { className: isReport ? "part impact" : "impact" }, make("h2", {}, "Impact"));
+    if (isReport) section.append(make("div"));
+    section.dataset.group = "";
+    page.querySelector(".events").before(section);
+  }
+  if (!page.querySelector(".impact table")) {
+    const table = make("table", {}, make("thead", {}, make("tr")), make("tbody"));
+    table.dataset.group = "";
+    if (isReport) table.className = "guests unavailable";
+    if (isReport) page.querySelector(".impact > div").prepend(table);
+    else page.querySelector(".impact > h2").after(table);
+  }
+  return page.querySelector(".impact table");
+};
+
+const makeCell = name => {
+  const words = make("span", { className: "words" });
+  words.dataset.name = name;
+  if (name === "What") return make("th", { scope: "row" }, words);
+  const cell = make("td", {}, words);
+  if (name === "Effect") cell.className = "effect";
+  else cell.dataset.label = name;
+  return cell;
+};
+
+// The cells stay empty here, and get their words as any other item does.
+const addImpactRows = (page, edits, clock) => {
+  for (const [key, cells] of Object.entries(edits.texts)) {
+    if (!key.startsWith(ADDED_IMPACT) || itemOf(page, key)) continue;
+    const table = impactTable(page), [head] = table.tHead.rows, [body] = table.tBodies;
+    const columns = () => [...head.cells].map(cell => cell.textContent);
+    for (const name of Object.keys(cells).filter(each => !columns().includes(each))) {
+      head.append(make("th", { scope: "col" }, name));
+      for (const row of body.rows) row.append(makeCell(name));
+    }
+    const row = body.appendChild(make("tr", {}, ...columns().map(makeCell)));
+    Object.assign(row.dataset, { key, stated: "" });
+    const note = row.cells[0].appendChild(sourceNote(SETTINGS.stated));
+    note.dataset.utc = ` (${SETTINGS.stated}, times in ${clock.zone})`;
+  }
+};
