@@ -63,6 +63,11 @@ def small():
     return ReportWithActivity(make_document(failed_start().analyze()))
 
 
+@pytest.fixture(scope="module")
+def healthy():
+    return ReportWithActivity(make_document(recording_case("healthy-node")))
+
+
 @pytest.fixture
 def edit(open_report):
     def opener(report, **look):
@@ -222,9 +227,8 @@ def test_the_copy_has_the_story_in_the_shown_time_zone(open_report, fenced):
     assert is_own_output(text.encode())
 
 
-def test_an_outage_is_stated_on_a_page_without_one_by_keyboard_on_a_phone(open_report):
-    report = ReportWithActivity(make_document(recording_case("healthy-node")))
-    page = open_report(report, width=320)
+def test_an_outage_is_stated_on_a_page_without_one_by_keyboard_on_a_phone(open_report, healthy):
+    page = open_report(healthy, width=320)
     press(page, "State the outage")
     dialog = page.locator("dialog")
     dialog.get_by_label("What was out").select_option("*")
@@ -308,6 +312,19 @@ def test_an_added_impact_row_reaches_both_versions_and_can_be_removed_after_savi
     page = edit(tmp_path / "saved.html")
     remove(page, page.locator(".impact tbody tr").last)
     assert "VM 778" not in save(page, tmp_path / "again.html")
+
+
+def test_a_page_saved_with_the_status_that_nothing_failed_asks_for_no_outage(edit, open_report, healthy, tmp_path):
+    page = edit(healthy)
+    press(page, "Status")
+    answer(page, Status="no_failure", Headline="The alert was a false alarm.")
+    save(page, tmp_path / "saved.html")
+    saved = open_report(tmp_path / "saved.html")
+    status = saved.locator(".status").inner_text()
+    assert status.startswith("Nothing failed. (stated by the administrator)")
+    assert "No failure found" not in status
+    assert saved.title() == "The alert was a false alarm. (edited)"
+    assert saved.locator(".offer").count() == 0
 
 
 RANDOM_EDIT = """([choices, text]) => {

@@ -40,7 +40,8 @@ const openDialog = (title, fields, answers, onClose) => {
   const buttons = Object.entries({ ...answers, Cancel: () => {} }).map(([label, change], position) => {
     const button = make("button", { type: "button", className: position ? "" : "primary" }, label);
     button.addEventListener("click", () => {
-      if (!position && !all(dialog, "input, textarea, select").every(field => field.reportValidity())) return;
+      const inputs = all(dialog, "input, textarea, select").filter(field => !field.closest("[hidden]"));
+      if (!position && !inputs.every(field => field.reportValidity())) return;
       session.edit(change);
       close();
     });

@@ -4,16 +4,18 @@ const KEPT_FOR_OWN_OUTAGE = `[data-stated], .timed li, .status *, [data-kind=gap
   [data-key=subject], [data-no-outage] [data-key=chart]`;
 const END_OF_LOGS = "the end of the logs";
 
+const isPast = status => status === "recovered" || status === "no_failure";
+
 // Returns what the edits state in place of the analysis. It is decided once, so that both versions agree.
 const statementsIn = (story, edits) => {
   const found = story.dataset.status, stated = edits.status?.name;
-  const isOver = stated === "recovered";
+  const isOver = isPast(stated), hasOutage = !("noOutage" in story.dataset);
   return {
     hasCause: Boolean(edits.texts.cause?.Text),
     // What is left to do after a logged recovery is still due, and a caution can outlast the outage.
     endsRepair: isOver && found === "ongoing" && !story.querySelector("#repair .dont") && !edits.shown.repair,
-    contradictsStatus: Boolean(stated) && found !== "unknown" && (found === "recovered") !== isOver,
-    outcome: edits.isOwnOutage ? "" : story.dataset.outcome,
+    contradictsStatus: Boolean(stated) && hasOutage && found !== "unknown" && (found === "recovered") !== isOver,
+    outcome: edits.isOwnOutage || !hasOutage ? "" : story.dataset.outcome,
     clock: clockOf(story),
     end: story.dataset.end,
   };
@@ -68,7 +70,7 @@ const drawStatus = (page, { name, at }, { outcome, clock, end }) => {
   const hasState = outcome || box.querySelector("[data-kind]");
   if (hasState) logged.append(" ", make("br"), ...atEnd("At"), outcome ? ` ${outcome}.` : "");
   status.after(logged);
-  if (name !== "recovered") return;
+  if (!isPast(name)) return;
   for (const alert of all(page, ".alert[data-kind=still_affected]")) {
     alert.className = "other";
     alert.querySelector("b").replaceChildren(...atEnd("Affected at"));

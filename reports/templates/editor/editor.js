@@ -71,7 +71,7 @@
     outageField.value = session.outage;
     button("undo").disabled = session.states.length === 1;
     button("restore").hidden = !lossesIn(view).length;
-    button("addImpact").hidden = button("stateCause").hidden = button("stateStatus").hidden = !hasOutage;
+    button("addImpact").hidden = button("stateCause").hidden = !hasOutage;
     button("stateOutage").textContent = hasOutage ? "State another outage" : "State the outage";
     for (const note of all(editor, ".hint")) note.hidden = note.dataset.version !== versionField.value;
     message.textContent = `Editing the ${versionField.value}`;
@@ -186,7 +186,8 @@
     for (const each of all(page, "[data-prepare]")) each.hidden = false;
     addSwitch(page, "Show the original", () => unedited);
     addSwitch(unedited, "Show your version", () => compose(session.outage, session.edits).report);
-    if (!page.querySelector(":scope > [data-no-outage]")) return;
+    const isSaved = SOURCE.querySelector(`meta[name=pveforensics-format][content="${SETTINGS.format}"]`);
+    if (isSaved || session.isChanged || !page.querySelector(":scope > [data-no-outage]")) return;
     const offer = make("button", { type: "button", className: "prepare" }, "State the outage");
     offer.addEventListener("click", () => {
       open(LEADING, "report");

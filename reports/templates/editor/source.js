@@ -2,7 +2,9 @@
 // The page as it was delivered, from which every other page is drawn. items.html.j2 describes its marks.
 const SOURCE = document.documentElement.cloneNode(true);
 const SETTINGS = SOURCE.querySelector("#editor").dataset;
-const SUBJECTS = JSON.parse(SETTINGS.subjects), STATUSES = JSON.parse(SETTINGS.statuses);
+const SUBJECTS = JSON.parse(SETTINGS.subjects);
+// The analysis can only find no failure. The administrator can know that there was none.
+const STATUSES = { ...JSON.parse(SETTINGS.statuses), no_failure: "Nothing failed" };
 const STAND_INS = new Map(Object.entries(JSON.parse(SETTINGS.standIns)));
 
 const all = (root, selector) => [...root.querySelectorAll(selector)];

@@ -1,6 +1,7 @@
 // What the administrator can do. Each task returns the title, the fields and the answers of its dialog.
 // `view` has the drawn `page`, the drawn `story` of the report, and the `original` of the page.
 const MARKS = [["", "Nothing"], ["Cause", "Cause"], ["Fix", "Fix"]];
+const OUTAGE_STATUSES = ["recovered", "ongoing", "unknown"];
 const LOST_CHART = "The Timeline chart, which shows the impact as it was logged";
 const LOST_LANE = "The bar of a changed Impact row in the chart";
 const TASK_OF_KEY = {
@@ -80,9 +81,8 @@ const rewordTask = ({ story, original }, item) => {
   return [isTitle ? "Headline" : "Edit", isRow(item) ? [...fields, mark] : fields, answers];
 };
 
-const statusFields = (story, label) => {
-  const status = itemOf(story, "status").dataset;
-  const choices = ["recovered", "ongoing", "unknown"].map(name => [name, STATUSES[name]]);
+const statusFields = (story, label, names = OUTAGE_STATUSES) => {
+  const status = itemOf(story, "status").dataset, choices = names.map(name => [name, STATUSES[name]]);
   return [selectField(choices, status.name), timeFields(clockOf(story), label, status.at || null)];
 };
 
@@ -137,11 +137,23 @@ const TASKS = {
     return ["Ticket and note", fields, { OK: store }];
   },
   stateStatus(view) {
-    if ("noOutage" in view.story.dataset) return TASKS.stateOutage(view);
-    const [name, time] = statusFields(view.story, "Time, if known");
+    const hasOutage = !("noOutage" in view.story.dataset);
+    const names = hasOutage ? [...OUTAGE_STATUSES, "no_failure"] : ["no_failure", "unknown"];
+    const [name, time] = statusFields(view.story, "Time, if known", names);
+    const before = textOf(itemOf(view.page, "title")), headline = textField(before, { required: true, rows: 2 });
+    const headlineLabel = labeled("Headline", headline);
+    // A headline about a failure would contradict that status.
+    const adapt = () => {
+      time.element.hidden = name.value === "no_failure";
+      headlineLabel.hidden = !time.element.hidden;
+    };
+    name.addEventListener("input", adapt);
+    adapt();
     const canReset = session.edits.status && !session.edits.isOwnOutage;
     const store = edits => {
-      edits.status = { name: name.value, at: time.at };
+      edits.status = { name: name.value, at: time.element.hidden ? null : time.at };
+      const title = headlineLabel.hidden ? "" : typedLine(headline);
+      if (title && title !== before) setText(edits, "title", title);
       if (!itemOf(view.story, OUTAGE_IMPACT)) return;
       const end = name.value === "recovered" ? time.at : null;
       const { Until, Duration } = periodCells(clockOf(view.story), edits.outageStart, end, name.value === "ongoing");
@@ -152,7 +164,7 @@ const TASKS = {
       ...canReset && { "Use the original": edits => { edits.status = null; } },
     };
     const note = hint("The state at the end of the logs and the steps that protect data stay on the page.");
-    return ["Status", [note, labeled("Status", name), time.element], answers];
+    return ["Status", [note, labeled("Status", name), time.element, headlineLabel], answers];
   },
   stateOutage({ story }) {
     const clock = clockOf(story), rows = all(story, ".timed li:not([data-added])");
