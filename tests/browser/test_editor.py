@@ -327,6 +327,23 @@ def test_a_page_saved_with_the_status_that_nothing_failed_asks_for_no_outage(edi
     assert saved.locator(".offer").count() == 0
 
 
+def test_several_rows_are_included_and_removed_at_once(edit, small):
+    page = edit(small)
+    press(page, "State another outage")
+    dialog = page.locator("dialog")
+    dialog.get_by_label("What was out").select_option(index=1)
+    for text in (BACKUP, LOGIN, CHANGE):
+        dialog.get_by_label(text).check()
+    answer(page, Headline="The shop was down.")
+    rows = page.locator(".sequence .words")
+    before = rows.all_text_contents()
+    assert found_in("".join(before), [BACKUP, LOGIN, CHANGE]) == [BACKUP, LOGIN, CHANGE]
+    control(page.locator(".sequence li").nth(1))
+    answer(page, "Remove this and all earlier rows")
+    assert rows.all_text_contents() == before[2:]
+    assert found_in(page.locator(".activity").text_content(), before[:2]) == before[:2]
+
+
 RANDOM_EDIT = """([choices, text]) => {
   const pick = list => list[Math.floor(choices.pop() * list.length)];
   const all = selector => [...document.querySelectorAll(selector)].filter(each => !each.closest("[hidden]"));

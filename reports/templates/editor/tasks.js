@@ -31,6 +31,30 @@ const markField = (story, row) => {
   return [element, (edits, key) => { if (field.value !== before) edits.marks[key] = field.value; }];
 };
 
+// Returns a further answer for the dialog of a row that is not the first.
+const removeEarlier = (story, key) => {
+  const keys = all(story, ".sequence li").map(row => row.dataset.key), position = keys.indexOf(key);
+  const remove = edits => keys.slice(0, position + 1).forEach(each => removeItem(edits, each));
+  return position > 0 && { "Remove this and all earlier rows": remove };
+};
+
+// A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
+const namesSubject = (row, subject) => {
+  const wanted = subject.replace(/^web:/, "node:"), name = wanted.slice(wanted.indexOf(":") + 1);
+  return wanted === "*" || subjectsOf(row).includes(wanted) || phraseOf(textOf(row)).includes(phraseOf(name));
+};
+
+const activityFields = (rows, subject) => {
+  const own = rows.filter(row => namesSubject(row, subject)), others = rows.filter(row => !own.includes(row));
+  const boxes = own.map(row => checkbox(describeRow(row), row.dataset.key, Boolean(row.closest(".sequence"))));
+  const selectAll = make("button", { type: "button" }, "Select all");
+  selectAll.addEventListener("click", () => boxes.forEach(box => { box.firstChild.checked = true; }));
+  return [
+    own.length ? checkboxGroup("Activity to include", [selectAll, ...boxes]) : hint("No activity names this subject."),
+    checkboxGroup("Other activity to include", others.map(row => checkbox(describeRow(row), row.dataset.key, false))),
+  ];
+};
+
 const eventTask = ({ story }, row) => {
   const time = timeFields(clockOf(story), "Time", row?.dataset.at, true);
   const text = textField(row ? textOf(row) : "", { required: true }), [mark, storeMark] = markField(story, row);
@@ -43,7 +67,8 @@ const eventTask = ({ story }, row) => {
   };
   const fields = [time.element, labeled("What happened", text), mark];
   if (!row) return ["Add an event", fields, { OK: store }];
-  return ["Your event", fields, { OK: store, Remove: edits => removeItem(edits, row.dataset.key) }];
+  const { key } = row.dataset;
+  return ["Your event", fields, { OK: store, Remove: edits => removeItem(edits, key), ...removeEarlier(story, key) }];
 };
 
 const commentTask = warning => {
@@ -75,6 +100,7 @@ const rewordTask = ({ story, original }, item) => {
   const answers = {
     OK: store,
     ...!isTitle && { Remove: remove },
+    ...removeEarlier(story, key),
     ...canReset && { "Use the original": edits => delete edits.texts[key] },
   };
   const fields = inputs.map(({ name, field }) => labeled(name, field));
@@ -171,20 +197,14 @@ const TASKS = {
     rows.sort((one, other) => Date.parse(one.dataset.at) - Date.parse(other.dataset.at));
     const subject = selectField([["", "Select a guest or node"], ...Object.entries(SUBJECTS), ["*", "Something else"]]);
     const start = timeFields(clock, "Start"), [name, end] = statusFields(story, "End");
-    const headline = textField("", { required: true, rows: 2 }), activity = make("fieldset", { hidden: true });
+    const headline = textField("", { required: true, rows: 2 }), activity = make("div");
     const what = lineField("", { required: true });
     subject.required = true;
     subject.addEventListener("input", () => {
       what.value = SUBJECTS[subject.value] ?? "";
-      // The web interface has the rows of its node.
-      const wanted = subject.value.replace(/^web:/, "node:");
-      const own = rows.filter(row => wanted === "*" || subjectsOf(row).includes(wanted));
-      const boxes = own.map(row => checkbox(describeRow(row), row.dataset.key, Boolean(row.closest(".sequence"))));
-      const legend = boxes.length ? "Activity to include" : "This report lists no activity of this subject.";
-      activity.replaceChildren(make("legend", {}, legend), ...boxes);
-      activity.hidden = !subject.value;
+      activity.replaceChildren(...subject.value ? activityFields(rows, subject.value) : []);
     });
-    const fields = make("div", {}, labeled("What was out", subject), labeled("Name under Impact", what), activity);
+    const fields = make("div", {}, labeled("What was out", subject), labeled("Name under Impact", what));
     fields.append(start.element, labeled("Status", name), end.element);
     const endTime = () => name.value === "recovered" ? end.at : null;
     let proposed = "";
@@ -202,7 +222,7 @@ const TASKS = {
       edits.texts[OUTAGE_IMPACT] = { What: typedLine(what), Effect: "Unavailable", ...period };
       delete edits.shown[OUTAGE_IMPACT];
     };
-    return ["State the outage", [fields, labeled("Headline", headline)], { OK: store }];
+    return ["State the outage", [fields, labeled("Headline", headline), activity], { OK: store }];
   },
   restore(view) {
     const losses = lossesIn(view);
