@@ -344,6 +344,24 @@ def test_several_rows_are_included_and_removed_at_once(edit, small):
     assert found_in(page.locator(".activity").text_content(), before[:2]) == before[:2]
 
 
+def test_a_corrected_page_repeats_no_mark_or_status_and_keeps_no_removed_evidence(edit, fenced, tmp_path):
+    page = edit(fenced)
+    row, pane = page.locator("[data-key=row1]"), page.locator(f"{STORY} .pane")
+    control(row)
+    answer(page, What="The shop", Effect="Slow", Until="23:59")
+    assert row.locator(".edited").count() == 1
+    press(page, "Status")
+    answer(page, Status="recovered", Time="23:59")
+    assert page.locator(f"{STORY} .status").inner_text().count("Recovered") == 1
+    assert page.locator("h1 .cite").count() == 1
+    control(page.locator("h1"))
+    answer(page, Text="The shop was slow.")
+    assert page.locator("h1 .cite").count() == 0
+    name = pane.get_attribute("id")
+    control(pane)
+    assert re.findall(f'(?:id="|#){name}\\b', save(page, tmp_path / "saved.html")) == []
+
+
 RANDOM_EDIT = """([choices, text]) => {
   const pick = list => list[Math.floor(choices.pop() * list.length)];
   const all = selector => [...document.querySelectorAll(selector)].filter(each => !each.closest("[hidden]"));

@@ -10,7 +10,7 @@ const promote = story => {
   opening.replaceWith(make("header", { className: "top" }, about, headline, ...opening.childNodes));
   for (const heading of all(story, "h4")) heading.replaceWith(make("h2", {}, ...heading.childNodes));
   const pane = story.querySelector(".pane");
-  if (pane) story.append(make("section", {}, pane));
+  if (pane) story.appendChild(make("section", {}, pane)).dataset.key = "logs";
 };
 
 // Only the leading story warns about the data of other incidents, and no choice of outage may hide that.
@@ -61,7 +61,8 @@ const keptRepairs = (story, withdrawn) => {
 // The findings and the other incidents would repeat what the administrator has corrected. The evidence stays.
 const makeAppendix = (story, edits, withdrawn) => {
   const repairs = keptRepairs(story, withdrawn), linked = targetsOf(story);
-  const own = new Set(all(story, "[id]").map(element => element.id));
+  const removedPanes = withdrawn.flatMap(item => all(item, ".pane"));
+  const own = new Set([...all(story, "[id]"), ...removedPanes].map(element => element.id));
   const copyMissing = (selector, isNeeded) => all(SOURCE, selector)
     .filter(part => !own.has(part.id) && isNeeded(part)).map(part => part.cloneNode(true));
   const guests = edits.isOwnOutage ? [] : copyOf(`[data-guests="${story.dataset.story}"]`);
@@ -85,6 +86,8 @@ const compose = (outage, edits) => {
   drawBrief(brief, story, edits, stated);
   // The steps that a reworded follow-up led to need no longer fit it.
   for (const key of Object.keys(edits.texts)) removeAll(story, `.follow-up [data-key="${key}"] > a`);
+  // Nor does the evidence of the original headline prove another.
+  if ("title" in edits.texts) removeAll(story, "h1 .cite");
   const report = make("main", {}, story, makeAppendix(story, edits, withdrawn), ...copyOf("main > footer"));
   const echoes = removeEchoes(report, originalStory(outage), edits);
   removeDeadLinks(report);

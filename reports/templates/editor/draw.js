@@ -1,7 +1,7 @@
 // Applies the edits to a copy of a story, for the report and for the brief. Whatever they withdraw is deleted from it.
 const OF_REPAIR = "[data-key=repair], [data-kind=next_step], [data-in-repair]"; // The brief has only its goals.
 const KEPT_FOR_OWN_OUTAGE = `[data-stated], .timed li, .status *, [data-kind=gap], [data-key=title],
-  [data-key=subject], [data-no-outage] [data-key=chart]`;
+  [data-key=subject], [data-key=logs], [data-no-outage] [data-key=chart]`;
 const END_OF_LOGS = "the end of the logs";
 
 const isPast = status => status === "recovered" || status === "no_failure";
@@ -10,12 +10,13 @@ const isPast = status => status === "recovered" || status === "no_failure";
 const statementsIn = (story, edits) => {
   const found = story.dataset.status, stated = edits.status?.name;
   const isOver = isPast(stated), hasOutage = !("noOutage" in story.dataset);
+  const isRepeated = STATUSES[stated] === story.dataset.outcome || (stated === "recovered" && found === stated);
   return {
     hasCause: Boolean(edits.texts.cause?.Text),
     // What is left to do after a logged recovery is still due, and a caution can outlast the outage.
     endsRepair: isOver && found === "ongoing" && !story.querySelector("#repair .dont") && !edits.shown.repair,
     contradictsStatus: Boolean(stated) && hasOutage && found !== "unknown" && (found === "recovered") !== isOver,
-    outcome: edits.isOwnOutage || !hasOutage ? "" : story.dataset.outcome,
+    outcome: edits.isOwnOutage || !hasOutage || isRepeated ? "" : story.dataset.outcome,
     clock: clockOf(story),
     end: story.dataset.end,
   };
@@ -41,14 +42,14 @@ const reword = (item, texts, note, clock) => {
     item.hidden = !textOf(item);
     return;
   }
-  for (const words of changed) {
-    if (words.nextElementSibling?.matches(".edited")) words.nextElementSibling.remove();
-    const mark = sourceNote(note);
-    mark.classList.add("edited");
-    // Typed times cannot follow the Show UTC button.
-    if (/\d:\d\d/.test(words.textContent)) mark.dataset.utc = ` (${note}, times in ${clock.zone})`;
-    words.after(mark);
-  }
+  for (const words of changed) words.dataset.changed = "";
+  removeAll(item, ".edited");
+  const marked = all(item, "[data-changed]"), mark = sourceNote(note);
+  mark.classList.add("edited");
+  // Typed times cannot follow the Show UTC button.
+  if (marked.some(words => /\d:\d\d/.test(words.textContent))) mark.dataset.utc = ` (${note}, times in ${clock.zone})`;
+  // A row with several changed cells has one mark, after its name.
+  (marked.length === 1 ? marked : wordsOf(item))[0].after(mark);
 };
 
 const addComment = (warning, text) => {
@@ -77,7 +78,7 @@ const drawStatus = (page, { name, at }, { outcome, clock, end }) => {
   }
   for (const cell of all(page, "[data-key] td.bad")) {
     cell.className = "";
-    if (!cell.querySelector(".edited")) wordsOf(cell)[0].append(` at ${END_OF_LOGS}`);
+    if (!cell.querySelector("[data-changed]")) wordsOf(cell)[0].append(` at ${END_OF_LOGS}`);
   }
 };
 

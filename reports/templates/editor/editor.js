@@ -160,6 +160,7 @@
     remove(control, item) {
       session.edit(edits => removeItem(edits, item.dataset.key));
       redrawAround(control);
+      if (item.dataset.key === "logs") message.textContent = "Removed the log excerpt and the links to its lines.";
     },
   };
 

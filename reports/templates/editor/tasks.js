@@ -104,6 +104,7 @@ const rewordTask = ({ story, original }, item) => {
     ...canReset && { "Use the original": edits => delete edits.texts[key] },
   };
   const fields = inputs.map(({ name, field }) => labeled(name, field));
+  if (item.matches("h1 > :has(.cite)")) fields.push(hint("A reworded headline loses its evidence link."));
   return [isTitle ? "Headline" : "Edit", isRow(item) ? [...fields, mark] : fields, answers];
 };
 
