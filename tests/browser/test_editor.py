@@ -278,6 +278,9 @@ def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(ed
     assert page.locator("[data-kind=question]").count() > 0
     page.locator(".losses li", has_text=headline).get_by_role("button").click()
     assert page.title() == headline
+    press(page, "Status")
+    answer(page, Status="ongoing")
+    assert page.title() != headline
 
 
 def test_the_chart_loses_only_what_was_changed_and_the_editor_says_so(edit, fenced):
@@ -400,6 +403,9 @@ def test_after_random_edits_the_saved_files_say_what_the_screen_showed(edit, ope
         assert saved.evaluate(WITHOUT_CONTROLS) == page.evaluate(WITHOUT_CONTROLS)
     # A headline that nobody reworded keeps its short form, which a later status needs.
     short_headline = page.locator("h1 > span").get_attribute("data-without-status")
-    sentences = [text for text in seen if text.endswith(".") and text != short_headline]
+    # So does a later cause, whose form is only the beginning of the shown headline.
+    beginning = page.locator("h1 > span").get_attribute("data-without-cause") or ""
+    assert found_in(page.title(), [beginning.removesuffix(".")])
+    sentences = [text for text in seen if text.endswith(".") and text not in (short_headline, beginning)]
     on_screen = found_in("".join(screens.values()).replace("<", "&lt;"), sentences)
     assert set(found_in(sources["report"] + sources["brief"], sentences)) <= set(on_screen)

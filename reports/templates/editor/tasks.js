@@ -179,6 +179,8 @@ const TASKS = {
     const canReset = session.edits.status && !session.edits.isOwnOutage;
     const store = edits => {
       edits.status = { name: name.value, at: time.element.hidden ? null : time.at };
+      // A headline that was restored for its reason must still follow a contrary status.
+      if (statementsIn(view.story, edits).contradictsStatus) delete edits.shown.title;
       const title = headlineLabel.hidden ? "" : typedLine(headline);
       if (title && title !== before) setText(edits, "title", title);
       if (!itemOf(view.story, OUTAGE_IMPACT)) return;
