@@ -127,8 +127,12 @@ def _follow_on_node(index: CaseIndex, power: Action) -> Iterator[Action]:
 
 
 def _find_entailed_stops(index: CaseIndex, shutdown: Action) -> Iterator[Action]:
-    if _is_of_whole_node(shutdown) and shutdown.verb is not Verb.BOOT:
-        yield from (action for action in _follow_on_node(index, shutdown) if action.verb in STOPS)
+    if not _is_of_whole_node(shutdown) or shutdown.verb is Verb.BOOT:
+        return
+    # The boot that ends a reboot is no action of its own.
+    boot = index.returns_of(shutdown.node).after(shutdown.at.us)
+    stops = (action for action in _follow_on_node(index, shutdown) if action.verb in STOPS)
+    yield from (stop for stop in stops if boot is None or stop.at < boot)
 
 
 def _find_next_boot(index: CaseIndex, reboot: Action, end_us: int) -> Iterator[Action]:

@@ -1,6 +1,6 @@
 """Makes one row of an action and the changes of state that are its effects."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 
 from msgspec.structs import replace

@@ -125,9 +125,10 @@ class IncidentSubjects:
             resource = Resource(ResourceKind.GUEST, guest)
             for start_us, end_us in downtimes:
                 for action in self._index.actions.on_resource(resource, start_us - LOOK_BACK_US, end_us + ROUNDING_US):
-                    # A guest can be seen to end only after the task that stopped it.
-                    lag_us = STEP_PAUSE_US if action.verb in INTERRUPTIONS else 0
-                    was_in_progress = action.at.us <= start_us <= action.last_us + lag_us
+                    # A guest can be seen to end only after the task that stopped it. A reboot leaves it running.
+                    has_returned = action.verb is Verb.REBOOT and action.has_succeeded is True
+                    lag_us = STEP_PAUSE_US if action.verb in INTERRUPTIONS and not has_returned else 0
+                    was_in_progress = action.at.us <= start_us < action.last_us + lag_us
                     is_removal = action.verb is Verb.REMOVE and not action.part
                     is_meanwhile = action.at.us >= start_us and (action.verb in _OPERATIONS or is_removal)
                     # A guest can hang long before a line shows it to be down.

@@ -97,7 +97,8 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
     if key := agreed_fields(matches_of(deeds.failures[:1], "task")).get("detached_as"):
         yield f"That disk is now detached, and the configuration lists it as {key}."
     if stopped := {stop.guest for stop in deeds.stopped_guests}:
-        yield f"The shutdown stopped {list_guests(stopped)}."
+        effect = "began to stop" if steps[0].action.is_unconfirmed_reboot else "stopped"
+        yield f"The shutdown {effect} {list_guests(stopped)}."
     if harm := deeds.aggravation:
         yield _HARMS.get(harm.harm, "").format(guest=guest_label(harm.guest), node=harm.node)
 

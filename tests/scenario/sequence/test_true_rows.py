@@ -4,6 +4,7 @@ import pytest
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import listed_row, listed_rows
 
+BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP PREEMPT_DYNAMIC"
 MISSING_ISO = "volume 'local:iso/tools.iso' does not exist"
 
 
@@ -68,7 +69,7 @@ def test_the_maintenance_mode_ends_on_request_after_a_boot_if_it_began_on_reques
     if has_shut_down:
         log.say(390, "pve-ha-lrm[464]: got shutdown request with shutdown policy 'migrate'")
     log.say(400, "pve-ha-crm[409]: node 'alpha': state changed from 'online' => 'maintenance'")
-    log.say(700, "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP PREEMPT_DYNAMIC")
+    log.say(700, BOOT)
     log.say(760, "pve-ha-crm[398]: node 'alpha': state changed from 'maintenance' => 'online'")
     actions = log.analyze().history.actions
     assert sum(action.part == "the maintenance mode" for action in actions) == count
@@ -93,3 +94,29 @@ def test_a_script_of_cron_is_listed_if_it_ran_just_before_the_stop(second, secon
     log.task(200, "qmshutdown", 100, "root@pam", program="qm")
     log.task(1500, "qmstart", 100)
     assert seconds_of(listed_rows(log.analyze(), "night-off")) == seconds
+
+
+@pytest.mark.parametrize(("has_ended", "seconds"), [(True, []), (False, [2997])])
+def test_a_reboot_of_a_guest_belongs_to_a_crash_only_if_it_was_in_progress(has_ended, seconds):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.task(2997, "qmreboot", 100, "eve@pve")
+    if has_ended:
+        log.task(2998, "qmstart", 100, "root@pam", program="qm")
+    else:
+        log.lines.pop()
+    log.say(3200, BOOT)
+    log.task(3230, "qmstart", 100, "root@pam", program="pve-guests")
+    assert seconds_of(listed_rows(log.analyze(), "eve@pve")) == seconds
+
+
+@pytest.mark.parametrize(("second", "is_entailed"), [(405, True), (700, False)])
+def test_a_shutdown_has_only_the_stops_before_the_next_boot(second, is_entailed):
+    log = RepairLog()
+    log.task(20, "qmstart", 100)
+    log.say(400, "systemd-logind[500]: System is rebooting.")
+    log.task(second, "qmshutdown", 100, "root@pam", program="pve-ha-lrm")
+    log.say(420, "systemd[1]: Reached target reboot.target - System Reboot.")
+    log.say(500, BOOT)
+    log.task(800, "qmstart", 100, "root@pam", program="pve-ha-lrm")
+    assert bool(listed_rows(log.analyze(), "The shutdown stopped")) == is_entailed

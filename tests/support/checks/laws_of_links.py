@@ -43,6 +43,8 @@ def no_error_shows_a_fix_or_a_recovery(report, story):
 def a_row_of_guests_cites_one_of_them(report, story):
     for row in (row for row in story.impact if row.is_of_guests and row.evidence):
         line = _first_line(report, row)
+        if line.text.startswith("status: "):
+            continue  # The command above this output names the guest.
         if not any(subject.partition(":")[2] in f"{line.path} {line.text}" for subject in row.subjects):
             yield f"{row.what} opens {line.text}"
 
