@@ -25,6 +25,7 @@ from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes, with_return_of_link
 from pveforensics.incidents.fix.evident_repairs import can_have_edited, name_repair_of_path, with_evident_repairs
 from pveforensics.incidents.fix.workarounds import mark_workaround
+from pveforensics.incidents.idle_stops import mark_idle_stop
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime
@@ -101,7 +102,7 @@ def find_response(
     actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
     actions = _without_chores(_without_other_edits(actions, test), test)
     actions = _without_repeated_values(index, actions)
-    actions = [name_repair_of_path(index, failures, step) for step in actions]
+    actions = [mark_idle_stop(index, name_repair_of_path(index, failures, step)) for step in actions]
     actions = [mark_workaround(index, failures, step) for step in actions]
     actions = [_apart_from_later_lock(view.head, step) for step in actions]
     notification = find_notification(index, failures, first_sign)

@@ -74,7 +74,8 @@ class MarkupWriter:
 
     def _cell(self, text: str, near: int | None = None, clock: ReportClock | None = None) -> str:
         """Return a sentence for a table. It has no code, because a `|` ends a cell even inside a code span."""
-        return self.markup.prose(text.replace("`", ""), clock or self.clock, near)
+        pieces = split_prose(as_one_line(text), clock or self.clock, near)
+        return "".join(self.markup.escape(piece.text) for piece in pieces)
 
     def _passage(self, passage: StoryPassage) -> str:
         sentences = (*passage.sentences, f"Run `{passage.command}`.") if passage.command else passage.sentences

@@ -148,6 +148,13 @@ def _stopped_peers(context: StateContext, inquorate: Sequence[str]) -> list[str]
     return list(peers)
 
 
+def _cluster_interfaces(context: StateContext, nodes: Sequence[str]) -> list[str]:
+    """Return the interfaces that have the corosync addresses of these nodes."""
+    members = (member for member in context.case.history.cluster.members if member.name in nodes)
+    links = (network_of(context.view, member.name).interfaces_with(member.addresses) for member in members)
+    return sort_names({name for names in links for name in names})
+
+
 def find_lost_quorum(context: StateContext) -> Iterator[Need]:
     """Yield one need for all running nodes that may still have no quorum."""
     if _is_quorum_lost_to_stops(context):
@@ -159,14 +166,12 @@ def find_lost_quorum(context: StateContext) -> Iterator[Need]:
         return
     cluster = context.case.history.cluster
     node = nodes[0]
-    members = (member for member in cluster.members if member.name in nodes)
-    links = (network_of(context.view, member.name).interfaces_with(member.addresses) for member in members)
     findings += [each for each in context.open_findings("node-cut-off") if node in each.nodes]
     facts: RepairFacts = {
         **rejoin_facts(context, node),
         "node": node,
         "nodes": nodes,
-        "links": sort_names({name for names in links for name in names}),
+        "links": _cluster_interfaces(context, nodes),
         "may_be_back": context.nodes[node].state is NodeState.UNKNOWN,
         "are_peers_running": len(context.nodes) > 1 and not context.nodes_in(*_OFF, NodeState.UNKNOWN),
         "stopped_peers": _stopped_peers(context, nodes),

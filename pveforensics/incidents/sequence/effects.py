@@ -65,10 +65,7 @@ def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
 
 def without_listed(activity: Sequence[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
     """Yield the activity without the actions that the `rows` report from another line: as a story, an effect or a boot."""
-    anonymous = _WorkByObject(
-        [entry for entry in activity if entry.count == 1 and not any(each.actor for each in entry.actions)]
-    )
-    causes = {anonymous.carrier_of(row) for row in rows if row.findings}
+    causes = _find_anonymous_causes(activity, rows)
     narrated = [row for row in rows if row.source is None]
     boots_us = group_by_key(boot for row in rows for boot in _boots_in(row))
     for entry in activity:
@@ -78,6 +75,13 @@ def without_listed(activity: Sequence[Entry], rows: Sequence[Entry]) -> Iterator
         ]
         if not (is_narrated or entry in causes or (are_listed and all(are_listed))):
             yield entry
+
+
+def _find_anonymous_causes(activity: Sequence[Entry], rows: Sequence[Entry]) -> set[Entry | None]:
+    """Return the single actions whose effect is listed. One with an actor would add that."""
+    single = (entry for entry in activity if entry.count == 1)
+    anonymous = _WorkByObject([entry for entry in single if not any(action.actor for action in entry.actions)])
+    return {anonymous.carrier_of(row) for row in rows if row.findings}
 
 
 def _boots_in(entry: Entry) -> Iterator[tuple[str, int]]:
@@ -144,10 +148,15 @@ def _objects_of(state: Entry) -> list[Sequence[str]]:
         return [state.guests or of_tasks]
     if any(finding.class_ == "planned_shutdown" for finding in state.findings):
         return [state.nodes, ["corosync"]]
-    seen = (observation.resource for finding in state.findings for observation in finding.observations)
+    return [_services_of(state.findings)]
+
+
+def _services_of(findings: Sequence[Finding]) -> list[str]:
+    """Return the services that were seen to fail, or else the units that the facts name."""
+    seen = (observation.resource for finding in findings for observation in finding.observations)
     services = {resource.name for resource in seen if resource.kind is ResourceKind.SERVICE}
-    units = {match.first.fields.get("unit", "") for finding in state.findings for match in finding.facts}
-    return [sorted(services or filter(None, units))]
+    units = {match.first.fields.get("unit", "") for finding in findings for match in finding.facts}
+    return sorted(services or filter(None, units))
 
 
 def _has_effect(action: Action, state: Entry) -> bool:

@@ -65,21 +65,27 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
         return _word_upgrade(source.changes)
     elif isinstance(source, CronRun):
         return RowWords(f"Cron ran `{source.command}` on {source.node}.", f"A cron job ran on {source.node}.")
-    elif isinstance(source, Comebacks):
-        returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
-        text = word_comebacks(source.returns, returns)
-    elif isinstance(source, Event):
-        text = LOGGED_EVENTS[source.kind]["text"].format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
-    elif isinstance(source, Change):
-        text = _word_change(source)
-    elif isinstance(source, Login):
-        text = f"{source.user} logged in to {source.node} {_name_origin(source)}{word_repeats(entry)}."
-    elif isinstance(source, ErrorMessage):
-        repeats = f" Similar lines followed until {entry.last.utc_words()}." if entry.last else ""
-        text = f"{name_writer(source, opens_sentence=True)} logged {quote_message(source.text)}.{repeats}"
     else:
-        text = source.text if isinstance(source, StoryRow) else word_state(logs, entry)
+        text = _word_for_all_readers(logs, entry, others)
     return RowWords(text, text)
+
+
+def _word_for_all_readers(logs: LogContext, entry: Entry, others: Sequence[Entry]) -> str:
+    """Return the text of a row that has no short form."""
+    source = entry.source
+    if isinstance(source, Comebacks):
+        returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
+        return word_comebacks(source.returns, returns)
+    if isinstance(source, Event):
+        return LOGGED_EVENTS[source.kind]["text"].format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
+    if isinstance(source, Change):
+        return _word_change(source)
+    if isinstance(source, Login):
+        return f"{source.user} logged in to {source.node} {_name_origin(source)}{word_repeats(entry)}."
+    if isinstance(source, ErrorMessage):
+        repeats = f" Similar lines followed until {entry.last.utc_words()}." if entry.last else ""
+        return f"{name_writer(source, opens_sentence=True)} logged {quote_message(source.text)}.{repeats}"
+    return source.text if isinstance(source, StoryRow) else word_state(logs, entry)
 
 
 def _word_upgrade(changes: Sequence[Change]) -> RowWords:

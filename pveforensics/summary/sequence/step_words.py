@@ -146,19 +146,23 @@ def _what_followed(steps: _Step, reason: str) -> str:
 
 def _describe_failure(steps: _Step, reason: str) -> str:
     attempts = {1: "It", 2: "Both attempts"}.get(len(steps), "All attempts")
-    node = steps[0].action.node
-    if all(judged.action.lacked_quorum and judged.action.node == node for judged in steps):
-        return f"{attempts} failed while {node} had no quorum."
     task = steps[0].action
-    if len(steps) == 1 and task.error == _STATUS_WITHOUT_RESULT:
+    if all(judged.action.lacked_quorum and judged.action.node == task.node for judged in steps):
+        return f"{attempts} failed while {task.node} had no quorum."
+    if len(steps) == 1:
+        return _describe_single_failure(steps[0], reason)
+    # A finding proves the reason only for its own attempt.
+    has_one_error = all(task.error and judged.action.error == task.error for judged in steps)
+    return f"{attempts} failed, the first{reason}." if reason and not has_one_error else f"{attempts} failed{reason}."
+
+
+def _describe_single_failure(step: JudgedAction, reason: str) -> str:
+    task = step.action
+    if task.error == _STATUS_WITHOUT_RESULT:
         return "It was interrupted."
-    if len(steps) == 1 and task.end and task.end.us - task.at.us > STEP_PAUSE_US:
+    if task.end and task.end.us - task.at.us > STEP_PAUSE_US:
         return f"It failed at {_time_after(task.at, task.end)}{reason}."
-    if reason:
-        # A finding proves the reason only for its own attempt.
-        has_one_error = len(steps) == 1 or all(task.error and judged.action.error == task.error for judged in steps)
-        return f"{attempts} failed{reason}." if has_one_error else f"{attempts} failed, the first{reason}."
-    return "It failed with a different error." if len(steps) == 1 and steps[0].has_new_error else f"{attempts} failed."
+    return "It failed with a different error." if step.has_new_error and not reason else f"It failed{reason}."
 
 
 def _word_reason(deeds: Deeds, others: Sequence[Entry]) -> str:

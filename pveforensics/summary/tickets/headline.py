@@ -34,18 +34,16 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     report = (Phrase(statement, strong=True), *_date_ticket(first, times))
     if len(matches) == 1 and because:
         return HeadlinePart((*report, Phrase(f", {hedge(SentenceBasis.LIKELY)}because {because}.")))
-    return HeadlinePart((*report, Phrase("."))) + remark(_describe_search(logs, matches), strong=False)
+    headline = HeadlinePart((*report, Phrase(".")))
+    gap = _describe_gap(logs, first)
+    return headline + remark(gap, strong=False) if gap else headline
 
 
-def _describe_search(logs: LogContext, matches: Sequence[TicketMatch]) -> str:
-    """Return that no outage was found, or that no log is from that time. Neither says whether there was one."""
-    if is_outside_logs(logs, matches[0]):
+def _describe_gap(logs: LogContext, match: TicketMatch) -> str:
+    """Return that no log is from the time of a ticket. Logs that show no outage are no reason to doubt it."""
+    if is_outside_logs(logs, match):
         return "The bundle has no log from that time." if logs.end else "The bundle has no dated log."
-    if logs.end and logs.end.us < matches[0].start_us:
-        return "No outage was found for that time, which is just after the end of the logs."
-    if any(match.stops for match in matches):
-        return "Apart from a requested stop, no outage was found in the logs for that time."
-    return "No outage was found in the logs for that time."
+    return "The logs end just before that time." if logs.end and logs.end.us < match.start_us else ""
 
 
 def state_late_report(logs: LogContext, match: TicketMatch, times: TimePhrases) -> HeadlinePart:

@@ -4,7 +4,7 @@ const SOURCE = document.documentElement.cloneNode(true);
 const SETTINGS = SOURCE.querySelector("#editor").dataset;
 const SUBJECTS = JSON.parse(SETTINGS.subjects);
 // The analysis can only find no failure. The administrator can know that there was none.
-const STATUSES = { ...JSON.parse(SETTINGS.statuses), no_failure: "Nothing failed" };
+const STATUSES = JSON.parse(SETTINGS.statuses);
 const STAND_INS = new Map(Object.entries(JSON.parse(SETTINGS.standIns)));
 
 const all = (root, selector) => [...root.querySelectorAll(selector)];
