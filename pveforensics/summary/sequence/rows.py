@@ -77,7 +77,8 @@ def _word_for_all_readers(logs: LogContext, entry: Entry, others: Sequence[Entry
         returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
         return word_comebacks(source.returns, returns)
     if isinstance(source, Event):
-        return LOGGED_EVENTS[source.kind]["text"].format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
+        template: str = LOGGED_EVENTS[source.kind]["text"]
+        return template.format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
     if isinstance(source, Change):
         return _word_change(source)
     if isinstance(source, Login):
