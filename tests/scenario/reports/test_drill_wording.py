@@ -62,10 +62,7 @@ ADVICE = (
     Wording("Power on pve2 and pve3", "two-nodes-shut-down"),
     Wording("Check the cable", "collected-before-fence", ("two-nodes-shut-down",)),
 )
-OUTSIDE_OF_THE_STORY = (
-    Wording("of a later failure", "perl-module-reinstalled", ("iso-ejected-after-startall",)),
-    Wording("Shut down the guests of pve1 yourself", "iso-ejected-after-startall"),
-)
+OUTSIDE_OF_THE_STORY = (Wording("Shut down the guests of pve1 yourself", "iso-ejected-after-startall"),)
 
 
 @pytest.mark.parametrize(
