@@ -25,7 +25,7 @@ from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
 from pveforensics.incidents.fix.credit import mark_fixes, with_return_of_link
 from pveforensics.incidents.fix.evident_repairs import can_have_edited, name_repair_of_path, with_evident_repairs
 from pveforensics.incidents.fix.workarounds import mark_workaround
-from pveforensics.incidents.idle_stops import mark_idle_stop
+from pveforensics.incidents.impact.idle_stops import mark_idle_stop
 from pveforensics.incidents.implied_actions import find_ended_processes, find_restored_hostname, with_implied_actions
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime

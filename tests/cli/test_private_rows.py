@@ -39,6 +39,7 @@ LINES = (
     ("02:10:59", f"pvedaemon[731]: <tberger@pve> end task {START} login of jnowak@pve failed: password={SECRETS[3]}"),
     ("02:11:58", f"pvedaemon[731]: <jnowak@pve> starting task {BACKUP}"),
     ("02:12:10", f"pvedaemon[731]: <jnowak@pve> end task {BACKUP} job errors"),
+    ("02:12:59", f"pvedaemon[731]: <jnowak@pve> starting task {BACKUP.replace('00001291', '00001292')}"),
     ("02:13:00", f"pvestatd[9]: sync of payroll failed: error from {CLIENTS[0]} with password={SECRETS[4]}"),
     ("02:14:58", f"pvedaemon[731]: <tberger@pve> starting task {RESTART}"),
     ("02:15:00", f"pvedaemon[731]: <tberger@pve> end task {RESTART} OK"),

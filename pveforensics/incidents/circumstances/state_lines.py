@@ -4,13 +4,13 @@ The evidence of a record has all that it rests on. These functions select what a
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.model import Evidence, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
+from pveforensics.model import Evidence, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import MINUTE, Instant
@@ -108,6 +108,15 @@ def lines_of_result(index: CaseIndex, task: Action) -> list[Evidence]:
     own = (end for end in ends if any(end.fields.get("upid", "?") in line.text for line in task.evidence))
     results = [line for end in own for line in end.evidence[:1]]
     return [*(results or _lines_of_unit_start(index, task)), *task.evidence]
+
+
+def lines_of_expiry(index: CaseIndex, fences: Iterable[Finding], within_us: int) -> Iterator[Evidence]:
+    """Yield the lines in which the watchdogs of fenced nodes expired."""
+    for fence in fences:
+        for node in fence.nodes:
+            expiries = index.event_series(node, "watchdog_expired").by_time
+            for expiry in expiries.around(fence.start, within_us) if fence.start else ():
+                yield from expiry.evidence[:1]
 
 
 def _lines_of_unit_start(index: CaseIndex, task: Action) -> list[Evidence]:

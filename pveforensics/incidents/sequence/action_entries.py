@@ -9,7 +9,7 @@ from pveforensics.incidents.action_results import STARTUP_US, STOPS, JudgedActio
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.fix.conclusion import FixKind
-from pveforensics.incidents.idle_stops import mark_idle_stop
+from pveforensics.incidents.impact.idle_stops import mark_idle_stop
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict

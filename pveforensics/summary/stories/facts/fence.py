@@ -1,12 +1,10 @@
 """The facts about nodes that were reset by their watchdogs."""
 
-from collections.abc import Iterator
-
 from pveforensics.incidents.causes.certainty import basis_of_failure, claimed_causes
 from pveforensics.incidents.causes.fences import WITHOUT_QUORUM, describe_lost_locks, find_fence_facts, mechanism_clause
+from pveforensics.incidents.circumstances.state_lines import lines_of_expiry
 from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.failures import nodes_of
-from pveforensics.model import Evidence
 from pveforensics.model.hedges import hedge
 from pveforensics.summary.stories.general import describe_reason
 from pveforensics.timebase import MINUTE
@@ -32,7 +30,7 @@ def find_facts(context: StoryContext) -> StoryFacts:
     node_count = len(nodes_of(context.group))
     minutes = find_fence_facts(context.index, context.group, context.finding).last_minutes
     lines = [line for minute in minutes for line in minute.evidence]
-    of_expiry = list(_lines_of_expiry(context))
+    of_expiry = list(lines_of_expiry(context.index, context.group, _TOGETHER_US))
     without_quorum = {minute.node for minute in minutes if minute.fields["mechanism"] in WITHOUT_QUORUM}
     lost_lock = " ".join(describe_lost_locks(minutes))
     is_split = bool(context.findings_of("cluster-split-completely"))
@@ -46,14 +44,6 @@ def find_facts(context: StoryContext) -> StoryFacts:
         "lost_lock": StoryFact(lost_lock, lines),
         "reason": _reason_behind_mechanism(context) if lost_lock else describe_reason(context.incident, context.group),
     }
-
-
-def _lines_of_expiry(context: StoryContext) -> Iterator[Evidence]:
-    for fence in context.group:
-        for node in fence.nodes:
-            expiries = context.index.event_series(node, "watchdog_expired").by_time
-            for expiry in expiries.around(fence.start, _TOGETHER_US) if fence.start else ():
-                yield from expiry.evidence[:1]
 
 
 def _happened_together(context: StoryContext) -> bool:
