@@ -1,80 +1,18 @@
 """The seed adds conditions to a scenario, and the truth follows what they really did."""
 
-import time
 from collections import Counter
-from pathlib import Path
 
 import pytest
-from drill.admin import Admin
 from drill.batch import Assignment, BatchEntry
 from drill.chronic import draw_planters
 from drill.conclusion import conclude
 from drill.course import play_scenario
 from drill.episode import Episode
-from drill.lab import Lab
-from drill.probe.readings import ProbeReading
-from drill.probe.watcher import find_changes
 from drill.red_herrings import plan_red_herrings
 from drill.scenarios import SCENARIOS
-from drill.settings import LabSettings, read_toml
-from drill.site import Site
-from drill.truth import read_json
+from toy_cluster import LAB, SITE, ToyCluster
 
-HERE = Path(__file__).parent
-SITE = read_json(HERE / "site.example.json", Site)
-LAB = Lab(read_toml(HERE / "settings.example.toml", LabSettings), "red", SITE)
 LATE_S = 3600
-
-
-class ToyCluster:
-    """Obeys the commands of two scenarios on a clock of its own, and reports to the probe."""
-
-    def __init__(self, probe):
-        self.now = 1000.0
-        self._probe = probe
-        self._has_nas = True
-        self._running = set(SITE.watched_guests)
-        self._boots_at = {}
-
-    def run(self, arguments, _limit_s):
-        command = arguments[-1]
-        if "nas" in arguments:
-            self._has_nas = command == "ok"
-        if command.endswith("systemctl reboot"):
-            node = next(node for node, address in SITE.nodes.items() if arguments[-2].endswith(address))
-            self._boots_at[node] = self.now + 40
-            self._running = {guest for guest in self._running if guest.home != node}
-        for guest in SITE.watched_guests:
-            if f"{guest.id}.pid" in command or f"shutdown {guest.id}" in command:
-                self._running.discard(guest)
-            if f"start {guest.id}" in command and self._has_disk(guest):
-                self._running.add(guest)
-        self.sleep(1)
-        return 0, ""
-
-    def sleep(self, seconds):
-        self.now += seconds
-        for node in [node for node, at in self._boots_at.items() if at <= self.now]:
-            del self._boots_at[node]
-            self._running.update(filter(self._has_disk, SITE.guests_on(node)))
-        readings = {subject: ProbeReading(state, self.now) for subject, state in self._states()}
-        self._probe.changes += find_changes(self.now, self._probe.latest, readings)
-        self._probe.latest = readings
-
-    def _has_disk(self, guest):
-        return self._has_nas or SITE.storage_of(guest).type != "nfs"
-
-    def _states(self):
-        for node in SITE.nodes:
-            if node in self._boots_at:
-                yield f"node:{node}", "down"
-                continue
-            yield from ((f"{part}:{node}", "ok") for part in ("node", "web", "quorum"))
-            yield from ((share.subject_on(node), "ok" if self._has_nas else "hung") for share in SITE.shares)
-        for guest in SITE.watched_guests:
-            state = "ok" if self._has_disk(guest) else "hung"
-            yield guest.subject, state if guest in self._running else "down"
-            yield guest.replication, "ok"
 
 
 def assignment_of(scenario, seed):
@@ -90,13 +28,7 @@ def truth_of(request, tmp_path):
             plan_red_herrings(episode, herring_seed)
         cluster = ToyCluster(episode.probe)
         with pytest.MonkeyPatch.context() as patch:
-            patch.setattr("drill.lab._run", cluster.run)
-            patch.setattr(
-                Admin, "manage", lambda admin, node, subject, command, *_, **__: admin.run(node, command, subject)
-            )
-            patch.setattr(time, "sleep", cluster.sleep)
-            patch.setattr(time, "time", lambda: cluster.now)
-            patch.setattr(time, "monotonic", lambda: cluster.now)
+            cluster.install(patch)
             for machine in SITE.machines:
                 episode.lab.admit(machine)
             play_scenario(episode, SCENARIOS[scenario], conditions, LATE_S, unrepaired=unrepaired)

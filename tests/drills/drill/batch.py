@@ -1,5 +1,6 @@
 """A batch file, which lists the episodes to record."""
 
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Annotated
 
@@ -17,6 +18,7 @@ from .truth import HEALTHY
 _LATE_RESPONSE_S = 1800
 
 Seconds = Annotated[int, msgspec.Meta(ge=0)]
+Hours = Annotated[int, msgspec.Meta(ge=0)]
 
 
 class BatchEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -31,10 +33,16 @@ class BatchEntry(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     firewall: bool = False
     newer_outage: OtherKind | None = None
     """What fails after the repair, for an unrelated reason."""
+    apart_h: Hours = 0
+    """The time lapse between the fault and an unrelated outage. It is a part of `history_h` or `later_h`."""
+    later_h: Hours = 0
+    """The time lapse between the repair and the last collection, which people interrupt with chores."""
     unrepaired: bool = False
     """The last bundle is collected after the false starts, and no repair follows."""
     plain: bool = False
     """The last bundle has only what an administrator gathers without `collect`."""
+    current_boot: bool = False
+    """A plain bundle has the output of `journalctl -b` instead of the complete journal."""
     group: str | None = None
     """Why the episode is in the batch, for figures by group."""
 
@@ -57,7 +65,7 @@ class BatchFile(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     aftermath_s: Seconds = 0
     """The least time from the recovery until the last collection."""
     collect_during: bool = True
-    history_h: Annotated[int, msgspec.Meta(ge=0)] = 0
+    history_h: Hours = 0
     """How long the base has been running before the episode."""
     conditions: bool = True
     """Whether the seeds add conditions to the scenarios."""
@@ -89,6 +97,11 @@ class Assignment(msgspec.Struct, frozen=True):
         if self.entry.unrepaired:
             impossible += OF_A_REPAIR
         return draw_conditions(self.entry.seed, impossible)
+
+    @property
+    def behind_h(self) -> int:
+        """The sum of all time lapses."""
+        return self.history_h + self.entry.later_h
 
     @property
     def has_earlier_day(self) -> bool:
@@ -126,8 +139,8 @@ def require_playable(assignments: list[Assignment], settings: LabSettings) -> No
         for assignment in assignments
         for obstacle in find_obstacles(assignment, read_site(settings, assignment.entry.base))
     ]
-    if any(assignment.history_h for assignment in assignments) and not settings.commands.age:
-        obstacles.append("A batch with `history_h` needs the command `age` in the settings of the lab.")
+    if any(assignment.behind_h for assignment in assignments) and "{hours}" not in settings.commands.age:
+        obstacles.append("A time lapse needs the command `age`, with {hours}, in the settings of the lab.")
     if obstacles:
         raise DrillError("\n".join(obstacles))
 
@@ -136,6 +149,8 @@ def find_obstacles(assignment: Assignment, site: Site) -> list[str]:
     """Return why an episode cannot run on a base."""
     entry = assignment.entry
     scenario = SCENARIOS[entry.scenario]
+    if contradictions := list(_find_contradictions(assignment)):
+        return contradictions
     if scenario.kind == HEALTHY and site.past_failures:
         return [f"The base {entry.base} has had a failure, which would rightly lead the report."]
     others = [OTHER_OUTAGES[kind] for kind in (entry.older_kind, entry.newer_outage) if kind]
@@ -145,3 +160,13 @@ def find_obstacles(assignment: Assignment, site: Site) -> list[str]:
     if "forgotten" in assignment.conditions:
         needs += (MANUAL_GUESTS,)
     return [f"It needs {need.text}, unlike the base {entry.base}." for need in needs if not need.is_met(site)]
+
+
+def _find_contradictions(assignment: Assignment) -> Iterator[str]:
+    entry = assignment.entry
+    if entry.current_boot and not entry.plain:
+        yield "`current_boot` needs `plain`."
+    if entry.older_kind and entry.apart_h > assignment.history_h:
+        yield "`apart_h` puts the older outage before the boot."
+    if entry.newer_outage and entry.apart_h > entry.later_h:
+        yield "`apart_h` puts the newer outage after the collection."

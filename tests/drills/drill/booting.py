@@ -6,7 +6,7 @@ from .episode import Episode
 from .errors import DrillError
 from .lab import run_command
 from .logbook import log
-from .needs import CONTAINER, HA_GUEST, PLAIN_GUEST
+from .needs import HA_GUEST, PLAIN_GUEST
 from .waiting import wait_between_jobs
 
 _RECORDER_UNIT = "pveforensics-recorder"
@@ -39,23 +39,6 @@ def wait_until_up(episode: Episode) -> None:
         raise DrillError(f"The base did not come up: {episode.probe.troubles()}")
     episode.logbook.ready_at = time.time()
     log.info("the base is up")
-
-
-def live_through_history(episode: Episode, hours: int) -> None:
-    """Age a base that has booted with its clocks this far behind. Only the locks of its jobs may come and go."""
-    logbook = episode.logbook
-    behind_s = hours * 3600
-    logbook.actions[:] = [action.backdated(behind_s) for action in logbook.actions]
-    containers = [guest.subject for guest in CONTAINER.guests(episode.site)]
-
-    episode.lab.age()
-    episode.admin.log_out()
-
-    # On a storage without snapshots, a backup freezes a container for a moment.
-    failed = episode.probe.troubled_since(logbook.ready_at).difference(containers)
-    for subject in sorted(failed):
-        logbook.require(subject.startswith("lock:"), f"{subject} failed in the history")
-    wait_until_up(episode)
 
 
 def enable_recorder(episode: Episode) -> None:

@@ -16,7 +16,7 @@ from .probe.folding import fold
 from .probe.readings import OK, ProbeChange
 from .scenarios import SCENARIOS
 from .site import Site, SiteGuest
-from .truth import EFFECTS, OtherIncident, TrueAction, TrueOutage, TruePeriod, Truth
+from .truth import EFFECTS, OtherIncident, TrueAction, TrueOutage, TruePeriod, Truth, with_times
 
 _SHORTEST_STUCK_LOCK_S = 30
 _TICKET_ROUNDING_S = 300
@@ -45,11 +45,13 @@ def conclude(
     chronic = [*site.chronic, *(subject for problem in problems for subject in problem.subjects)]
     label = logbook.label
     complaint, period = _complaint(unplanned, logbook, site)
-    ticket_time = _ticket_time(period, logbook, site)
+    on_nodes = logbook.clock.on_nodes
+    ticket_time = _ticket_time(on_nodes(period.start if period else logbook.ready_at), site)
     reported = None
     if complaint and period:
-        reported = report_period(complaint, period, after_at, site.timezone, assignment.entry.seed)
-    return Truth(
+        noticed = TruePeriod(on_nodes(period.start), None if period.end is None else on_nodes(period.end))
+        reported = report_period(complaint, noticed, on_nodes(after_at), site.timezone, assignment.entry.seed)
+    in_real_time = Truth(
         id=assignment.name,
         group=assignment.entry.group,
         kind=SCENARIOS[assignment.entry.scenario].kind,
@@ -82,10 +84,12 @@ def conclude(
         qdevice=site.qdevice,
         recorder=assignment.recorder,
         plain=assignment.entry.plain,
+        current_boot=assignment.entry.current_boot,
         requested=label.requested,
         valid=not doubts,
         doubts=doubts,
     )
+    return with_times(in_real_time, on_nodes)
 
 
 def add_to_history(site: Site, logbook: Logbook, changes: Sequence[ProbeChange], behind_s: float) -> Site:
@@ -111,7 +115,7 @@ def _past_outages(site: Site, measured: list[TrueOutage]) -> Iterator[TrueOutage
 def _episode_outages(measured: list[TrueOutage], logbook: Logbook) -> Iterator[TrueOutage]:
     for outage in measured:
         is_part_of_boot = outage.end_or_never <= logbook.ready_at
-        if is_part_of_boot or _is_lock_at_work(outage, logbook):
+        if is_part_of_boot or logbook.clock.is_in_lapse(outage.start) or _is_lock_at_work(outage, logbook):
             continue
         judged = replace(outage, planned=any(plan.covers(outage) for plan in logbook.plans))
         yield judged
@@ -150,6 +154,8 @@ def _find_doubts(unplanned: list[TrueOutage], logbook: Logbook) -> Iterator[str]
         is_stuck_lock = logbook.fault is not None and outage.kind == "lock"
         if outage.start < fault_at and not is_stuck_lock:
             yield f"{outage.subject} was {outage.effect} without the fault"
+        if outage.start > logbook.settled_at:
+            yield f"{outage.subject} was {outage.effect} long after the repair"
 
 
 def _complaint(unplanned: list[TrueOutage], logbook: Logbook, site: Site) -> tuple[str | None, TruePeriod | None]:
@@ -161,8 +167,7 @@ def _complaint(unplanned: list[TrueOutage], logbook: Logbook, site: Site) -> tup
     return subject, noticed_period(subject, since_fault)
 
 
-def _ticket_time(period: TruePeriod | None, logbook: Logbook, site: Site) -> datetime:
-    start = period.start if period else logbook.ready_at
+def _ticket_time(start: float, site: Site) -> datetime:
     rounded = round(start / _TICKET_ROUNDING_S) * _TICKET_ROUNDING_S
     return datetime.fromtimestamp(rounded, ZoneInfo(site.timezone))
 

@@ -44,9 +44,9 @@ class Lab:
         """Let all machines, which must be off, run this far behind the real time from their next boot."""
         self._operate(self.settings.commands.clock, hours=hours)
 
-    def age(self) -> None:
-        """Let the clocks of the running machines catch up with the real time, and run the jobs on the way."""
-        self._operate(self.settings.commands.age, _AGING_LIMIT_S)
+    def age(self, hours: int) -> None:
+        """Move the clocks forward, and run the scheduled jobs on the way."""
+        self._operate(self.settings.commands.age, _AGING_LIMIT_S, hours=hours)
 
     def reset(self, base: str) -> None:
         """Start from a fresh copy of a base, with every machine off."""

@@ -1,6 +1,7 @@
 """What the runner itself knows about an episode: its labels, its actions, and the outages that no probe can see."""
 
 import logging
+import math
 import time
 from collections.abc import Callable, Collection, Iterator
 from contextlib import contextmanager
@@ -10,6 +11,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from .lab import Outcome
+from .node_clock import NodeClock
 from .truth import EFFECTS, Channel, Role, TrueAction, TrueFault, TrueOutage, TruePeriod
 
 log = logging.getLogger("drill")
@@ -54,12 +56,15 @@ class Interlude(NamedTuple):
 
 @dataclass
 class Logbook:
-    """The record of one episode. `role` is that of the next action."""
+    """The record of one episode. `role` is that of the next action. All times are real, and `clock` converts them."""
 
     role: Role = "routine"
     label: EpisodeLabel = field(default_factory=lambda: EpisodeLabel("", ""))
     fault: TrueFault | None = None
     ready_at: float = 0
+    settled_at: float = math.inf
+    """When the wait for a late collection began. The fault explains no outage that begins afterward."""
+    clock: NodeClock = field(default_factory=NodeClock)
     actions: list[TrueAction] = field(default_factory=list)
     plans: list[Plan] = field(default_factory=list)
     inferred: list[TrueOutage] = field(default_factory=list)

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from . import booting
 from .background import background_activity
-from .batch import Assignment
+from .batch import Assignment, BatchEntry
 from .chronic import ChronicProblem, missing_symptoms
 from .conclusion import conclude
 from .course import play_scenario
@@ -18,11 +18,12 @@ from .lab import Lab
 from .logbook import log
 from .other_outages import OTHER_OUTAGES, QUIET_S
 from .plain_collecting import collect_plain
-from .probe.readings import CHANGES_FILE, write_changes
-from .probe.requests import REQUESTS_FILE, write_requests
+from .probe.readings import CHANGES_FILE, ProbeChange, write_changes
+from .probe.requests import REQUESTS_FILE, ClientRequest, write_requests
 from .red_herrings import plan_red_herrings
 from .routine import do_chores
 from .scenarios import SCENARIOS
+from .time_lapse import pass_hours, set_clocks_back
 from .traffic import add_traffic
 from .truth import HEALTHY, write_truth
 
@@ -42,7 +43,7 @@ def play(lab: Lab, assignment: Assignment, folder: Path) -> None:
     finally:
         lab.stop()
     truth = conclude(assignment, site, episode.logbook, episode.probe.changes, problems)
-    write_truth(add_traffic(truth, site, episode.probe.requests()), folder)
+    write_truth(add_traffic(truth, site, _requests_on_nodes(episode)), folder)
 
 
 def _play_last_day(episode: Episode, assignment: Assignment, problems: list[ChronicProblem]) -> None:
@@ -50,7 +51,7 @@ def _play_last_day(episode: Episode, assignment: Assignment, problems: list[Chro
     episode.least_outage_s = assignment.outage_s
     if assignment.is_busy:
         plan_red_herrings(episode, assignment.entry.seed)
-    episode.lab.set_clocks_back(assignment.history_h)
+    set_clocks_back(episode, assignment.behind_h)
     episode.probe.start()
     try:
         booting.boot(episode)
@@ -58,8 +59,7 @@ def _play_last_day(episode: Episode, assignment: Assignment, problems: list[Chro
             booting.enable_recorder(episode)
         booting.start_guests(episode)
         booting.wait_until_up(episode)
-        if assignment.history_h:
-            booting.live_through_history(episode, assignment.history_h)
+        _live_through_history(episode, assignment)
         with background_activity(episode) if assignment.is_busy else nullcontext():
             _lead_up(episode, assignment, problems)
             play_scenario(
@@ -75,8 +75,24 @@ def _play_last_day(episode: Episode, assignment: Assignment, problems: list[Chro
         episode.logbook.require(episode.probe.is_intact(), "the probe failed")
     finally:
         episode.probe.stop()
-        write_changes(episode.probe.changes, episode.folder / CHANGES_FILE)
-        write_requests(episode.probe.requests(), episode.folder / REQUESTS_FILE)
+        write_changes(_changes_on_nodes(episode), episode.folder / CHANGES_FILE)
+        write_requests(_requests_on_nodes(episode), episode.folder / REQUESTS_FILE)
+
+
+def _changes_on_nodes(episode: Episode) -> list[ProbeChange]:
+    return [change._replace(at=episode.logbook.clock.on_nodes(change.at)) for change in episode.probe.changes]
+
+
+def _requests_on_nodes(episode: Episode) -> list[ClientRequest]:
+    return [request._replace(at=episode.logbook.clock.on_nodes(request.at)) for request in episode.probe.requests()]
+
+
+def _live_through_history(episode: Episode, assignment: Assignment) -> None:
+    """Age the base until its first outage."""
+    entry = assignment.entry
+    after_older_h = entry.apart_h if entry.older_kind else 0
+    pass_hours(episode, assignment.history_h - after_older_h)
+    episode.logbook.ready_at = time.time()
 
 
 def _lead_up(episode: Episode, assignment: Assignment, problems: list[ChronicProblem]) -> None:
@@ -87,7 +103,7 @@ def _lead_up(episode: Episode, assignment: Assignment, problems: list[ChronicPro
     episode.pause(25, 40)
     if kind := assignment.entry.older_kind:
         OTHER_OUTAGES[kind].play(episode)
-        episode.pause(QUIET_S)
+        _keep_apart(episode, assignment.entry)
     do_chores(episode, episode.random.randint(2, 3) if assignment.is_busy else episode.random.randint(0, 1))
     episode.logbook.doubts += missing_symptoms(episode, problems)
     if assignment.entry.firewall:
@@ -99,15 +115,39 @@ def _wind_down(episode: Episode, assignment: Assignment) -> None:
     logbook = episode.logbook
     episode.wait_until(episode.is_healthy, 300)
     recovered_at = time.time()
-    if kind := assignment.entry.newer_outage:
-        episode.pause(QUIET_S)
-        OTHER_OUTAGES[kind].play(episode)
     episode.pause(15, 25)
     episode.reach("after")
+    _wait_for_collection(episode, assignment.entry)
     do_chores(episode, episode.random.randint(1, 2) if assignment.is_busy else 0)
     episode.pause_until(recovered_at + assignment.aftermath_s)
     logbook.healthy_at_end = episode.wait_until(episode.is_healthy, 30) and not logbook.still_failing()
     if assignment.entry.plain:
-        collect_plain(episode)
+        collect_plain(episode, current_boot=assignment.entry.current_boot)
     else:
         episode.collect("cluster")
+
+
+def _wait_for_collection(episode: Episode, entry: BatchEntry) -> None:
+    """Play the newer outage, and let the remaining hours pass with chores in their middle."""
+    remaining_h = entry.later_h
+    if remaining_h:
+        episode.logbook.settled_at = time.time()
+    if entry.newer_outage:
+        _keep_apart(episode, entry)
+        OTHER_OUTAGES[entry.newer_outage].play(episode)
+        episode.pause(15, 25)
+        remaining_h -= entry.apart_h
+    if entry.later_h:
+        before_chores_h = remaining_h // 2
+        pass_hours(episode, before_chores_h)
+        do_chores(episode, episode.random.randint(2, 3))
+        pass_hours(episode, remaining_h - before_chores_h)
+
+
+def _keep_apart(episode: Episode, entry: BatchEntry) -> None:
+    """Let the time between two unrelated outages pass."""
+    if entry.apart_h:
+        episode.pause(15, 25)
+        pass_hours(episode, entry.apart_h)
+    else:
+        episode.pause(QUIET_S)

@@ -1,6 +1,6 @@
 """The format of truth.json: what was done in an episode, and what did not work.
 
-Times are seconds since the epoch in memory, and whole seconds in UTC in the file.
+Times are those of the nodes: seconds since the epoch in memory, and whole seconds in UTC in the file.
 """
 
 import json
@@ -170,6 +170,8 @@ class Truth(msgspec.Struct, frozen=True, kw_only=True, omit_defaults=True):
     recorder: bool = False
     plain: bool = False
     """The bundle has only the system logs, the cluster status and /etc/pve, so a status may be unknown."""
+    current_boot: bool = False
+    """The system logs of a plain bundle begin with the last boot of each node."""
     requested: bool = False
     """The outage looks like planned work in any log."""
     no_trace: list[str] = []
@@ -201,6 +203,11 @@ def write_truth(truth: Truth, folder: Path) -> None:
     unfinished = folder / f"{TRUTH_FILE}.partial"
     unfinished.write_text(json.dumps(_convert_times(msgspec.to_builtins(truth), format_time), indent=1) + "\n")
     unfinished.rename(folder / TRUTH_FILE)
+
+
+def with_times(truth: Truth, convert: Callable[[float], float]) -> Truth:
+    """Return the truth on another clock. Times in texts stay as they are."""
+    return msgspec.convert(_convert_times(msgspec.to_builtins(truth), convert), Truth)
 
 
 def _convert_times(value: Any, convert: Callable[[Any], object], key: str = "") -> Any:

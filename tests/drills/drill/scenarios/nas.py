@@ -1,17 +1,12 @@
 """The NFS server fails."""
 
 import time
-from datetime import datetime
-from zoneinfo import ZoneInfo
 
 from drill.episode import Episode
 from drill.needs import BACKUP_JOB, BACKUP_SHARE, CONTAINER, NAS_VM, ONE_NODE
 
 from .registry import scenario
-from .steps import listed
-
-_SCHEDULER_NOTICE_S = 70
-"""The scheduler of each node has to run once before the new time of a job."""
+from .steps import listed, next_schedule
 
 
 @scenario(NAS_VM)
@@ -52,9 +47,10 @@ def nas_share_full(episode: Episode) -> None:
     episode.wait_until(lambda: time.time() > job_at + 25, 180)
     for guest in containers:
         episode.logbook.infer(f"backup:{guest.subject}", "failing", job_at)
+    since = episode.logbook.clock.on_nodes(job_at)
     for node in sorted({guest.home for guest in containers}):
         failure = episode.hardware.peek(
-            node, f"journalctl --since @{job_at:.0f} | grep -iE 'pvescheduler.*(error|space)'"
+            node, f"journalctl --since @{since:.0f} | grep -iE 'pvescheduler.*(error|space)'"
         )
         episode.logbook.require(failure.ok, f"no backup failed on {node}")
     episode.endure()
@@ -67,8 +63,7 @@ def nas_share_full(episode: Episode) -> None:
 
 def _bring_backup_forward(episode: Episode) -> float:
     """Move the backup job to a minute that is about to come, and return that time."""
-    job_at = (time.time() + _SCHEDULER_NOTICE_S) // 60 * 60 + 60
-    schedule = f"{datetime.fromtimestamp(job_at, ZoneInfo(episode.site.timezone)):%H:%M}"
+    job_at, schedule = next_schedule(episode)
     episode.admin.request(episode.pick_node(), f"PUT /cluster/backup/{episode.site.backup_job}", {"schedule": schedule})
     episode.admin.hand_over()
     return job_at

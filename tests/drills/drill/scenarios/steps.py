@@ -1,10 +1,19 @@
 """Steps that several scenarios share."""
 
+import time
 from collections.abc import Iterable
+from datetime import datetime
+from zoneinfo import ZoneInfo
 
 from drill.episode import Episode
 from drill.needs import GUEST, WITH_REPLICA
 from drill.site import SiteGuest
+
+SPARE_ID = 990
+"""The ID of a guest that a scenario creates."""
+
+_SCHEDULER_NOTICE_S = 70
+"""The scheduler of each node has to run once before the new time of a job."""
 
 
 def listed(guests: Iterable[SiteGuest]) -> str:
@@ -88,3 +97,33 @@ def newest_archive(episode: Episode, container: SiteGuest) -> str:
     """Return the path of a container's last backup."""
     pattern = f"/mnt/pve/{episode.guests.backup_share()}/dump/vzdump-lxc-{container.id}-*.tar.zst"
     return episode.hardware.peek(container.home, f"ls {pattern} | tail -n 1").text
+
+
+def start_slow_backup(episode: Episode, container: SiteGuest) -> None:
+    """Start a backup that takes long enough to be interrupted, and let it run for a moment."""
+    backup = {"vmid": container.id, "storage": episode.guests.backup_share(), "mode": "snapshot", "bwlimit": 40}
+    request = f"POST /nodes/{container.home}/vzdump"
+    episode.admin.request(container.home, request, backup, container.subject, awaits_task=False)
+    episode.wait_for(f"lock:{container.subject}", "failing", 90)
+    episode.pause(8, 15)
+
+
+def kill_task(episode: Episode, guest: SiteGuest, task_type: str) -> None:
+    """Let an administrator kill a running task with SIGKILL, so that it cannot clean up."""
+    worker = int(episode.hardware.peek(guest.home, f"pgrep -of '^task UPID.*{task_type}'").text)
+    episode.admin.run(guest.home, f"kill -9 -- -{worker}", guest.subject)
+
+
+def next_schedule(episode: Episode) -> tuple[float, str]:
+    """Return the first minute for which a job can be scheduled, as a real time and as a schedule."""
+    job_at = (time.time() + _SCHEDULER_NOTICE_S) // 60 * 60 + 60
+    on_nodes = datetime.fromtimestamp(episode.logbook.clock.on_nodes(job_at), ZoneInfo(episode.site.timezone))
+    return job_at, f"{on_nodes:%H:%M}"
+
+
+def endure_failing_job(episode: Episode, guest: SiteGuest) -> None:
+    """Wait until a replication job has failed and somebody has noticed. The repair follows."""
+    episode.endure(seconds=(20, 40))
+    episode.begin_repair(
+        lambda: episode.guests.replicate(guest), lambda: episode.admin.restart(guest.home, "pvescheduler")
+    )
