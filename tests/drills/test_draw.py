@@ -1,4 +1,4 @@
-"""The batch with tickets has the scenarios that its seed draws."""
+"""A batch has the scenarios of its draw."""
 
 import tomllib
 from pathlib import Path
@@ -24,3 +24,16 @@ def test_no_account_is_passed_over_without_a_reason():
 def test_the_seed_chooses_the_failures_of_the_mission():
     random = Random(DRAW["seed"])
     assert scenarios_of("mission") == {random.choice(failure["candidates"]) for failure in DRAW["mission"]}
+
+
+def test_the_third_round_repeats_at_most_half_and_has_late_collections_and_second_outages():
+    drawn = tomllib.loads((HERE / "draws/customers-3.toml").read_text())["episodes"]
+    entries = [assignment.entry for assignment in read_batch(HERE / "batches/customers-3.toml")]
+    earlier = [path for path in (HERE / "batches").iterdir() if path.stem != "customers-3"]
+    known = {assignment.entry.scenario for path in earlier for assignment in read_batch(path)}
+    new = {episode["scenario"] for episode in drawn if episode.get("new")}
+
+    assert {(entry.group, entry.scenario) for entry in entries} == {(each["group"], each["scenario"]) for each in drawn}
+    assert len(new - known) >= len(entries) / 2
+    assert sum(entry.later_h >= 6 and not entry.unrepaired for entry in entries) == 20
+    assert sum(bool(entry.older_kind or entry.newer_outage) for entry in entries) == 10

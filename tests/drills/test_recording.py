@@ -130,7 +130,7 @@ def test_a_scenario_runs_only_on_a_base_that_meets_its_needs(scenario, older_out
     assert len(find_obstacles(assignment, SITE)) == count
 
 
-@pytest.mark.parametrize("name", ["customers-1", "customers-2"])
+@pytest.mark.parametrize("name", ["customers-1", "customers-2", "customers-3"])
 def test_a_round_has_a_day_of_history_and_one_fault_in_each_episode(name):
     assignments = read_batch(HERE / f"batches/{name}.toml")
     assert all(each.history_h >= 24 and not each.conditions and not each.is_busy for each in assignments)
@@ -148,8 +148,9 @@ def test_a_history_needs_a_lab_that_can_age():
     entry = BatchEntry("nas-dies", "any", 1)
     assignments = [Assignment("01", entry, recorder=False, collects_during=False, history_h=26)]
     require_playable(assignments, settings)
-    with pytest.raises(DrillError, match="`age`"):
-        require_playable(assignments, replace(settings, commands=replace(settings.commands, age="")))
+    for command in ("", "my-lab catch-up"):
+        with pytest.raises(DrillError, match="`age`"):
+            require_playable(assignments, replace(settings, commands=replace(settings.commands, age=command)))
 
 
 def test_an_unknown_scenario_is_an_error(tmp_path, capsys):

@@ -1,9 +1,11 @@
 """A script or a cron job takes down guests or a node that were working."""
 
 import shlex
+import time
 
 from drill.episode import Episode
 from drill.needs import BACKUP_SHARE, NO_HA, ONE_NODE, PLAIN_CONTAINER, PLAIN_VM, WITH_ADDRESS, WITHOUT_REPLICA
+from drill.waiting import wait_until
 
 from .registry import scenario
 from .steps import listed
@@ -118,3 +120,29 @@ def installer_stops_containers(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.admin.restart(node, "pvestatd"))
     for guest in containers:
         episode.guests.start(guest)
+
+
+@scenario(PLAIN_CONTAINER, without=("reboot",))
+def cron_job_stops_wrong_container(episode: Episode) -> None:
+    """A cron job for a former test container names an ID that production now uses."""
+    guest, job = episode.pick(PLAIN_CONTAINER), "/etc/cron.d/testbox"
+    node = guest.home
+    episode.label(
+        f"{guest} was shut down, and again after an admin had started it, because the cron job {job} ran pct shutdown "
+        "with its ID every minute. The job was meant for a former test container.",
+        f"{guest.name} kept going down from about TIME, and nobody shut it down",
+        [r"\bcron"],
+        [guest.subject],
+    )
+    episode.begin_fault(node, "an admin restores an old cron job")
+    episode.admin.write(node, job, f"* * * * * root /usr/sbin/pct shutdown {guest.id}")
+    episode.endure(seconds=(20, 30))
+    wait_until(lambda: 10 < time.time() % 60 < 20)  # A later start could run into the next shutdown.
+    with episode.logbook.as_role("false_start"):
+        episode.guests.start(guest)
+    episode.logbook.require(episode.wait_for(guest.subject, limit_s=40), f"{guest} did not run in between")
+    episode.logbook.require(episode.wait_for(guest.subject, "down"), f"{guest} was not shut down again")
+    episode.pause(20, 30)
+    episode.begin_repair(lambda: episode.admin.restart(node, "pvedaemon"))
+    episode.admin.run(node, f"rm {job}")
+    episode.guests.start(guest)

@@ -1,14 +1,16 @@
 """A backup, restore or rollback keeps a guest down."""
 
+from drill.conditions import OF_A_FAULT
 from drill.episode import Episode
 from drill.needs import BACKUP_SHARE, ON_OWN_DISK, PLAIN_CONTAINER, PLAIN_VM, SNIPPETS, WITHOUT_REPLICA
 from drill.site import SiteGuest
 
 from .registry import scenario
-from .steps import newest_archive, option_of
+from .steps import newest_archive, next_schedule, option_of, root_of
 
 _LONE_CONTAINER = PLAIN_CONTAINER.also(WITHOUT_REPLICA)
 _VM_ON_OWN_DISK = PLAIN_VM.also(ON_OWN_DISK)
+_SLOW_BACKUP_S = 120
 
 
 @scenario(_LONE_CONTAINER, BACKUP_SHARE, account="https://github.com/pimox/pimox7/issues/97")
@@ -139,3 +141,35 @@ def hook_blocks_restart_after_backup(episode: Episode) -> None:
     )
     episode.admin.run(node, f"chmod +x {script}")
     episode.guests.start(guest)
+
+
+@scenario(_LONE_CONTAINER, BACKUP_SHARE, without=OF_A_FAULT)
+def stop_mode_job_in_office_hours(episode: Episode) -> None:
+    """A new backup job stops a container while it is in use. The container returns when the backup ends."""
+    guest, job = episode.pick(_LONE_CONTAINER), "offsite"
+    node = guest.home
+    size_kib = int(episode.hardware.peek(node, f"du -skx --apparent-size {root_of(guest)}/ | cut -f1").text)
+    episode.label(
+        f"{guest} was down for the duration of a backup, because an admin had scheduled the new job {job} in stop "
+        "mode, with a bandwidth limit and at a time when the container was in use. The backup succeeded.",
+        f"{guest.name} was down for a few minutes around TIME, and nobody shut it down",
+        [r"stop.mode", r"mode.{1,3}stop", r"(stopped|down) (for|by|during) .*backup"],
+        [guest.subject],
+        requested=True,
+    )
+    episode.begin_fault(node, "an admin schedules a backup in stop mode for the wrong time")
+    options = {
+        "id": job,
+        "vmid": guest.id,
+        "storage": episode.guests.backup_share(),
+        "mode": "stop",
+        "compress": "zstd",
+        "bwlimit": max(1, size_kib // _SLOW_BACKUP_S),
+        "schedule": next_schedule(episode)[1],
+    }
+    episode.admin.manage(node, guest.subject, "pvesh create /cluster/backup", "POST /cluster/backup", None, **options)
+    episode.endure()
+    episode.wait_for(guest.subject, limit_s=2 * _SLOW_BACKUP_S)
+    episode.begin_repair()
+    path = f"/cluster/backup/{job}"
+    episode.admin.manage(node, guest.subject, f"pvesh set {path}", f"PUT {path}", mode="snapshot", schedule="23:30")

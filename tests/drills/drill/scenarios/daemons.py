@@ -81,3 +81,30 @@ def qmeventd_not_running(episode: Episode) -> None:
     episode.guests.command(guest, "stop")
     episode.pause(5, 10)
     episode.guests.start(guest)
+
+
+@scenario()
+def pvedaemon_left_masked(episode: Episode) -> None:
+    """Maintenance leaves pvedaemon masked, so pveproxy serves the login page but cannot check a password."""
+    node = episode.pick_node()
+    episode.label(
+        f"Logins to the web interface of {node} failed, because an admin had stopped and masked pvedaemon. The login "
+        "page loaded, and the guests kept running.",
+        f"nobody could log in to the web interface of {node} from about TIME",
+        [r"pvedaemon.*(mask|stop|not running)", r"(mask|stop).*pvedaemon"],
+        [f"web:{node}"],
+    )
+    episode.begin_fault(node, "an admin masks pvedaemon for maintenance, and forgets it")
+    episode.admin.run(node, "systemctl mask --now pvedaemon")
+    # The probe does not log in.
+    logins_are_back = episode.logbook.infer(f"web:{node}", "failing")
+    episode.continue_innocently()
+    episode.admin.log_out()
+    episode.logbook.require(not episode.admin.request(node, "GET /version").ok, "a login worked without pvedaemon")
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.admin.restart(node, "pvedaemon"), lambda: episode.admin.run(node, "pvecm updatecerts --force")
+    )
+    episode.admin.run(node, "systemctl unmask pvedaemon")
+    episode.admin.run(node, "systemctl start pvedaemon")
+    logins_are_back()

@@ -2,11 +2,10 @@
 
 from drill.episode import Episode
 from drill.needs import GUEST, ON_OWN_DISK, ON_ZFS, PLAIN_VM, WITH_REPLICA, WITHOUT_REPLICA
-from drill.site import SiteGuest
 from drill.waiting import wait_between_jobs
 
 from .registry import scenario
-from .steps import fail_to_restart
+from .steps import endure_failing_job, fail_to_restart
 
 _VM_ON_OWN_DISK = PLAIN_VM.also(ON_OWN_DISK)
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS).also(WITHOUT_REPLICA)
@@ -79,7 +78,7 @@ def storage_restricted_to_source(episode: Episode) -> None:
     wait_between_jobs()
     episode.begin_fault(node, "an admin restricts the storage to one node")
     episode.admin.manage(node, subject, command, request, nodes=node)
-    _endure_failing_job(episode, guest)
+    endure_failing_job(episode, guest)
     episode.admin.manage(node, subject, command, request, delete="nodes")
 
 
@@ -99,13 +98,5 @@ def replica_snapshot_held(episode: Episode) -> None:
     episode.begin_fault(target, "an admin takes and holds a snapshot of the replica for an off-site copy")
     episode.admin.run(target, f"zfs snapshot {snapshot}", guest.replication)
     episode.admin.run(target, f"zfs hold keep {snapshot}", guest.replication)
-    _endure_failing_job(episode, guest)
+    endure_failing_job(episode, guest)
     episode.admin.run(target, f"zfs release keep {snapshot}", guest.replication)
-
-
-def _endure_failing_job(episode: Episode, guest: SiteGuest) -> None:
-    """Wait until the replication job has failed and somebody has noticed. The repair follows."""
-    episode.endure(seconds=(20, 40))
-    episode.begin_repair(
-        lambda: episode.guests.replicate(guest), lambda: episode.admin.restart(guest.home, "pvescheduler")
-    )

@@ -179,3 +179,45 @@ def qemu_freezes(episode: Episode) -> None:
     episode.admin.run(node, f"kill -9 {process}", guest.subject)
     episode.pause(10, 15)
     episode.guests.start(guest)
+
+
+@scenario(PLAIN_VM, without=("reboot", "forgotten"))
+def vm_paused_by_mistake(episode: Episode) -> None:
+    """An administrator clicks "Pause" on the wrong VM. No log shows that it was a mistake."""
+    guest, actor = episode.pick(PLAIN_VM), episode.admin.name
+    episode.label(
+        f"{guest} was frozen, because {actor} paused it. A start failed, because the VM was already running.",
+        f"{guest.name} froze around TIME",
+        [r"paus|suspend"],
+        [guest.subject],
+        requested=True,
+    )
+    episode.begin_fault(guest.home, "an admin pauses the wrong VM")
+    episode.guests.command(guest, "suspend")
+    episode.endure()
+    with episode.logbook.as_role("false_start"):
+        episode.logbook.require(not episode.guests.start(guest).ok, f"the start of {guest} did not fail")
+    episode.pause(15, 30)
+    episode.begin_repair()
+    episode.guests.command(guest, "resume")
+
+
+@scenario(_PINGED_CONTAINER)
+def guest_gets_wrong_vlan(episode: Episode) -> None:
+    """The NIC of a running guest gets a VLAN that the switch does not carry."""
+    guest = episode.pick(_PINGED_CONTAINER)
+    network = option_of(episode, guest, "net0")
+    episode.label(
+        f"{guest} kept running but was unreachable, because an admin had given its net0 the VLAN tag 30, which the "
+        "switch does not carry.",
+        f"{guest.name} was unreachable around TIME, although it was running",
+        [r"VLAN", r"tag.{1,3}30\b", r"net0"],
+        [guest.subject],
+    )
+    episode.begin_fault(guest.home, "an admin sets a VLAN tag on the wrong guest")
+    episode.guests.configure(guest, net0=f"{network},tag=30")
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.guests.command(guest, "reboot"), lambda: episode.admin.run(guest.home, "pve-firewall restart")
+    )
+    episode.guests.configure(guest, net0=network)

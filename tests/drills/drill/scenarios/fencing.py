@@ -8,6 +8,7 @@ from .registry import scenario
 from .steps import await_fence
 
 _HA_GUEST_ON_NAS = HA_GUEST.also(ON_NAS)
+_LOSS_PERCENT = 85
 
 
 @scenario(CLUSTER, HA_GUEST, ONE_RING, without=("reboot",))
@@ -84,3 +85,24 @@ def rack_loses_power(episode: Episode) -> None:
     episode.endure(seconds=(220, 240))
     episode.begin_repair(lambda: episode.guests.start(guest))
     episode.hardware.set_nas("ok")
+
+
+@scenario(CLUSTER, ONE_RING, _HA_GUEST_ON_NAS, without=("reboot",))
+def lossy_ring_fences_node(episode: Episode) -> None:
+    """The only corosync link of a node with HA keeps its carrier, but loses most packets."""
+    guest = episode.pick(_HA_GUEST_ON_NAS)
+    node = episode.guests.node_of(guest)
+    episode.label(
+        f"{node} was fenced, because the switch port of its only corosync interface {corosync_port(episode, node)} "
+        f"lost {_LOSS_PERCENT} % of its packets in each direction. The interface kept its link.",
+        f"{node} rebooted around TIME, and nobody asked for it",
+        [r"packet loss", r"(corosync|cluster) (link|network)", r"flap"],
+        [f"node:{node}", guest.subject],
+    )
+    episode.begin_fault(node, "a transceiver of the corosync network goes bad")
+    episode.hardware.set_port(node, "ring", "loss", _LOSS_PERCENT)
+    episode.logbook.require(episode.wait_for(f"node:{node}", "down", 240), f"{node} was not reset")
+    episode.wait_for(f"node:{node}")
+    episode.endure(episode.pick_node(node), seconds=(45, 60))
+    episode.begin_repair(lambda: episode.admin.restart(node, "corosync"))
+    episode.hardware.set_port(node, "ring", "up")

@@ -276,3 +276,28 @@ def iso_without_media(episode: Episode) -> None:
     fail_to_restart(episode, guest)
     episode.admin.run(node, f"sed -i '/^ide0:/s/cache=unsafe/media=cdrom/' {config}", guest.subject)
     episode.guests.start(guest)
+
+
+@scenario(_LONE_VM, without=("relapse",))
+def hibernation_state_deleted(episode: Episode) -> None:
+    """The memory state of a hibernated VM is taken for a leftover."""
+    guest = episode.pick(_LONE_VM)
+    node = guest.home
+    episode.label(
+        f"{guest} could not be resumed from hibernation, because an admin had deleted the volume with its memory state.",
+        f"{guest.name} has been down since about TIME and does not resume",
+        [r"vmstate|state-suspend", r"hibernat", r"(memory|saved) state"],
+        [guest.subject],
+    )
+    episode.begin_fault(node, f"{guest} is hibernated, and a cleanup deletes its state")
+    with episode.logbook.as_role("routine"):
+        hibernated = episode.admin.run(node, f"qm suspend {guest.id} --todisk 1", guest.subject)
+    episode.logbook.require(hibernated.ok, f"{guest} was not hibernated")
+    episode.admin.run(node, f"pvesm free {option_of(episode, guest, 'vmstate')}", guest.subject)
+    episode.continue_innocently()
+    episode.logbook.require(not episode.guests.start(guest).ok, f"{guest} resumed without its state")
+    episode.endure(seconds=(25, 45))
+    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(node, "pvedaemon"))
+    episode.admin.run(node, f"qm unlock {guest.id}", guest.subject)
+    episode.admin.run(node, f"sed -i '/^vmstate:/d; /^running/d' {guest.config_on(node)}", guest.subject)
+    episode.guests.start(guest)

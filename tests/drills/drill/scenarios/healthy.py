@@ -4,15 +4,19 @@ import time
 
 from drill.episode import Episode
 from drill.needs import (
+    BACKUP_SHARE,
     CLUSTER,
+    CONTAINER,
     GUEST,
     HA_GUEST,
     NAS_VM,
     ON_NAS,
     PLAIN_CONTAINER,
     PLAIN_VM,
+    QDEVICE_PAIR,
     THREE_NODES,
     TWO_LINKS,
+    WITH_REPLICA,
     WITH_STEADY_CLIENTS,
 )
 from drill.routine import STOP_MODE_NEEDS, back_up_in_stop_mode, do_chores, rotate_logs
@@ -21,9 +25,10 @@ from drill.waiting import wait_between_jobs
 
 from .interfaces import corosync_port
 from .registry import scenario
-from .steps import retry_replication, subjects_of_node, wait_for_ha_state
+from .steps import SPARE_ID, newest_archive, retry_replication, subjects_of_node, wait_for_ha_state
 
 _MOBILE_GUEST = HA_GUEST.also(ON_NAS)
+_REPLICATED_CONTAINER = PLAIN_CONTAINER.also(WITH_REPLICA)
 _BUSY_GUEST = GUEST.also(WITH_STEADY_CLIENTS)
 
 
@@ -154,3 +159,59 @@ def branch_office_offline(episode: Episode) -> None:
     episode.pause(20, 40)
     clients.are_users_cut_off = False
     episode.logbook.mistaken_ticket = (guest.subject, TruePeriod(began_at, time.time()))
+
+
+@scenario(CONTAINER, BACKUP_SHARE)
+def restore_tested(episode: Episode) -> None:
+    """A backup is restored under a spare ID, inspected and removed."""
+    guest = episode.pick(CONTAINER)
+    episode.label(
+        f"Nothing failed: an admin backed up {guest}, restored the backup as CT {SPARE_ID} for a test, and destroyed "
+        "that copy.",
+        "the task log shows that a container was destroyed; did we lose anything?",
+    )
+    episode.logbook.require(episode.guests.back_up(guest).ok, f"{guest} has no backup")
+    restore = f"pct restore {SPARE_ID} {newest_archive(episode, guest)} --storage {guest.storage}"
+    for command in (restore, *(f"pct {verb} {SPARE_ID}" for verb in ("mount", "unmount", "destroy"))):
+        episode.logbook.require(episode.admin.run(guest.home, command, f"ct:{SPARE_ID}").ok, f"`{command}` failed")
+        episode.pause(5, 15)
+    episode.collect_midway()
+
+
+@scenario(QDEVICE_PAIR)
+def qdevice_patched(episode: Episode) -> None:
+    """The QDevice is stopped for an update, while both nodes keep their quorum."""
+    qdevice = episode.site.machines[0]
+    episode.label(
+        f"Nothing failed: corosync-qnetd on {qdevice} was stopped for about a minute for an update, and both nodes "
+        "kept their quorum.",
+        "monitoring reported the QDevice as down for a moment; did that affect the cluster?",
+    )
+    episode.admin.run(qdevice, "systemctl stop corosync-qnetd", on_console=True)
+    episode.pause(45, 60)
+    episode.collect_midway()
+    episode.admin.run(qdevice, "systemctl start corosync-qnetd", on_console=True)
+    episode.pause(20, 30)
+    episode.admin.run(episode.pick_node(), "pvecm status")
+
+
+@scenario(_REPLICATED_CONTAINER)
+def disk_grown_and_test_vm_retired(episode: Episode) -> None:
+    """A replicated container gets a snapshot and a larger disk, and an unused VM is destroyed."""
+    guest, name = episode.pick(_REPLICATED_CONTAINER), "pregrow"
+    node, test_vm = guest.home, f"vm:{SPARE_ID}"
+    episode.label(
+        f"Nothing failed: {guest} got a snapshot and a larger disk, and the snapshot was removed. The test VM "
+        f"{SPARE_ID}, which never ran, was created and destroyed.",
+        "did today's changes break anything?",
+    )
+    episode.admin.run(node, f"qm create {SPARE_ID} --name scratch --scsi0 {guest.storage}:0.03125", test_vm)
+    episode.continue_innocently()
+    episode.guests.snapshot(guest, name)
+    resized = episode.admin.run(node, f"pct resize {guest.id} rootfs +1G", guest.subject)
+    episode.logbook.require(resized.ok, f"the disk of {guest} did not grow")
+    episode.guests.replicate(guest)
+    episode.pause(70, 80)
+    episode.collect_midway()
+    episode.guests.delete_snapshot(guest, name)
+    episode.admin.manage(node, test_vm, f"qm destroy {SPARE_ID}", f"DELETE /nodes/{node}/qemu/{SPARE_ID}", purge=1)

@@ -1,12 +1,14 @@
-"""A guest keeps a lock that no task holds."""
+"""A lock keeps a guest from starting."""
 
 from drill.episode import Episode
-from drill.needs import BACKUP_SHARE, ON_ZFS, ONE_NODE, PLAIN_CONTAINER, PLAIN_VM, WITHOUT_REPLICA
+from drill.needs import BACKUP_SHARE, ON_ZFS, ONE_NODE, PLAIN_CONTAINER, PLAIN_VM, SNIPPETS, WITHOUT_REPLICA
+from drill.site import SiteGuest
 
 from .registry import scenario
-from .steps import reboot_into_fault
+from .steps import SPARE_ID, kill_task, reboot_into_fault, start_slow_backup
 
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS).also(WITHOUT_REPLICA)
+_LONE_CONTAINER = PLAIN_CONTAINER.also(WITHOUT_REPLICA)
 
 
 @scenario(PLAIN_CONTAINER, BACKUP_SHARE)
@@ -20,13 +22,9 @@ def backup_killed(episode: Episode) -> None:
         [r"backup.*lock", r"lock.*backup"],
         [guest.subject, f"lock:{guest.subject}"],
     )
-    slow_backup = {"vmid": guest.id, "storage": episode.guests.backup_share(), "mode": "snapshot", "bwlimit": 40}
-    episode.admin.request(node, f"POST /nodes/{node}/vzdump", slow_backup, guest.subject, awaits_task=False)
-    episode.wait_for(f"lock:{guest.subject}", "failing", 90)
-    episode.pause(8, 15)
-    worker = int(episode.hardware.peek(node, "pgrep -of '^task UPID.*vzdump'").text)
+    start_slow_backup(episode, guest)
     killed_at = episode.begin_fault(node, f"an admin kills the slow backup of {guest} with SIGKILL")
-    episode.admin.run(node, f"kill -9 -- -{worker}", guest.subject)
+    kill_task(episode, guest, "vzdump")
     episode.logbook.infer(f"backup:{guest.subject}", "failing", killed_at)
     episode.continue_innocently()
     episode.admin.run(node, f"pct exec {guest.id} -- poweroff", guest.subject)
@@ -89,3 +87,86 @@ def snapshot_gone_from_pool(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.guests.delete_snapshot(guest, name))
     episode.admin.run(node, f"qm start {guest.id} --skiplock 1", guest.subject)
     episode.logbook.leave_broken("An admin started it with --skiplock, so it is running but is still locked.", lock)
+
+
+def _fail_to_start(episode: Episode, guest: SiteGuest) -> None:
+    """Let somebody else run into the lock. The repair follows."""
+    episode.continue_innocently()
+    episode.logbook.require(not episode.guests.start(guest).ok, f"{guest} started in spite of its lock")
+    episode.endure(seconds=(25, 45))
+    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(guest.home, "pvedaemon"))
+
+
+@scenario(_LONE_CONTAINER)
+def container_left_mounted(episode: Episode) -> None:
+    """An administrator mounts a stopped container to fix a file, and forgets to unmount it."""
+    guest = episode.pick(_LONE_CONTAINER)
+    episode.label(
+        f"{guest} could not be started after a shutdown, because an admin had run pct mount and not pct unmount, "
+        "which left the lock mounted.",
+        f"{guest.name} has been down since about TIME and does not start",
+        [r"mount.*lock", r"lock.*mount"],
+        [guest.subject, f"lock:{guest.subject}"],
+    )
+    episode.begin_fault(guest.home, f"an admin shuts {guest} down and mounts it")
+    with episode.logbook.as_role("routine"):
+        episode.guests.command(guest, "shutdown")
+    episode.admin.run(guest.home, f"pct mount {guest.id}", guest.subject)
+    _fail_to_start(episode, guest)
+    episode.admin.run(guest.home, f"pct unmount {guest.id}", guest.subject)
+    episode.guests.start(guest)
+
+
+@scenario(_LONE_CONTAINER)
+def clone_killed(episode: Episode) -> None:
+    """A container is shut down for a full clone, whose slow task is killed."""
+    guest = episode.pick(_LONE_CONTAINER)
+    node, lock = guest.home, f"lock:{guest.subject}"
+    episode.label(
+        f"{guest} was shut down to be cloned and could not be started again, because an admin killed the slow clone "
+        f"task. That left the lock disk on it, and the lock create on the unfinished CT {SPARE_ID}.",
+        f"{guest.name} has been down since about TIME and does not start",
+        [r"clon.*lock", r"lock.*clon", r"lock\W+disk"],
+        [guest.subject, lock],
+    )
+    episode.begin_fault(node, f"an admin clones {guest}, and kills the slow task with SIGKILL")
+    with episode.logbook.as_role("routine"):
+        episode.guests.command(guest, "shutdown")
+        clone = {"newid": SPARE_ID, "hostname": f"{guest.name}-test", "full": 1, "bwlimit": 10}
+        episode.admin.request(node, f"POST {guest.url_on(node)}/clone", clone, guest.subject, awaits_task=False)
+    episode.wait_for(lock, "failing", 90)
+    episode.pause(15, 25)
+    kill_task(episode, guest, "vzclone")
+    _fail_to_start(episode, guest)
+    episode.admin.run(node, f"pct unlock {guest.id}", guest.subject)
+    episode.guests.start(guest)
+    for verb in ("unlock", "destroy"):
+        episode.admin.run(node, f"pct {verb} {SPARE_ID}", f"ct:{SPARE_ID}")
+
+
+@scenario(PLAIN_VM, SNIPPETS, without=("reboot",))
+def start_hook_holds_lock(episode: Episode) -> None:
+    """A hook script waits indefinitely before the start of a VM, whose start task holds the lock file meanwhile."""
+    guest = episode.pick(PLAIN_VM)
+    storage = next(storage for storage in episode.site.storages if "snippets" in storage.content)
+    node, script = guest.home, f"{storage.path}/snippets/wait.sh"
+    episode.label(
+        f"{guest} stayed down after a shutdown, because its new hook script wait.sh hung in the phase pre-start. The "
+        "start task held the lock file of the VM, so further tasks timed out.",
+        f"{guest.name} has been down since about TIME, and every action on it times out",
+        [r"hook.?script|wait\.sh", r"(start|task).*(hung|hang|stuck|held|hold)"],
+        [guest.subject],
+    )
+    episode.begin_fault(node, "an admin adds a hook script that waits for a file that never appears")
+    wait = 'until [ "$2" != pre-start ] || [ -e /srv/share/.ready ]; do sleep 5; done'
+    episode.admin.write(node, script, "#!/bin/sh", wait)
+    episode.admin.run(node, f"chmod +x {script}")
+    episode.admin.run(node, f"qm set {guest.id} --hookscript {storage.name}:snippets/wait.sh", guest.subject)
+    episode.continue_innocently()
+    episode.guests.command(guest, "shutdown")
+    start = f"POST {guest.url_on(node)}/status/start"
+    task = episode.admin.request(node, start, None, guest.subject, awaits_task=False).text
+    _fail_to_start(episode, guest)
+    episode.admin.request(node, f"DELETE /nodes/{node}/tasks/{task}", subject=guest.subject)
+    episode.admin.run(node, f"qm set {guest.id} --delete hookscript", guest.subject)
+    episode.guests.start(guest)

@@ -1,7 +1,19 @@
 """A node loses a storage although the disk or server behind it works."""
 
 from drill.episode import Episode
-from drill.needs import NAS_VM, ON_OWN_DISK, ON_ZFS, ONE_NODE, PLAIN_GUEST, PLAIN_VM, WITHOUT_HA, WITHOUT_REPLICA
+from drill.needs import (
+    NAS_VM,
+    ON_OWN_DISK,
+    ON_ZFS,
+    ONE_NODE,
+    PLAIN_CONTAINER,
+    PLAIN_GUEST,
+    PLAIN_VM,
+    SEVERAL_NODES,
+    WITHOUT_HA,
+    WITHOUT_REPLICA,
+)
+from drill.site import SiteGuest
 
 from .registry import scenario
 from .steps import fail_to_restart, listed, reboot_into_fault, wait_for_autostart
@@ -9,6 +21,8 @@ from .steps import fail_to_restart, listed, reboot_into_fault, wait_for_autostar
 _PLAIN_NAS_VM = NAS_VM.also(WITHOUT_HA)
 _GUEST_ON_OWN_DISK = PLAIN_GUEST.also(ON_OWN_DISK)
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS)
+_GUEST_ON_ZFS = PLAIN_GUEST.also(ON_ZFS)
+_LONE_CONTAINER = PLAIN_CONTAINER.also(WITHOUT_REPLICA)
 _LONE_GUEST = PLAIN_GUEST.also(WITHOUT_REPLICA)
 
 
@@ -113,3 +127,88 @@ def pool_not_ready_at_boot(episode: Episode) -> None:
     episode.begin_repair(lambda: episode.admin.restart(node, "pvestatd"))
     for dependent in dependents:
         episode.guests.start(dependent)
+
+
+@scenario(SEVERAL_NODES, _LONE_CONTAINER)
+def storage_excludes_own_node(episode: Episode) -> None:
+    """The node list of a storage leaves out the node of a guest, which shows at its next start."""
+    guest = episode.pick(_LONE_CONTAINER)
+    other = episode.pick_node(guest.home)
+    command, request = f"pvesm set {guest.storage}", f"PUT /storage/{guest.storage}"
+    subject = episode.site.storage_of(guest).subject_on(guest.home)
+    episode.label(
+        f"{guest} did not start on {guest.home} after a shutdown, because an admin had restricted its storage "
+        f"{guest.storage} to {other}.",
+        f"{guest.name} did not start around TIME",
+        [r"not available on", r"restrict|limited to", r"node list"],
+        [guest.subject],
+    )
+    episode.begin_fault(other, "an admin restricts a storage to the wrong node")
+    episode.admin.manage(other, subject, command, request, nodes=other)
+    fail_to_restart(episode, guest)
+    episode.admin.manage(other, subject, command, request, delete="nodes")
+    episode.guests.start(guest)
+
+
+def _guests_beside(episode: Episode, guest: SiteGuest) -> list[SiteGuest]:
+    """Return the guests that have the node and the storage of this one, including itself."""
+    return [other for other in episode.site.guests_on(guest.home) if other.storage == guest.storage]
+
+
+def _botch_storage_work(episode: Episode, guests: list[SiteGuest], mistake: str, repair: str) -> None:
+    """Shut the guests of a storage down for a command, after which they do not start until the other has run."""
+    first = guests[0]
+    node, subject = first.home, episode.site.storage_of(first).subject_on(first.home)
+    with episode.logbook.as_role("routine"):
+        for guest in guests:
+            episode.guests.command(guest, "shutdown")
+    episode.logbook.require(episode.admin.run(node, mistake, subject).ok, f"`{mistake}` failed")
+    if not episode.site.storage_of(first).is_mounted:
+        # The probe checks only storages that are mounted.
+        episode.logbook.infer(subject, "failing")
+    episode.continue_innocently()
+    episode.logbook.require(not episode.guests.start(first).ok, f"{first} started without its storage")
+    episode.endure(seconds=(25, 45))
+    episode.begin_repair(lambda: episode.guests.start(first), lambda: episode.admin.restart(node, "pvestatd"))
+    episode.admin.run(node, repair, subject)
+    episode.logbook.end_inferred(subject)
+    for guest in guests:
+        episode.guests.start(guest)
+
+
+@scenario(_GUEST_ON_OWN_DISK)
+def data_disk_left_unmounted(episode: Episode) -> None:
+    """The file system of a directory storage is unmounted for a check, and not mounted again."""
+    guest = episode.pick(_GUEST_ON_OWN_DISK)
+    storage, guests = episode.site.storage_of(guest), _guests_beside(episode, guest)
+    episode.label(
+        f"{listed(guests)} stayed down after a shutdown for maintenance, because an admin had unmounted {storage.path} "
+        f"and not mounted it again, so the storage {storage.name} was offline.",
+        f"{guest.name} did not come back after the maintenance around TIME",
+        [r"unmounted|umount", r"not (be )?mounted"],
+        [storage.subject_on(guest.home), *(other.subject for other in guests)],
+    )
+    episode.begin_fault(guest.home, "an admin unmounts a data disk for a check, and forgets it")
+    _botch_storage_work(episode, guests, f"umount {storage.path}", f"mount {storage.path}")
+
+
+@scenario(ONE_NODE, _GUEST_ON_ZFS, without=("reboot",))
+def pool_renamed(episode: Episode) -> None:
+    """A ZFS pool is imported under a new name, while storage.cfg keeps the old one."""
+    guest = episode.pick(_GUEST_ON_ZFS)
+    guests = _guests_beside(episode, guest)
+    pool = str(episode.site.storage_of(guest).pool).partition("/")[0]
+    renamed = f"{pool}-ssd"
+    episode.label(
+        f"{listed(guests)} stayed down after a shutdown for maintenance, because an admin had imported the pool {pool} "
+        f"as {renamed}, while the storage {guest.storage} still had the old name.",
+        f"{guest.name} did not come back after the maintenance around TIME",
+        [renamed, r"renam", r"no such pool|pool.*(not|failed to) (be )?import"],
+        [other.subject for other in guests],
+    )
+
+    def rename(old: str, new: str) -> str:
+        return f"zpool export {old} && zpool import {old} {new}"
+
+    episode.begin_fault(guest.home, "an admin renames a pool")
+    _botch_storage_work(episode, guests, rename(pool, renamed), rename(renamed, pool))

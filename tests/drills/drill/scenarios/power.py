@@ -2,10 +2,10 @@
 
 from drill.conditions import OF_A_REPAIR
 from drill.episode import Episode
-from drill.needs import GUEST, NAS_VM, ON_NAS, ONE_NODE
+from drill.needs import BACKUP_SHARE, GUEST, NAS_VM, ON_NAS, ONE_NODE, PLAIN_CONTAINER
 
 from .registry import scenario
-from .steps import listed
+from .steps import listed, start_slow_backup, wait_for_autostart
 
 
 @scenario(ONE_NODE, NAS_VM, account="https://github.com/community-scripts/ProxmoxVED/issues/861", without=OF_A_REPAIR)
@@ -59,3 +59,31 @@ def ups_self_test_shuts_down(episode: Episode) -> None:
     episode.pause(60, 90)
     episode.begin_repair()
     episode.hardware.power_on(node)
+
+
+@scenario(ONE_NODE, PLAIN_CONTAINER, BACKUP_SHARE, without=("reboot",))
+def power_fails_twice_in_backup(episode: Episode) -> None:
+    """The power fails during a backup, and again half a minute into the next boot."""
+    guest = episode.pick(PLAIN_CONTAINER)
+    node, subject = guest.home, f"node:{guest.home}"
+    episode.label(
+        f"{node} and all its guests were down, because the node lost power during a backup of {guest}, and again "
+        "shortly after it had booted. The backup was not completed.",
+        "everything was down for a few minutes around TIME",
+        [r"power", r"without (a |any )?(clean )?shut", r"unclean|abrupt|crash"],
+        [subject, *(other.subject for other in episode.site.guests)],
+    )
+    start_slow_backup(episode, guest)
+    cut_at = episode.begin_fault(node, "the power fails twice")
+    episode.logbook.infer(f"backup:{guest.subject}", "failing", cut_at)
+    episode.hardware.cut_power(node)
+    episode.pause(20, 40)
+    with episode.logbook.as_role("repair"):
+        episode.hardware.power_on(node)
+    episode.wait_for(subject)
+    episode.pause(30)
+    episode.hardware.cut_power(node)
+    episode.pause(20, 40)
+    episode.begin_repair()
+    episode.hardware.power_on(node)
+    wait_for_autostart(episode, node)

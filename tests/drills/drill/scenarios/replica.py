@@ -6,7 +6,7 @@ from drill.site import SiteGuest
 from drill.waiting import wait_between_jobs
 
 from .registry import scenario
-from .steps import retry_replication
+from .steps import endure_failing_job, retry_replication
 
 _OLD_COPY_WORDS = (
     r"(stale|old|outdated|earlier).*(replica|copy)",
@@ -114,3 +114,27 @@ def both_copies_run(episode: Episode) -> None:
     episode.guests.replicate(guest)
     retry_replication(episode)
     episode.pause(40)
+
+
+@scenario(_REPLICATED_GUEST)
+def job_recreated_over_old_replica(episode: Episode) -> None:
+    """A job is removed without its cleanup and created again, while the target still has the old replica."""
+    guest = episode.pick(_REPLICATED_GUEST)
+    node, target, dataset = guest.home, str(guest.replica), episode.site.dataset_of(guest)
+    episode.label(
+        f"The replication of {guest} failed, because an admin removed its job with --force, destroyed the leftover "
+        f"snapshot on {node}, and created the job again while {target} still had the old replica.",
+        f"replication errors for {guest.name} since about TIME",
+        [r"common (base|snapshot)", r"already exists", r"(old|stale|leftover) (replica|copy|volume)", r"re-?creat"],
+        [guest.replication],
+    )
+    wait_between_jobs()
+    episode.begin_fault(node, "an admin recreates a replication job, and cleans up only the source")
+    episode.admin.run(node, f"pvesr delete {guest.job} --force 1", guest.replication)
+    snapshots = episode.hardware.peek(node, f"zfs list -H -t snapshot -o name {dataset} | grep __replicate").text
+    for snapshot in snapshots.split():
+        episode.admin.run(node, f"zfs destroy {snapshot}", guest.replication)
+    episode.admin.run(node, f"pvesr create-local-job {guest.job} {target} --schedule '*/2'", guest.replication)
+    endure_failing_job(episode, guest)
+    episode.admin.run(target, f"zfs destroy -r {dataset}", guest.replication)
+    episode.guests.replicate(guest)

@@ -6,6 +6,27 @@ from drill.needs import CLUSTER, GUEST, HA_GUEST, ONE_NODE
 from .registry import scenario
 from .steps import await_fence, listed
 
+_STATUS_EXPIRY_S = 300
+
+
+def _endure_unknown_status(episode: Episode, node: str) -> None:
+    """Wait until the last statistics of a node have expired, and restart pvestatd after the false starts."""
+
+    def has_status() -> bool:
+        query = f"pvesh get /cluster/resources --type storage --noborder | grep 'storage/{node}/.* available'"
+        return episode.hardware.peek(node, query).ok
+
+    status_is_back = episode.logbook.infer(f"web:{node}", "failing", until_boot_of=node)
+    episode.pause(_STATUS_EXPIRY_S)
+    episode.logbook.require(episode.wait_until(lambda: not has_status(), 45, 15), "the status never became unknown")
+    episode.endure(seconds=(10, 20))
+    episode.begin_repair(
+        lambda: episode.admin.restart(node, "pvedaemon"), lambda: episode.admin.restart(node, "rrdcached")
+    )
+    episode.admin.restart(node, "pvestatd")
+    if episode.wait_until(has_status, 60, 3):
+        status_is_back()
+
 
 @scenario()
 def pvestatd_hangs(episode: Episode) -> None:
@@ -17,22 +38,25 @@ def pvestatd_hangs(episode: Episode) -> None:
         [r"pvestatd"],
         [f"web:{node}"],
     )
-
-    def has_status() -> bool:
-        query = f"pvesh get /cluster/resources --type storage --noborder | grep 'storage/{node}/.* available'"
-        return episode.hardware.peek(node, query).ok
-
     episode.begin_fault(node, "pvestatd hangs")
     episode.hardware.happen(node, "pvestatd gets SIGSTOP", "kill -STOP $(cat /run/pvestatd.pid)")
-    status_is_back = episode.logbook.infer(f"web:{node}", "failing", until_boot_of=node)
-    episode.logbook.require(episode.wait_until(lambda: not has_status(), 340, 15), "the status never became unknown")
-    episode.endure(seconds=(10, 20))
-    episode.begin_repair(
-        lambda: episode.admin.restart(node, "pvedaemon"), lambda: episode.admin.restart(node, "rrdcached")
+    _endure_unknown_status(episode, node)
+
+
+@scenario()
+def pvestatd_crashes(episode: Episode) -> None:
+    """The status daemon dies, and its unit does not restart it."""
+    node = episode.pick_node()
+    episode.label(
+        f"pvestatd crashed on {node} with SIGSEGV and was not restarted automatically, so the web interface showed no "
+        "status for that node, while all guests kept running.",
+        f"{node} and its guests had gray question marks from about TIME",
+        [r"pvestatd"],
+        [f"web:{node}"],
     )
-    episode.admin.restart(node, "pvestatd")
-    if episode.wait_until(has_status, 60, 3):
-        status_is_back()
+    episode.begin_fault(node, "pvestatd crashes")
+    episode.hardware.happen(node, "pvestatd gets SIGSEGV", "kill -SEGV $(cat /run/pvestatd.pid)")
+    _endure_unknown_status(episode, node)
 
 
 @scenario(CLUSTER, HA_GUEST, without=("reboot",))

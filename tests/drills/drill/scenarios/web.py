@@ -3,9 +3,10 @@
 from contextlib import closing, suppress
 from http.client import HTTPException, HTTPSConnection
 
-from drill.api_client import API_PORT, unverified_tls
+from drill.api_client import API_PORT, ApiClient, unverified_tls
 from drill.episode import Episode
-from drill.needs import ONE_NODE
+from drill.lab import Outcome
+from drill.needs import GUEST, ONE_NODE
 from drill.routine import rotate_logs
 
 from .registry import scenario
@@ -173,3 +174,45 @@ def proxy_log_owned_by_root(episode: Episode) -> None:
     _try_the_usual(episode, node)
     episode.admin.run(node, f"chown www-data:www-data {access_log}")
     episode.admin.restart(node, "pveproxy")
+
+
+@scenario(GUEST, without=("reboot", "relapse"))
+def operators_lose_role(episode: Episode) -> None:
+    """A cleanup of the permissions removes the only role of a group. Its members can still log in."""
+    guest, user, password = episode.pick(GUEST), "helpdesk@pve", "made-up-password"
+    node, role, client = guest.home, "/vms --groups ops --roles PVEVMUser", ApiClient(episode.lab)
+    episode.label(
+        f"The members of the group ops could log in to {node} but neither see nor control any guest, because an admin "
+        "had removed their role PVEVMUser on /vms. The guests kept running.",
+        "our operators could not see any guests in the web interface from about TIME",
+        [r"\bACL\b|permission|\brole\b|\b403\b"],
+        [f"web:{node}"],
+    )
+
+    def operate(method: str, action: str) -> bool:
+        path = f"{guest.url_on(node)}/status/{action}"
+
+        def send() -> Outcome:
+            client.log_in(node, user, password)
+            return client.call(node, user, method, path, {})
+
+        return episode.logbook.act(user, node, "api", f"{method} {path}", guest.subject, send).ok
+
+    episode.admin.run(node, "pveum group add ops")
+    episode.admin.run(node, f"pveum user add {user} --groups ops --password {password}")
+    episode.admin.run(node, f"pveum acl modify {role}")
+    episode.logbook.require(operate("GET", "current"), "the role did not work")
+    episode.continue_innocently()
+    episode.begin_fault(node, "an admin removes a permission that seems unused")
+    episode.admin.run(node, f"pveum acl delete {role}")
+    # The probe does not log in.
+    role_is_back = episode.logbook.infer(f"web:{node}", "failing")
+    episode.continue_innocently()
+    for method, action in (("GET", "current"), ("POST", "reboot")):
+        episode.logbook.require(not operate(method, action), "a request worked without the role")
+    episode.endure()
+    episode.begin_repair(lambda: episode.admin.restart(node, "pvedaemon"))
+    episode.admin.run(node, f"pveum acl modify {role}")
+    role_is_back()
+    with episode.logbook.as_role("routine"):
+        operate("GET", "current")
