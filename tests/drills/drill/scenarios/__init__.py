@@ -11,7 +11,6 @@ from . import (
     disks,
     everyday,
     fencing,
-    first_round,
     guest_start,
     ha,
     ha_disk,
@@ -25,7 +24,6 @@ from . import (
     quorum,
     replica,
     running,
-    second_round,
     service,
     web,
 )
@@ -43,7 +41,6 @@ __all__ = [
     "disks",
     "everyday",
     "fencing",
-    "first_round",
     "guest_start",
     "ha",
     "ha_disk",
@@ -57,7 +54,6 @@ __all__ = [
     "quorum",
     "replica",
     "running",
-    "second_round",
     "service",
     "web",
 ]

@@ -3,14 +3,27 @@
 import re
 
 from drill.episode import Episode
-from drill.needs import ON_OWN_DISK, ONE_NODE, PLAIN_CONTAINER, PLAIN_GUEST, PLAIN_VM, WITH_ADDRESS
+from drill.needs import (
+    CLUSTER,
+    HA_GUEST,
+    NO_HA,
+    ON_OWN_DISK,
+    ONE_NODE,
+    PLAIN_CONTAINER,
+    PLAIN_GUEST,
+    PLAIN_VM,
+    SEVERAL_NODES,
+    WITH_ADDRESS,
+    GuestNeed,
+)
 
 from .interfaces import lan_bridge
 from .registry import scenario
-from .steps import option_of
+from .steps import listed, option_of
 
 _VM_ON_OWN_DISK = PLAIN_VM.also(ON_OWN_DISK)
 _PINGED_CONTAINER = PLAIN_CONTAINER.also(WITH_ADDRESS)
+_WEB_SERVER = PLAIN_CONTAINER.also(GuestNeed("with a web server", lambda _, guest: guest.service == "http"))
 
 
 @scenario(_VM_ON_OWN_DISK)
@@ -221,3 +234,97 @@ def guest_gets_wrong_vlan(episode: Episode) -> None:
         lambda: episode.guests.command(guest, "reboot"), lambda: episode.admin.run(guest.home, "pve-firewall restart")
     )
     episode.guests.configure(guest, net0=network)
+
+
+@scenario(PLAIN_CONTAINER)
+def customer_powers_container_off(episode: Episode) -> None:
+    """Somebody inside a container runs poweroff instead of reboot."""
+    guest = episode.pick(PLAIN_CONTAINER)
+    episode.label(
+        f"{guest} was down, because it was powered off from the inside and nothing started it again.",
+        f"{guest.name} was off around TIME, and none of our admins stopped it",
+        [r"inside|within|itself", r"without (a |any )?(task|request)"],
+        [guest.subject],
+    )
+    episode.begin_fault(guest.home, "a user of the container runs poweroff")
+    episode.hardware.happen(guest.home, f"a user powers {guest} off", f"pct exec {guest.id} -- poweroff", guest.subject)
+    episode.endure()
+    episode.begin_repair()
+    episode.guests.start(guest)
+
+
+@scenario(_WEB_SERVER)
+def container_web_server_hangs(episode: Episode) -> None:
+    """The application in a container hangs, while the container keeps running."""
+    guest = episode.pick(_WEB_SERVER)
+    episode.label(
+        f"{guest} kept running but served no requests, because the web server inside it hung.",
+        f"{guest.name} has been timing out since about TIME",
+        [r"httpd|web server|application", r"inside|within"],
+        [guest.subject],
+    )
+    episode.begin_fault(guest.home, "the web server in the container hangs")
+    hang = f"init=$(lxc-info -n {guest.id} -pH) && kill -STOP $(pgrep --ns $init --nslist pid -f '[h]ttpd')"
+    episode.hardware.happen(guest.home, f"httpd in {guest} gets SIGSTOP", hang, guest.subject)
+    episode.endure()
+    episode.begin_repair(lambda: episode.guests.start(guest))
+    episode.guests.command(guest, "stop")
+    episode.guests.start(guest)
+
+
+@scenario(SEVERAL_NODES, NO_HA, PLAIN_GUEST, without=("reboot", "forgotten"))
+def bulk_shutdown_on_wrong_node(episode: Episode) -> None:
+    """An administrator uses "Bulk Shutdown" on the wrong node. No log shows that it was a mistake."""
+    guest, actor = episode.pick(PLAIN_GUEST), episode.admin.name
+    node, guests = guest.home, episode.site.guests_on(guest.home)
+    episode.label(
+        f"{listed(guests)} were down, because {actor} ran a bulk shutdown on {node}.",
+        f"{guest.name} and other guests were down around TIME",
+        [r"bulk|stopall|stop all"],
+        [stopped.subject for stopped in guests],
+        requested=True,
+    )
+    episode.begin_fault(node, "an admin shuts down all guests of the wrong node")
+    episode.admin.manage(node, f"node:{node}", f"pvesh create /nodes/{node}/stopall", f"POST /nodes/{node}/stopall")
+    episode.endure(seconds=(60, 90))
+    episode.begin_repair()
+    for stopped in guests:
+        episode.guests.start(stopped)
+
+
+@scenario(CLUSTER, HA_GUEST, without=("reboot", "forgotten"))
+def production_node_rebooted_by_mistake(episode: Episode) -> None:
+    """An administrator reboots a node with all its guests on it. HA does not move them during a reboot."""
+    node = episode.guests.node_of(episode.pick(HA_GUEST))
+    guests = [guest for guest in episode.site.guests if episode.guests.node_of(guest) == node]
+    episode.label(
+        f"{listed(guests)} were down, because an admin rebooted {node} by mistake. The shutdown was clean, and the "
+        "node was not fenced.",
+        f"{node} rebooted around TIME, and no maintenance was announced",
+        [r"(requested|asked|admin|root|clean).*(reboot|shut)", r"(reboot|shut).*(requested|cleanly|by root)"],
+        [f"node:{node}", *(guest.subject for guest in guests)],
+        requested=True,
+    )
+    episode.begin_fault(node, "an admin reboots the wrong node")
+    episode.admin.reboot(node)
+    episode.endure(episode.pick_node(node), seconds=(20, 40))
+    episode.begin_repair()
+
+
+@scenario(HA_GUEST, without=("reboot", "forgotten"))
+def wrong_ha_resource_set_to_stopped(episode: Episode) -> None:
+    """A change meant for another guest sets the requested state of an HA resource to stopped."""
+    guest = episode.pick(HA_GUEST)
+    episode.label(
+        f"{guest} was down, because an admin set its requested HA state to stopped, so HA shut it down.",
+        f"{guest.name} went down around TIME and HA did not bring it back",
+        [r"\bHA\b.*stop", r"stop.*\bHA\b", r"ha-manager set"],
+        [guest.subject],
+        requested=True,
+    )
+    episode.begin_fault(guest.home, "an admin changes the state of the wrong HA resource")
+    episode.guests.request_ha_state(guest, "stopped")
+    episode.endure(seconds=(70, 100))
+    episode.begin_repair(lambda: episode.admin.restart(guest.home, "pvestatd"))
+    episode.guests.request_ha_state(guest, "started")
+    episode.wait_for(guest.subject)

@@ -301,3 +301,22 @@ def hibernation_state_deleted(episode: Episode) -> None:
     episode.admin.run(node, f"qm unlock {guest.id}", guest.subject)
     episode.admin.run(node, f"sed -i '/^vmstate:/d; /^running/d' {guest.config_on(node)}", guest.subject)
     episode.guests.start(guest)
+
+
+@scenario(PLAIN_VM)
+def vm_sized_beyond_host(episode: Episode) -> None:
+    """A VM is given more cores than its node has."""
+    guest = episode.pick(PLAIN_VM)
+    node, previous = guest.home, option_of(episode, guest, "cores") or "1"
+    cores = 2 * int(episode.hardware.peek(node, "grep -c ^processor /proc/cpuinfo").text)
+    episode.label(
+        f"{guest} did not start, because it had been given {cores} cores, which is more than {node} has.",
+        f"{guest.name} did not start around TIME",
+        [r"vcpus|\bcores\b"],
+        [guest.subject],
+    )
+    episode.begin_fault(node, "an admin applies a vendor's sizing, which the node cannot provide")
+    episode.guests.configure(guest, cores=cores)
+    fail_to_restart(episode, guest)
+    episode.guests.configure(guest, cores=previous)
+    episode.guests.start(guest)

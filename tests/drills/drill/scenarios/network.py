@@ -1,14 +1,25 @@
 """The network loses, limits or filters packets. No node has HA, so none is fenced."""
 
 from drill.episode import Episode
-from drill.needs import CLUSTER, NAS_VM, NO_HA, ONE_LINK, ONE_NETWORK, ONE_NODE
+from drill.needs import (
+    BARE_PAIR,
+    CLUSTER,
+    NAS_VM,
+    NO_HA,
+    ONE_LINK,
+    ONE_NETWORK,
+    ONE_NODE,
+    PLAIN_CONTAINER,
+    WITH_ADDRESS,
+)
 
 from .interfaces import corosync_port, lan_bridge, lan_port
 from .registry import scenario
-from .steps import cut_off_guests_with, subjects_of_node
+from .steps import cut_off_guests_with, option_of, subjects_of_node
 
 _INTERFACES = "/etc/network/interfaces"
 _LOSS_PERCENT = 45
+_ADDRESSED_CONTAINER = PLAIN_CONTAINER.also(WITH_ADDRESS)
 
 
 def _try_on_console(episode: Episode, node: str) -> None:
@@ -215,3 +226,66 @@ def bridge_port_wrong(episode: Episode) -> None:
     set_port(port, on_console=True)
     episode.admin.run(node, "systemctl reboot", on_console=True)
     episode.wait_for(f"node:{node}", "down", 240)
+
+
+@scenario(ONE_NODE)
+def lone_server_unplugged(episode: Episode) -> None:
+    """Somebody tidies the patch panel, and unplugs the only server."""
+    node = episode.pick_node()
+    port = lan_port(episode, node)
+    episode.label(
+        f"{node} and its guests were unreachable and cut off from the NAS, because the cable of {port} was unplugged.",
+        f"{node} and everything on it was unreachable around TIME",
+        [r"carrier|cable", rf"{port}.*(link|down)"],
+        [f"node:{node}"],
+    )
+    cut_off_guests_with(episode, node)
+    episode.begin_fault(node, "somebody unplugs the wrong patch cable")
+    episode.hardware.set_port(node, "lan", "down")
+    episode.endure(node, on_console=True)
+    episode.begin_repair(lambda: episode.admin.restart(node, "pveproxy", on_console=True))
+    episode.hardware.set_port(node, "lan", "up")
+
+
+@scenario(_ADDRESSED_CONTAINER)
+def container_gets_foreign_address(episode: Episode) -> None:
+    """An administrator gives the wrong container an address in another subnet."""
+    guest = episode.pick(_ADDRESSED_CONTAINER)
+    network, octets = option_of(episode, guest, "net0"), str(guest.address).split(".")
+    octets[2] = str(int(octets[2]) ^ 1)
+    wrong = ".".join(octets)
+    episode.label(
+        f"{guest} kept running but was unreachable, because an admin had changed the address of its net0 from "
+        f"{guest.address} to {wrong}.",
+        f"{guest.name} was unreachable around TIME, although it was running",
+        [wrong, r"net0", r"\b(IP|address)\b.*chang|chang.*\b(IP|address)\b"],
+        [guest.subject],
+    )
+    episode.begin_fault(guest.home, "an admin changes the address of the wrong container")
+    episode.guests.configure(guest, net0=network.replace(f"ip={guest.address}/", f"ip={wrong}/"))
+    episode.endure()
+    episode.begin_repair(lambda: episode.admin.run(guest.home, "pve-firewall restart"))
+    episode.guests.configure(guest, net0=network)
+
+
+@scenario(BARE_PAIR, NO_HA, ONE_NETWORK)
+def switch_port_of_pair_disabled(episode: Episode) -> None:
+    """The network team disables the switch port of one of two nodes."""
+    node = episode.pick_node()
+    peer, port = episode.pick_node(node), lan_port(episode, node)
+    episode.label(
+        f"{node} and its guests were unreachable and both nodes lost quorum, because the switch port of {port} on "
+        f"{node} had been disabled.",
+        f"{node} and its guests were unreachable around TIME",
+        [r"carrier|cable|switch port", rf"{port}.*(lost its link|no link|link (was|went) down)"],
+        [f"node:{node}", *episode.on_each_node("quorum:")],
+    )
+    cut_off_guests_with(episode, node)
+    episode.begin_fault(node, "the network team disables a switch port that it takes for unused")
+    episode.hardware.set_port(node, "lan", "down")
+    episode.endure(peer)
+    episode.begin_repair(
+        lambda: episode.admin.restart(peer, "corosync"),
+        lambda: episode.admin.restart(node, "pvedaemon", on_console=True),
+    )
+    episode.hardware.set_port(node, "lan", "up")

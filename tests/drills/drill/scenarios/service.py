@@ -1,12 +1,13 @@
 """A service of Proxmox VE fails or hangs."""
 
 from drill.episode import Episode
-from drill.needs import CLUSTER, GUEST, HA_GUEST, ONE_NODE
+from drill.needs import CLUSTER, GUEST, HA_GUEST, NO_HA, ONE_NODE
 
 from .registry import scenario
 from .steps import await_fence, listed
 
 _STATUS_EXPIRY_S = 300
+_UNITS = "pveproxy pvedaemon pvestatd"
 
 
 def _endure_unknown_status(episode: Episode, node: str) -> None:
@@ -99,3 +100,44 @@ def pmxcfs_hosts_entry(episode: Episode) -> None:
     episode.admin.run(node, f"sed -i s/new-server/{node}/g /etc/hosts", on_console=True)
     episode.admin.run(node, "systemctl reboot", on_console=True)
     episode.wait_for(f"node:{node}", "down", 240)
+
+
+@scenario()
+def maintenance_script_leaves_daemons_stopped(episode: Episode) -> None:
+    """A script stops the management services, and aborts before it starts them again."""
+    node, script = episode.pick_node(), "/usr/local/sbin/refresh-certs"
+    episode.label(
+        f"The web interface of {node} was down, because the script {script} stopped pveproxy, pvedaemon and pvestatd "
+        "and aborted before it started them again. The guests kept running.",
+        f"the web interface of {node} did not load around TIME",
+        [r"(pveproxy|pvedaemon).*(stop|not running|inactive)", r"stop.*(pveproxy|pvedaemon)", r"refresh-certs"],
+        [f"web:{node}"],
+    )
+    install = "cp /root/certs/fullchain.pem /etc/pve/local/pveproxy-ssl.pem"
+    episode.admin.write(node, script, "set -e", f"systemctl stop {_UNITS}", install, f"systemctl start {_UNITS}")
+    episode.begin_fault(node, "a script stops the services and aborts on a missing file")
+    episode.admin.run(node, f"sh {script}")
+    episode.endure()
+    episode.begin_repair(lambda: episode.admin.run(node, "pve-firewall restart"))
+    episode.admin.run(node, f"systemctl start {_UNITS}")
+
+
+@scenario(NO_HA)
+def patch_script_leaves_daemons_stopped(episode: Episode) -> None:
+    """A script stops the management services for an update, and aborts before it starts them again."""
+    node, script, units = episode.pick_node(), "/usr/local/sbin/patch-node", "pveproxy pvedaemon pvestatd"
+    episode.label(
+        f"The web interface of {node} was down, because the script patch-node stopped pveproxy, pvedaemon and "
+        "pvestatd, and aborted before it started them again. The guests kept running.",
+        f"the web interface of {node} did not load around TIME",
+        [r"pveproxy.*stop", r"stop.*pveproxy", r"patch-node"],
+        [f"web:{node}"],
+    )
+    update = "dpkg -i /srv/updates/approved.deb"
+    episode.admin.write(node, script, "set -e", f"systemctl stop {units}", update, f"systemctl start {units}")
+    episode.pause(10, 20)
+    episode.begin_fault(node, "a patch script stops the services, and aborts on a missing package file")
+    episode.admin.run(node, f"sh {script}")
+    episode.endure()
+    episode.begin_repair(lambda: episode.admin.run(node, "pve-firewall restart"))
+    episode.admin.run(node, f"systemctl start {units}")
