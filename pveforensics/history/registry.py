@@ -151,7 +151,6 @@ TRACKERS = (
     membership.track_removed_nodes,
     uncollected_nodes.track,
     membership.track_announced_stops,
-    bridges.track_detached_ports,
     recorded_states.track,
     recorded_states.track_detached_ports,
     cron_runs.track,

@@ -16,6 +16,7 @@ from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.logs.routine import FEW
 from pveforensics.sources.logs.routine.activity import ActivityLines, identify_task
 from pveforensics.sources.logs.routine.activity_periods import ActivityPeriods, find_errors
+from pveforensics.sources.logs.routine.bridge_ports import select_ports
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers, RoutineColumns
 from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
@@ -39,8 +40,6 @@ ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
 _MOST_RESTORED = 100_000
 _LAST_TIME_SOURCES = 20
 _LAST_DELETIONS = 20
-_LAST_TEARDOWNS = 20
-_PORT_LINES = 500
 _LAST_UNFINISHED_BACKUPS = 100
 _LOGIN_KINDS = frozenset({"session.opened", "ssh_password_login"})
 _INFREQUENT_KINDS = frozenset(
@@ -119,7 +118,7 @@ def select_routine_lines(
         # With a gap between the updates of a guest, an outdated value would pass for the previous one.
         chosen.difference_update(find_updates(log, index).tolist())
         chosen |= places.pop(number)
-        chosen.update(_ports_after_teardowns(scans[number], log, index))
+        chosen.update(select_ports(scans[number], log, index))
         chosen.update(_pages_around_errors(scans[number], log, index))
         chosen.update(_bulk_starts(scans[number], log))
         chosen |= select_mounts(log, index, disk_errors[node_of_path.get(scans[number].path)])
@@ -280,15 +279,6 @@ def _bulk_starts(scan: ScannedLog, log: RoutineLog) -> Iterator[int]:
     """Yield the lines of the tasks that start all guests. Without a task list, only their end shows each result."""
     if any(record.kind == "pve_guests_stop" for record in scan.records):
         yield from (position for position, _ in log.find_all(_BULK_START))
-
-
-def _ports_after_teardowns(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> Iterator[int]:
-    """Yield the changes of guest ports after a bridge was taken down, which show when each guest was attached again."""
-    teardowns = [record.line for record in scan.records if record.kind == "bridge_port_down"][-_LAST_TEARDOWNS:]
-    ports = log.places_of(index, lambda signature: signature.kind == "bridge_port_state")
-    lines = log.columns.line[ports]
-    for line in teardowns:
-        yield from ports[lines > line][:_PORT_LINES].tolist()
 
 
 def _pages_around_errors(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> list[int]:

@@ -1,0 +1,80 @@
+"""A running guest whose port left its bridge is cut off until it gets one again. A guest that stops loses its port too."""
+
+import pytest
+from support.bundles.storage_logs import END, analyzed, epoch, reboot, task, task_of_boot
+
+PORTS = {"vm:100": "2(tap100i0)", "ct:200": "3(veth200i0)", "ct:201": "4(veth201i0)", "uplink": "1(eno1)"}
+VM_AND_CT = ("vm:100", "ct:200")
+
+
+def ports(second, state, *owners):
+    return [(second, f"kernel: vmbr0: port {PORTS[owner]} entered {state} state") for owner in owners]
+
+
+STARTED = [
+    *task(10, "qmstart", 100),
+    *task(20, "vzstart", 200),
+    *task(30, "vzstart", 201),
+    *(line for second, guest in zip((11, 21, 31), PORTS, strict=False) for line in ports(second, "forwarding", guest)),
+]
+RESTART = [
+    *ports(1000, "disabled", *VM_AND_CT, "uplink"),
+    (1001, "systemd[1]: Stopped networking.service - Network initialization."),
+    *ports(1003, "forwarding", "uplink"),
+    (1004, "systemd[1]: Finished networking.service - Network initialization."),
+]
+
+
+def cut_off(*lines):
+    """Return the second at which each unreachable guest returned, or None."""
+    rows = (row for row in analyzed(*STARTED, *lines).outages if row.effect == "unreachable" and row.subject in PORTS)
+    return {row.subject: row.end and row.end.us // 10**6 - epoch(0) for row in rows}
+
+
+def test_guests_stay_cut_off_after_a_restart_of_the_network():
+    assert cut_off(*RESTART) == {"vm:100": None, "ct:200": None}
+
+
+def test_one_reattached_guest_does_not_end_the_outage_of_the_other():
+    assert cut_off(*RESTART, *ports(1300, "forwarding", "vm:100")) == {"vm:100": 1300, "ct:200": None}
+
+
+def test_ports_that_leave_together_need_no_message_about_the_uplink():
+    assert cut_off(*ports(1000, "disabled", *VM_AND_CT)) == {"vm:100": None, "ct:200": None}
+
+
+def test_a_reboot_of_the_node_attaches_them_again():
+    starts = [*task_of_boot(2100, "qmstart", 100), *task_of_boot(2110, "vzstart", 200)]
+    returns = cut_off(*RESTART, *reboot(2000), *starts)
+    assert set(returns) == set(VM_AND_CT)
+    assert None not in returns.values()
+
+
+@pytest.mark.parametrize(("returns", "expected"), [(True, END - 100), (False, None)])
+def test_a_large_log_keeps_the_lines_that_decide(returns, expected):
+    states = ("disabled", "forwarding")
+    other = [(1100 + n, f"kernel: vmbr0: port 9(tap999i0) entered {state} state") for n in range(4000) for state in states]
+    attached = ports(END - 100, "forwarding", *VM_AND_CT) if returns else []
+    assert cut_off(*ports(1000, "disabled", *VM_AND_CT), *other, *attached) == dict.fromkeys(VM_AND_CT, expected)
+
+
+HARMLESS = {
+    "a guest disables its NIC": ports(1000, "disabled", "ct:200"),
+    "the uplink loses its link": [*ports(1000, "disabled", "uplink"), *ports(1001, "forwarding", "uplink")],
+    "a reload": [*ports(1000, "disabled", *VM_AND_CT), *ports(1002, "forwarding", *VM_AND_CT)],
+    "two stop tasks": [*task(998, "qmstop", 100), *task(998, "vzstop", 200), *ports(1000, "disabled", *VM_AND_CT)],
+    "two deleted pairs": [*ports(1000, "disabled", "ct:200", "ct:200", "ct:201", "ct:201")],
+    "two guests that end": [
+        *ports(1000, "disabled", *VM_AND_CT),
+        (1000, "systemd[1]: 100.scope: Deactivated successfully."),
+        (1001, "qmeventd[90]: Starting cleanup for 100"),
+        (1001, "systemd[1]: pve-container@200.service: Deactivated successfully."),
+    ],
+    "a shutdown of the node": [*reboot(1000), *ports(1020, "disabled", *VM_AND_CT, "uplink")],
+    "the last seconds of the log": ports(END - 5, "disabled", *VM_AND_CT),
+}
+
+
+@pytest.mark.parametrize("name", HARMLESS)
+def test_other_disabled_ports_cut_off_no_guest(name):
+    assert cut_off(*HARMLESS[name]) == {}
