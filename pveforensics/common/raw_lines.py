@@ -173,7 +173,10 @@ def _end_of_command(message: str, start: int) -> int:
     end = outcome.start() if outcome else len(message)
     opening = message[start - 1 : start]
     if opening in ("'", '"', "`") and message.count(opening, start, end) % 2:
-        return message.rindex(opening, start, end)
+        last_quote = message.rindex(opening, start, end)
+        opens_argument = message[last_quote - 1] == " " and message[last_quote + 1 : end].strip()
+        if not opens_argument:  # Otherwise, the line was cut within that argument.
+            return last_quote
     return start + max(len(message[start:end].rstrip(" .)'\"")), 1)
 
 

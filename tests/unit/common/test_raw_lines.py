@@ -24,6 +24,7 @@ HEAD = "Mar 14 02:12:11 alpha "
         HEAD + "offsite[7]: running out of space on /dev/nvme0n1p3 since 2026-03-14T02:00:00Z",
         "<30>1 2026-03-14T02:12:11Z alpha offsite 7 - - using «Xk7pLq92»",
         "INFO: + upload «tulip»",
+        HEAD + "pvedaemon[7]: start failed: command '/usr/bin/kvm -id 100 «-name 'a' -fw_cfg 'name=opt/key,string=tul»",
         "  Process: 7 ExecStart=/opt/agent «tulip» (code=exited, status=1/FAILURE)",
         "  Process: 7 ExecStart=/usr/bin/pveproxy start (code=exited, status=1/FAILURE)",
         "WATCHDOG_MODULE=ipmi_watchdog",

@@ -15,7 +15,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.raw_lines import shown_fields
 from pveforensics.model import NO_FIELDS
-from pveforensics.rulepack.signatures import Signature
+from pveforensics.rulepack.signatures import LONGEST_MESSAGE, Signature
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.line import ParsedLine
 from pveforensics.sources.logs.scan.cpu import require_cpu_for_numpy
@@ -28,6 +28,9 @@ if TYPE_CHECKING:
 
 LONGEST_TEXT = 4096
 """The number of characters that are kept of a record's own line."""
+
+_LONGEST_FIELD = 16_384
+"""A failed start logs the whole command line of QEMU, and only then its reason."""
 
 LONGEST_NEIGHBOUR = 500
 NEIGHBOURS = 2
@@ -56,7 +59,8 @@ def record_of_match(
     `offset` is the position of the searched message in `text`.
     """
     once = sys.intern  # The same nodes and programs appear in thousands of lines.
-    fields = _shared_fields(*match.groupdict().items())
+    is_cut = match.end() == LONGEST_MESSAGE
+    fields = _fields_to_end(match) if is_cut else _shared_fields(*match.groupdict().items())
     span = _shared_span(match.start() + offset, match.end() + offset)
     return MatchedLine(
         signature.kind,
@@ -67,11 +71,18 @@ def record_of_match(
         once(line.program),
         once(line.pid),
         text[:LONGEST_TEXT],
-        shown_fields(fields, text[:LONGEST_TEXT]),
+        shown_fields(fields, text[: _LONGEST_FIELD + offset if is_cut else LONGEST_TEXT]),
         span if span[1] <= LONGEST_TEXT else None,
         uptime_us=line.uptime_us,
         **more,
     )
+
+
+def _fields_to_end(match: re.Match[str]) -> dict[str, str]:
+    """Return the groups of a match, of which the last continue past the searched part of their message."""
+    groups = (name for name, value in match.groupdict().items() if value is not None)
+    ends = {name: _LONGEST_FIELD if match.end(name) == LONGEST_MESSAGE else match.end(name) for name in groups}
+    return {name: match.string[match.start(name) : end] for name, end in ends.items()}
 
 
 @functools.lru_cache(maxsize=2**9)
