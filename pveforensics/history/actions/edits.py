@@ -268,6 +268,8 @@ def _with_values(action: Action, change: Change) -> Action:
         return replace(action, verb=Verb.ADD if change.new else Verb.REMOVE)
     if change.is_about("package") and change.new and change.old == change.new:
         return replace(action, phrase=EditPhrase("reinstall", f"package {change.name}", ""))
+    if change.is_about("nic") and change.key == "name":
+        return replace(action, phrase=EditPhrase("rename", f"NIC {change.old}", f"to {change.new}"))
     _, values = word_edit(change.old, change.new)
     part = f"the {change.key} option" if change.kind == "config" else ""
     verb = Verb.CHANGE if change.new else Verb.REMOVE
