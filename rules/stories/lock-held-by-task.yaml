@@ -7,7 +7,7 @@ sentences:
       - {text: "The {lock.fields.task} task waited for {lock.fields.storage} and kept the guest locked.", when: lock.fields.why=storage}
       - "{holder_failed.at}, the {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind."
       - {text: "The {lock.fields.task} task failed with “{lock.fields.error}”, and left its lock behind.", when: lock.fields.why=failed}
-      - "The {lock.fields.task} task did not finish, and it held the lock of the guest while it waited."
+      - "The {lock.fields.task} task held the lock of the guest while it waited."
     unless: lock.fields.why=interrupted
     cite: lock
   - text: "The {lock.fields.task} task was interrupted before it could remove its lock."
