@@ -14,6 +14,7 @@ from pveforensics.incidents.failures import (
     is_failed_start,
     is_failure,
     is_loss_for_guests,
+    is_refused_by_lock,
     is_risk,
     runs_twice,
 )
@@ -196,10 +197,13 @@ def _without_later_node_loss(failure: Finding, reportable: list[Outage], outages
 
 
 def _can_report(failure: Finding, outage: Outage) -> bool:
-    """Return whether an outage has a depth, unless the failure is a lock that was gone when it began."""
-    unlocked = failure.recovered_by
-    was_unlocked = failure.class_ == "stuck_lock" and unlocked is not None and unlocked.us < outage.start_us
-    return depth_of(outage.capability) is not None and not was_unlocked
+    """Return whether an outage has a depth, and did not begin after a lock was gone or had refused a task."""
+    if failure.class_ == "stuck_lock":
+        over = failure.recovered_by
+    else:
+        over = failure.end if is_refused_by_lock(failure) and outage.capability.aspect is Aspect.RUNNING else None
+    is_later = over is not None and over.us < outage.start_us
+    return depth_of(outage.capability) is not None and not is_later
 
 
 def _is_certain(outage: Outage) -> bool:

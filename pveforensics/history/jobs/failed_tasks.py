@@ -124,6 +124,7 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failure = _with_error_of_target(view, failure)
         if not is_after_window(view, failure.start or failure.end):
             failures.append(mark_ordinary_work(view, _with_waiting_guest(view, failure)))
+    failures = _with_errors_of_qemu(view, node, failures)
     failures = _with_errors_of_mounts(_with_errors_of_retries(view, failures))
     parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]
     for failure in (*parts, *_later_errors_without_task(view, node, parts)):
@@ -157,6 +158,28 @@ def _with_waiting_guest(view: TimelineIndex, task: NodeTask) -> NodeTask:
     if has_waited_for_storage(view, task, _unavailable_storage(task.reason)):
         return replace(task, details={**task.details, "kept_down": "storage"})
     return task
+
+
+def _with_errors_of_qemu(view: TimelineIndex, node: str, failures: list[NodeTask]) -> list[NodeTask]:
+    """Give each start without a reason the option that QEMU rejected meanwhile, unless another start failed too.
+
+    Only a starting QEMU logs such an error. It reaches the system log if a service runs the task.
+    """
+    explained = list(failures)
+    starts = [(position, task) for position, task in enumerate(failures) if task.type == "qmstart"]
+    for at, event in view.dated_events(node, "guest.qemu_error"):
+        during = [(position, task) for position, task in starts if _was_running_at(task, at)]
+        if len(during) != 1:
+            continue
+        ((position, task),) = during
+        if is_vague(task.reason):
+            reason = unwrap_reason(f"kvm: {event.fields['error']}")
+            explained[position] = replace(task, reason=reason, evidence=distinct_lines(*task.evidence, *event.evidence))
+    return explained
+
+
+def _was_running_at(task: NodeTask, at: Instant) -> bool:
+    return task.start is not None and task.end is not None and task.start.us <= at.us <= task.end.us + SECOND
 
 
 def _with_errors_of_retries(view: TimelineIndex, failures: list[NodeTask]) -> list[NodeTask]:

@@ -12,7 +12,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key, only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_ids import name_guest, settle_guest_types
-from pveforensics.index.by_node import remembered
+from pveforensics.index.by_node import first_lines, remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows, pid_of_line
 from pveforensics.index.row_times import from_node_clock
 from pveforensics.index.timeline_index import TimelineIndex
@@ -131,7 +131,7 @@ def tasks_of_node(view: TimelineIndex, node: str) -> tuple[NodeTask, ...]:
             tasks[key].add(task)
         elif key not in tasks or mention.status:
             tasks[key] = task
-    for mention in (*_failed_bulk_starts(view, node), *_backups_cut_off(view, node)):
+    for mention in (*_failed_bulk_starts(view, node), *_failed_backup_jobs(view, node), *_backups_cut_off(view, node)):
         task = task_of_mention(view, node, mention)
         if task.upid not in tasks or not tasks[task.upid].status:
             tasks[task.upid] = task
@@ -319,6 +319,19 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
         if begun and begun.fields["upid"] not in ended:
             ended.add(begun.fields["upid"])
             yield begun, error
+
+
+def _failed_backup_jobs(view: TimelineIndex, node: str) -> Iterator[TaskMention]:
+    """Yield the backups whose worker logged that they finished with errors. The scheduler logs no end of its tasks."""
+    starts = view.events_with(node, "type", "vzdump", "task.start")
+    by_worker = group_by_key((int(start.fields["pid"], 16), (at, start)) for at, start in starts)
+    for ended, end in view.events_with(node, "result", "with errors", "backup.job_end"):
+        worker = pid_of_line(end.text)
+        begun = [pair for pair in by_worker.get(int(worker or 0), ()) if 0 <= ended.us - pair[0].us <= LONGEST_TASK_US]
+        for at, start in begun[-1:]:
+            errors = (error for _, error in view.events_between(node, at.us, ended.us, "backup.guest_failed"))
+            own = [error for error in errors if pid_of_line(error.text) == worker]
+            yield TaskMention(start.fields, "job errors", at, ended, first_lines((*own[:3], end), 4))
 
 
 def _failed_bulk_starts(view: TimelineIndex, node: str) -> Iterator[TaskMention]:

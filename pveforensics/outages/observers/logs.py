@@ -22,7 +22,7 @@ from pveforensics.sources.task_types import (
     STARTING_TASKS,
     STOPPING_TASKS,
 )
-from pveforensics.timebase import SECOND, Meaning
+from pveforensics.timebase import SECOND, Instant, Meaning
 
 _SHOWN_BY_TASKS = {
     Aspect.RUNNING: STARTING_TASKS,
@@ -54,7 +54,7 @@ def observe_tasks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterato
     for run in all_tasks(view):
         if run.end and run.has_succeeded:
             shown = _shown_by_success(view, run, has_type_failed=run.type in failed_types)
-            yield from (Observation(capability, run.end, None, run.evidence[:1]) for capability in shown)
+            yield from (Observation(each, _when_shown(run, run.end, each), None, run.evidence[:1]) for each in shown)
         else:
             yield from _end_of_earlier_lock(view, run)
     for at, event in view.events_of_all("task.end"):
@@ -71,6 +71,12 @@ def observe_listed_tasks(view: TimelineIndex, _: Sequence[Interval]) -> Iterator
         else:
             task = Capability(Aspect.TASK, f"{action}:{vmid}", row.node)
         yield Observation(task, at, None, row.evidence[:1])
+
+
+def _when_shown(task: NodeTask, end: Instant, capability: Capability) -> Instant:
+    """Return by when a successful task shows that something worked. A reboot is accepted before it stops its guest."""
+    is_checked_first = capability.aspect is not Aspect.RUNNING and task.type in REBOOTING_TASKS
+    return task.start.meant_as(Meaning.DETECTED) if is_checked_first and task.start else end
 
 
 def _end_of_earlier_lock(view: TimelineIndex, task: NodeTask) -> Iterator[Observation]:

@@ -20,7 +20,7 @@ per: node
 merge: 1m
 find:
   - {as: error, event: [backup.guest_failed, storage.pbs_error], where: {vmid: {not: ""}}, on: same}
-  - {as: task, absence: {state: task.failed, where: {how: backup, guest: {contains: ":{error.fields.vmid}"}}, on: same, between: [error.start - 2s, error.end + 12h]}, coverage: best_effort}
+  - {as: task, absence: {state: task.failed, where: {how: backup, guest: {contains: ":{error.fields.vmid}"}}, on: same, between: [error.start - 2s, error.end + 2s]}, coverage: best_effort}
   # The error line of a backup log has no timestamp, so that no window around it holds the task.
   - {as: own_log, absence: {state: task.failed, where: {undated_guests: {has: "{error.fields.vmid}"}}, on: same}, coverage: best_effort}
 guests: "vm:{error.fields.vmid}"

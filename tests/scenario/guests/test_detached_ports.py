@@ -53,7 +53,9 @@ def test_a_reboot_of_the_node_attaches_them_again():
 @pytest.mark.parametrize(("returns", "expected"), [(True, END - 100), (False, None)])
 def test_a_large_log_keeps_the_lines_that_decide(returns, expected):
     states = ("disabled", "forwarding")
-    other = [(1100 + n, f"kernel: vmbr0: port 9(tap999i0) entered {state} state") for n in range(4000) for state in states]
+    other = [
+        (1100 + n, f"kernel: vmbr0: port 9(tap999i0) entered {state} state") for n in range(4000) for state in states
+    ]
     attached = ports(END - 100, "forwarding", *VM_AND_CT) if returns else []
     assert cut_off(*ports(1000, "disabled", *VM_AND_CT), *other, *attached) == dict.fromkeys(VM_AND_CT, expected)
 
