@@ -6,10 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.answered_checks import without_answered_checks
 from pveforensics.findings.errors.error_messages import ErrorMessage
-from pveforensics.incidents.failed_objects import (
-    Obstruction,
-    WaitingProcess,
-)
+from pveforensics.incidents.failed_objects import Obstruction, WaitingProcess
 from pveforensics.model import Case, KeyFact
 from pveforensics.model.action_wording import name_resource
 from pveforensics.model.actions import Action
@@ -58,4 +55,4 @@ def _word_obstruction(sign: Obstruction) -> Lead:
 def _word_running_task(task: Action) -> str:
     owner = f" of {task.actor}" if task.actor and not task.is_automatic else ""
     thing = " of ".join(filter(None, (task.part, name_resource(task.resource) if task.resource else "")))
-    return f"A task{owner} to {task.verb} {thing} began at {task.at.utc_words()}, and no end is logged."
+    return f"A task{owner} to {task.verb} {thing} began at {task.at.utc_words()}, and its end is not in the logs."

@@ -47,8 +47,8 @@ def tell_contributing(logs: LogContext, incident: AssessedIncident, covered: Col
         yield Statement(kinds.CONTRIBUTING_FAULT, earlier_fault, lines_of(view.group))
     # Failed replication explains a loss of data, not the outage.
     lead_up = [finding for finding in find_lead_up(view) if finding.class_ != "replication_failure"]
-    untold = [finding for finding in lead_up if finding.id not in covered]
-    yield from _tell_lead_up(logs, view, untold, kinds.CONTRIBUTING_FAULT)
+    uncovered = [finding for finding in lead_up if finding.id not in covered]
+    yield from _tell_lead_up(logs, view, uncovered, kinds.CONTRIBUTING_FAULT)
     root = incident.cause.finding
     is_uplink_told = root.rule == "card-lost-link" and bool(root.headline.lead)
     if incident.lost_uplinks and not is_uplink_told:

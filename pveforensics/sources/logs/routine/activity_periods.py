@@ -1,4 +1,4 @@
-"""Finds the periods whose activity a report can list. The incidents are not known yet, so errors stand in for them."""
+"""Finds the periods whose activity a report can list. The incidents are not known yet, so errors mark the periods."""
 
 from collections.abc import Iterable, Iterator, Sequence
 from enum import IntEnum
