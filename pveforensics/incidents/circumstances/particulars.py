@@ -21,13 +21,11 @@ _CRASHES = ("unclean_boot", "kernel_crash")
 class CronRun(NamedTuple):
     """The command or script that cron ran just before some guests were stopped."""
 
-    at: Instant
     node: str
     command: str
     guests: tuple[str, ...]
     is_proven: bool
     """Whether the line of cron has the very command of the stop. The log does not show what a script ran."""
-    evidence: Sequence[Evidence]
 
 
 class NewKernel(NamedTuple):
@@ -137,7 +135,7 @@ def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:
         return None
     guests = tuple(run.fields["guest"] for run in runs if run.evidence == first.evidence)
     node = first.subject.removeprefix("cron:")
-    return CronRun(first.start, node, first.fields["command"], guests, bool(first.fields["is_proven"]), first.evidence)
+    return CronRun(node, first.fields["command"], guests, bool(first.fields["is_proven"]))
 
 
 def _is_near(one: Instant | None, other: Instant | None) -> bool:

@@ -25,7 +25,7 @@ _LIMITS_OF_STEPS = 8, 20
 
 
 def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: IncidentSubjects) -> list[Entry]:
-    """Return the rows in order of time, and then those of the decisive changes and scripts that no action shows."""
+    """Return the rows in order of time, and then those of the decisive changes that no action shows."""
     decisive = [known for known in incident.changes if known.role is not ChangeRole.CANDIDATE]
     edits = {known.change: _action_of(index, known) for known in decisive}
     marks = _find_marks(incident, filter(None, edits.values()))
@@ -37,14 +37,7 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     own = [judged for judged in actions if judged.action not in entailed]
     entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)]
     changes = (_entry_of_change(known) for known in decisive if edits[known.change] is None)
-    return [*entries, *changes, *_find_cron_entry(incident)]
-
-
-def _find_cron_entry(incident: AssessedIncident) -> Iterator[Entry]:
-    """Yield the script that the follow-up asks about. A line of cron with the very command is the stop itself."""
-    run = incident.particulars.cron_run
-    if run and not run.is_proven:
-        yield Entry(at=run.at, kind=RowKind.ACTION, source=run, evidence=tuple(run.evidence), nodes=(run.node,))
+    return [*entries, *changes]
 
 
 def _gather(

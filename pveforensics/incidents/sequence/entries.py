@@ -9,7 +9,6 @@ from msgspec import Struct
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.causes.aggravations import Aggravation
-from pveforensics.incidents.circumstances.particulars import CronRun
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.model import Event, Evidence, Finding, NarrativeSentence, StoryRow
@@ -90,18 +89,7 @@ class Comebacks(NamedTuple):
 
 
 EntrySource = (
-    FailureEdge
-    | Milestones
-    | Deeds
-    | Upgrade
-    | Comebacks
-    | CronRun
-    | Event
-    | Change
-    | Login
-    | ErrorMessage
-    | StoryRow
-    | None
+    FailureEdge | Milestones | Deeds | Upgrade | Comebacks | Event | Change | Login | ErrorMessage | StoryRow | None
 )
 """A `StoryRow` is the event that heads a report without an incident. With None, the `sentences` are all there is."""
 

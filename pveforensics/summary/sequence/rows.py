@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.circumstances.particulars import CronRun
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry, Upgrade
@@ -63,8 +62,6 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
         return word_step(entry, others, fix)
     elif isinstance(source, Upgrade):
         return _word_upgrade(source.changes)
-    elif isinstance(source, CronRun):
-        return RowWords(f"Cron ran `{source.command}` on {source.node}.", f"A cron job ran on {source.node}.")
     else:
         text = _word_for_all_readers(logs, entry, others)
     return RowWords(text, text)

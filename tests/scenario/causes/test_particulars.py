@@ -69,9 +69,9 @@ def test_a_stop_by_cron_is_a_row_of_that_job():
         ("/bin/bash /opt/site/power-save >/dev/null 2>&1", "/opt/site/power-save"),
     ],
 )
-def test_a_script_that_cron_ran_before_a_stop_is_a_row_and_is_to_be_checked_without_its_secrets(command, shown):
+def test_a_script_that_cron_ran_before_a_stop_is_no_row_and_is_to_be_checked_without_its_secrets(command, shown):
     report = stop_after_cron((601, command))
-    assert "s3cr3t" not in listed_row(report, shown).text
+    assert shown not in what_happened(report)
     [measure] = prevention(report)
     assert missing_from(measure, shown, "s3cr3t") == ["s3cr3t"]
 

@@ -86,16 +86,6 @@ def test_a_stop_of_a_guest_that_was_down_is_only_a_request():
     assert "already down" not in listed_row(case, "bo@pve").text
 
 
-@pytest.mark.parametrize(("second", "seconds"), [(198, [198]), (20, [])])
-def test_a_script_of_cron_is_listed_if_it_ran_just_before_the_stop(second, seconds):
-    log = RepairLog()
-    log.task(10, "qmstart", 100)
-    log.say(second, "CRON[3990]: (root) CMD (/usr/local/sbin/night-off)")
-    log.task(200, "qmshutdown", 100, "root@pam", program="qm")
-    log.task(1500, "qmstart", 100)
-    assert seconds_of(listed_rows(log.analyze(), "night-off")) == seconds
-
-
 @pytest.mark.parametrize(("has_ended", "seconds"), [(True, []), (False, [2997])])
 def test_a_reboot_of_a_guest_belongs_to_a_crash_only_if_it_was_in_progress(has_ended, seconds):
     log = RepairLog()
