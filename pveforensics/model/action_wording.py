@@ -36,8 +36,11 @@ _WORDS_OF_KINDS = {
 _MOST_NAMES = 4
 
 
-def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> str:
-    """Return a sentence without its period, such as `ops@pve tried to start VM 100 and VM 101`."""
+def describe_actions(actions: Sequence[Action], *, names_node: bool = True, had_effect: bool = False) -> str:
+    """Return a sentence without its period, such as `ops@pve tried to start VM 100 and VM 101`.
+
+    `had_effect` is for a trigger or a fix, which was carried out even if systemd logged nothing about it.
+    """
     first = actions[0]
     thing, is_plural = _name_object(actions)
     detail = _name_detail(actions)
@@ -47,7 +50,7 @@ def describe_actions(actions: Sequence[Action], *, names_node: bool = True) -> s
     ending = nodes + detail if first.verb in (Verb.START, Verb.FORCE) else detail + nodes
     has_failed = first.has_succeeded is False
     participle = _participle(first)
-    if request := _name_unconfirmed_request(actions, thing, ending):
+    if request := _name_unconfirmed_request(actions, thing, ending, had_effect=had_effect):
         return f"{request} was requested{_by_whom(first)}"
     if _has_logged_actor(first):
         actor = first.actor.capitalize() if first.actor in JOBS else first.actor
@@ -77,7 +80,7 @@ def _name_each_on_its_node(actions: Sequence[Action]) -> str:
     return f"{', '.join(others)}{',' if has_inner_list else ''} and {last}"
 
 
-def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str) -> str:
+def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str, *, had_effect: bool) -> str:
     """Return what was asked for, or an empty string if the logs show that it was carried out or failed."""
     first = actions[0]
     if first.is_unconfirmed_migration:
@@ -90,26 +93,26 @@ def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str
         return f"A backup of {thing}"
     if first.is_idle_stop:
         return f"A stop of {thing}"
-    if first.verb is Verb.RESTART and all(map(_lacks_effect_on_service, actions)):
+    if not had_effect and all(map(_is_unconfirmed_restart, actions)):
         return f"A restart of {thing}{ending}"
     if first.is_unconfirmed_start:
         return f"A start of {thing} through HA"
     return ""
 
 
-def _lacks_effect_on_service(action: Action) -> bool:
-    """Return whether only a command line shows an action on a service, whose name may be mistyped."""
+def _is_unconfirmed_restart(action: Action) -> bool:
+    """Return whether only a command line shows the restart of a service, whose name may be mistyped."""
     is_of_service = action.resource is not None and action.resource.kind is ResourceKind.SERVICE
-    return is_of_service and bool(action.command) and action.end is None
+    return action.verb is Verb.RESTART and is_of_service and bool(action.command) and action.end is None
 
 
 def describe_deed(action: Action, *alike: Action, is_earlier: bool = False, names_node: bool = True) -> str:
-    """Return the clause for an action within a sentence. One with an account can be in the past perfect."""
+    """Return the clause for a trigger or a fix within a sentence. One with an account can be in the past perfect."""
     if is_earlier and action.author:
         nodes = _name_nodes([action]) if names_node else ""
         thing = name_object(action) + _name_detail([action])
         return f"{action.author} had {_participle(action)} {thing}{nodes}"
-    sentence = describe_actions([action, *alike], names_node=names_node)
+    sentence = describe_actions([action, *alike], names_node=names_node, had_effect=True)
     names = (one.resource.name for one in (action, *alike) if one.resource)
     is_name = sentence.partition(" ")[0].rstrip(",") in (action.actor, "VM", "CT", "HA", *names)
     return sentence if is_name else sentence[:1].lower() + sentence[1:]

@@ -56,8 +56,9 @@ def word_step(entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWor
     actions = entry.actions
     sequel = "".join(f" {sentence}" for sentence in filter(None, _word_sequel(deeds, others, fix)))
     repeats = word_repeats(entry) or _word_last_of_series(actions)
-    for_team = _describe_deed(actions) + (name_command(actions) or _quote_options(actions[0]))
-    for_others = _describe_deed(list(map(in_brief, deeds.steps)))
+    had_effect = bool(entry.mark)
+    for_team = _describe_deed(actions, had_effect=had_effect) + (name_command(actions) or _quote_options(actions[0]))
+    for_others = _describe_deed(list(map(in_brief, deeds.steps)), had_effect=had_effect)
     return RowWords(f"{for_team}{repeats}.{sequel}", f"{for_others}{repeats}.{sequel}")
 
 
@@ -103,11 +104,11 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
         yield _HARMS.get(harm.harm, "").format(guest=guest_label(harm.guest), node=harm.node)
 
 
-def _describe_deed(actions: Sequence[Action]) -> str:
+def _describe_deed(actions: Sequence[Action], *, had_effect: bool) -> str:
     if actions[0].verb is Verb.BOOT and not actions[0].actor:
         return f"{list_nodes(action.node for action in actions)} booted"
     is_implied = actions[0].is_inferred and actions[0].at.meaning is Meaning.DETECTED
-    return describe_actions(actions) + (" by this time" if is_implied else "")
+    return describe_actions(actions, had_effect=had_effect) + (" by this time" if is_implied else "")
 
 
 def _has_restored_part(step: JudgedAction, kind: FixKind) -> bool:

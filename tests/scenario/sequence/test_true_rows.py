@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import listed_row, listed_rows
+from support.shared_cases import recording_case
 
 BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP PREEMPT_DYNAMIC"
 MISSING_ISO = "volume 'local:iso/tools.iso' does not exist"
@@ -19,6 +20,12 @@ def test_a_restart_is_only_requested_unless_systemd_logs_it(is_logged, words):
     if is_logged:
         log.restart(400, "pvestatd")
     assert words in listed_row(log.analyze(), "pvestatd").text
+
+
+def test_a_restart_that_stopped_guests_was_carried_out():
+    case = recording_case("installer-stops-containers")
+    assert "minh restarted lxc" in case.summary.headline
+    assert listed_row(case, "minh restarted lxc").mark == "trigger"
 
 
 @pytest.mark.parametrize(("has_task", "verbs"), [(True, ["stopped", "started"]), (False, ["restarted"])])
