@@ -9,7 +9,6 @@ from pveforensics.incidents.action_results import STARTUP_US, STOPS, JudgedActio
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.fix.conclusion import FixKind
-from pveforensics.incidents.impact.idle_stops import mark_idle_stop
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
@@ -52,8 +51,8 @@ def _gather(
     # The response adds its conclusions to an action, which then no longer equals that of the history.
     judged = set(map(_identify, actions[: len(steps)]))
     others = {_identify(action): action for action in reversed(actions) if _identify(action) not in judged}
-    gathered = (*steps, *map(without_verdict, reversed(others.values())))
-    return sorted((mark_idle_stop(index, step) for step in gathered), key=lambda step: step.action.at.us)
+    unjudged = (without_verdict(index, action) for action in reversed(others.values()))
+    return sorted((*steps, *unjudged), key=lambda step: step.action.at.us)
 
 
 def _identify(action: Action) -> Hashable:

@@ -61,7 +61,7 @@ def count_unread(index: CaseIndex, period: Span) -> int:
 
 def _action_entries(index: CaseIndex, actions: Iterable[Action]) -> Iterator[Entry]:
     """Yield the steps of people, and one row for each schedule. Work that nobody asked for then weighs less."""
-    unjudged = (without_verdict(_without_file_state(action)) for action in actions if action.evidence)
+    unjudged = (without_verdict(index, _without_file_state(action)) for action in actions if action.evidence)
     for alike in group_by_key((key_of_step(judged), judged) for judged in unjudged).values():
         first = alike[0].action
         steps = list(group_neighbours(alike, _continues))

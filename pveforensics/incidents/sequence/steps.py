@@ -7,6 +7,7 @@ from pveforensics.incidents.action_results import JudgedAction, list_action
 from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
+from pveforensics.incidents.impact.idle_stops import mark_idle_stop
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.incidents.sequence.rolling_restarts import join_rolling_restarts
 from pveforensics.model.actions import HA, Action, Verb
@@ -31,9 +32,9 @@ def actions_between(index: CaseIndex, first_us: int, last_us: int) -> Sequence[A
     return actions[begin : bisect_right(actions, last_us, key=lambda action: action.at.us)]
 
 
-def without_verdict(action: Action) -> JudgedAction:
-    """Return an action that no response has judged."""
-    return list_action(action, _NO_DISRUPTION, Bearing.NONE)
+def without_verdict(index: CaseIndex, action: Action) -> JudgedAction:
+    """Return an action that no response has judged. An idle stop needs no outage to show, so it is still marked."""
+    return mark_idle_stop(index, list_action(action, _NO_DISRUPTION, Bearing.NONE))
 
 
 def group_into_steps(

@@ -8,6 +8,7 @@ from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.change_search import ChangeSearch, SubjectScope
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
+from pveforensics.incidents.impact.idle_stops import mark_idle_stop
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
@@ -40,10 +41,9 @@ def find_response_to_tickets(index: CaseIndex, tickets: Sequence[TicketMatch]) -
     for match, disruption in zip(tickets, disruptions, strict=True):
         found = find_actions_on_subject(index, match, _first_step_us(match), _last_step_us(match))
         listed = [list_action(action, disruption, Bearing.POSSIBLE) for action in found]
-        for step in (
-            grade_actions(disruption, listed, Instant(disruption.start_us)) if disruption.is_watched else listed
-        ):
-            steps.setdefault(step.action, step)
+        graded = grade_actions(disruption, listed, Instant(disruption.start_us)) if disruption.is_watched else listed
+        for step in graded:
+            steps.setdefault(step.action, mark_idle_stop(index, step))
     in_order = sorted(steps.values(), key=lambda step: step.action.at.us)
     first_action = next((step.action.at for step in in_order if step.is_by_person), None)
     milestones = ResponseMilestones(tickets[0].rows[0].start, first_action=first_action)

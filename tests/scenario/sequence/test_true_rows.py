@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import listed_row, listed_rows
+from support.checks.case_facts import listed_row, listed_rows, sequence_of
 from support.shared_cases import recording_case
 
 BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP PREEMPT_DYNAMIC"
@@ -91,6 +91,15 @@ def test_a_stop_of_a_guest_that_was_down_is_only_a_request():
     case = log.analyze()
     assert "already down" in listed_row(case, "eve@pve").text
     assert "already down" not in listed_row(case, "bo@pve").text
+
+
+def test_an_idle_stop_in_the_other_activity_is_only_a_request_too():
+    log = failed_start()
+    log.task(30, "qmstart", 101)
+    log.task(300, "qmstop", 101, "cy@pve")
+    log.task(500, "qmshutdown", 101, "eve@pve")
+    stops = [row for row in sequence_of(log.analyze()).activity if row.actor in ("cy@pve", "eve@pve")]
+    assert ["already down" in row.text for row in stops] == [False, True]
 
 
 @pytest.mark.parametrize(("has_ended", "seconds"), [(True, []), (False, [2997])])
