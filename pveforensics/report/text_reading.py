@@ -16,7 +16,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
 from pveforensics.report.response import is_credited
 from pveforensics.report.safe_text import show_command
-from pveforensics.report.story.narration import headline_of
+from pveforensics.report.story.narration import cite_headline, headline_of
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.report.story.statements import StatementKind
 
@@ -130,8 +130,9 @@ class TextReading(TeamReading):
         return self._joined([self.stated_fix], STATEMENTS[FIX]) if self.stated_fix else []
 
     def dated_rows(self, most: int) -> list[tuple[str, StoryPassage]]:
-        """Return up to `most` rows of the list after their times. The marked ones are left out last."""
-        shown = sorted(self.sequence, key=lambda row: not (row.label or is_credited(row)))[:most]
+        """Return up to `most` rows of the list after their times. The failure and the marked ones are left out last."""
+        failure = self._find_row_of_title()
+        shown = sorted(self.sequence, key=lambda row: (row != failure, not (row.label or is_credited(row))))[:most]
         return [
             (
                 plain_prose(timestamp(row.at), self.sequence_clock),
@@ -140,6 +141,12 @@ class TextReading(TeamReading):
             for row in self.sequence
             if row in shown
         ]
+
+    def _find_row_of_title(self) -> schema.StoryStatement | None:
+        """Return the row that has the most of the lines on which the first sentence of the headline rests."""
+        lines = {line for citation in cite_headline(self.story)[:1] for line in citation.evidence}
+        rows = (row for row in self.sequence if not lines.isdisjoint(row.evidence))
+        return max(rows, key=lambda row: len(lines.intersection(row.evidence)), default=None)
 
     @property
     def dated_notes(self) -> list[StoryPassage]:

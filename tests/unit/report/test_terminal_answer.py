@@ -37,6 +37,13 @@ def test_a_recorded_outage_fits_on_one_screen():
     assert repair in answer
 
 
+def test_a_short_list_keeps_the_failure_that_the_headline_names():
+    reading = TextReading(tell_report(make_document(recording_case("fenced-after-ifdown"))))
+    fence, *starts = (row.plain for _, row in reading.dated_rows(3))
+    assert "humle was reset by its watchdog" in fence
+    assert ["started" in start for start in starts] == [True, True]
+
+
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
 def test_a_shortened_list_of_guests_keeps_the_one_that_is_still_down(write):
     document = tell_report(cases.document(cases.fenced())).doc
