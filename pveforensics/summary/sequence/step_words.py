@@ -64,11 +64,13 @@ def word_step(entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWor
 
 def _quote_options(edit: Action) -> str:
     """Return the logged content of an edit that its sentence does not give, such as that of several options."""
-    if edit.verb is not Verb.CHANGE or edit.phrase or edit.is_routine:
+    # A phrase is about the one option whose change is known. Another one can have been removed or be withheld.
+    is_fully_worded = edit.phrase is not None and len(edit.options) <= 1
+    if edit.verb is not Verb.CHANGE or is_fully_worded or edit.is_routine:
         return ""
-    options = edit.logged_options or ("" if edit.detail else " ".join(f"-{key}" for key in edit.options))
-    is_readable = 0 < len(options) <= _LONGEST_OPTIONS and "`" not in options
-    return f" (`{options}`)" if is_readable else ""
+    keys = "" if edit.detail else " ".join(f"-{key}" for key in edit.options)
+    readable = (text for text in (edit.logged_options, keys) if 0 < len(text) <= _LONGEST_OPTIONS and "`" not in text)
+    return next((f" (`{text}`)" for text in readable), "")
 
 
 def word_repeats(entry: Entry) -> str:

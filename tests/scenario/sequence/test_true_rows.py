@@ -102,6 +102,20 @@ def test_an_idle_stop_in_the_other_activity_is_only_a_request_too():
     assert ["already down" in row.text for row in stops] == [False, True]
 
 
+@pytest.mark.parametrize(
+    ("options", "quote"),
+    [
+        ("-memory 512", ""),
+        ("-memory 512 -delete onboot", "-memory 512 -delete onboot"),
+        ("-memory 512 -cipassword s3cr3t", "-memory 512 -cipassword [withheld]"),
+    ],
+)
+def test_the_row_of_an_update_has_all_of_its_options(options, quote):
+    log = failed_start()
+    log.update(300, 100, options, "eve@pve")
+    assert "".join(listed_row(log.analyze(), "eve@pve", "512 MiB").text.split("`")[1:2]) == quote
+
+
 @pytest.mark.parametrize(("has_ended", "seconds"), [(True, []), (False, [2997])])
 def test_a_reboot_of_a_guest_belongs_to_a_crash_only_if_it_was_in_progress(has_ended, seconds):
     log = RepairLog()
