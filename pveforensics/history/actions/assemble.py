@@ -95,7 +95,8 @@ def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action
     """Return the actions of all nodes in order of time."""
     operations = OperationTraces(view)
     others = (trace for source in SOURCES for trace in source(view) if not operations.replaces(trace))
-    traces = [*operations.traces, *edits.with_phrases(others, changes), *edits.actions_of_changes(view, changes)]
+    worded = edits.with_deleted_images(edits.with_phrases(others, changes), changes)
+    traces = [*operations.traces, *worded, *edits.actions_of_changes(view, changes)]
     collected_us = _end_of_collection_us(view)
     traces = [trace for trace in traces if trace.at.us <= collected_us]
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))

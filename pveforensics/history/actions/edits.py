@@ -167,6 +167,21 @@ def with_phrases(traces: Iterable[Action], changes: Sequence[Change]) -> Iterato
         yield replace(trace, phrase=phrase_of(own[0])) if len(own) == 1 else trace
 
 
+def with_deleted_images(traces: Iterable[Action], changes: Sequence[Change]) -> Iterator[Action]:
+    """Yield the traces, with the name of each ISO image that a task deleted. Only its request has that name."""
+    images = (change for change in changes if change.kind == "task" and change.is_about("volume"))
+    by_storage = group_by_key(((image.node, image.name.partition(":")[0]), image) for image in images)
+    for trace in traces:
+        is_removal = trace.verb is Verb.REMOVE and trace.trace is ActionTrace.TASK
+        own = by_storage.get((trace.node, trace.resource.name), ()) if is_removal and trace.resource else ()
+        match [image for image in own if image.at and 0 <= image.at.us - trace.at.us <= _ANSWER_US]:
+            case [image]:
+                phrase = EditPhrase("delete", f"the ISO image {image.name}", "")
+                yield replace(trace, phrase=phrase, evidence=(*image.evidence, *trace.evidence))
+            case _:
+                yield trace
+
+
 def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
     """Yield the last write of each guest's configuration, unless a backup, a recovery or a stop can have made it."""
     backups = _backup_jobs(view)

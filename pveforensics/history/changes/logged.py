@@ -9,16 +9,17 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.cluster import find_maintenance
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.episodes import is_starting
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.jobs.tasks import CHANGES, NodeTask, tasks_of_node
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, Change, Event, Snapshot
+from pveforensics.model import BootManner, Change, Event, Evidence, Snapshot
 from pveforensics.model.changes import ValueSource
 from pveforensics.model.wording import guest_label
 from pveforensics.setup.service_table import ServiceRole, units_with
-from pveforensics.timebase import DAY, MINUTE, Instant
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 _TOPICS_OF_TASKS = {
     "auth-realm-sync": "routine",
@@ -77,8 +78,15 @@ def _tasks(view: TimelineIndex, node: str) -> Iterator[Change]:
         # A numeric ID is a VMID, except in tasks for Ceph, services and storages, where it may be an OSD number.
         guest = "" if task.type.startswith(("ceph", "srv", "zfs", "lvm", "dir")) else task.guest
         what = _describe_task(task, guest)
-        change = Change(task.start, node, what, "task", task.evidence[:1], _topic_of_task(task), guest)
+        change = Change(task.start, node, what, "task", _lines_of_task(view, task, guest), _topic_of_task(task), guest)
         yield replace(change, actor=actor_of(*task.evidence), subject=_subject_of_task(view, task, guest))
+
+
+def _lines_of_task(view: TimelineIndex, task: NodeTask, guest: str) -> tuple[Evidence, ...]:
+    """Return the line with the result of a task, and the one by which its action is known."""
+    nearby = requests_between(view, guest, task.start.us - SECOND, task.start.us + SECOND) if task.start else ()
+    of_action = (line for request in nearby if request.type == task.type for line in request.evidence[:1])
+    return tuple(dict.fromkeys((*task.evidence[:1], *of_action)))
 
 
 def _subject_of_task(view: TimelineIndex, task: NodeTask, guest: str) -> str:

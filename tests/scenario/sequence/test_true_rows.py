@@ -116,6 +116,14 @@ def test_the_row_of_an_update_has_all_of_its_options(options, quote):
     assert "".join(listed_row(log.analyze(), "eve@pve", "512 MiB").text.split("`")[1:2]) == quote
 
 
+@pytest.mark.parametrize(
+    ("name", "words"), [("iso-deleted", ("deleted", "removed")), ("restored-guest-replica-renamed", ("restored",))]
+)
+def test_a_task_that_is_the_trigger_is_one_row(name, words):
+    case = recording_case(name)
+    assert [row.mark for word in words for row in listed_rows(case, word)] == ["trigger"]
+
+
 @pytest.mark.parametrize(("has_ended", "seconds"), [(True, []), (False, [2997])])
 def test_a_reboot_of_a_guest_belongs_to_a_crash_only_if_it_was_in_progress(has_ended, seconds):
     log = RepairLog()
