@@ -205,14 +205,14 @@ def sum_downtimes_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) -> li
     return sum_impact(spans, [row_of_guest(index, downtime, {}) for downtime in downtimes])
 
 
-def find_stop_before_removal(index: CaseIndex) -> GuestOutage | None:
-    """Return the newest stop of the last day after which a guest that was meant to run was removed."""
+def find_stops_before_removal(index: CaseIndex) -> list[GuestOutage]:
+    """Return the stops of the last day after which guests that were meant to run were removed, in order of time."""
     if index.end is None:
-        return None
+        return []
     removed = (down for down in index.case.guest_outages if down.removed and down.planned)
     recent = (down for down in removed if down.down_from and index.end.us - down.down_from.us <= DAY)
     in_use = (down for down in recent if _has_started_at_boot(index, down))
-    return max(in_use, key=attrgetter("down_from.us"), default=None)
+    return sorted(in_use, key=attrgetter("down_from.us"))
 
 
 def _has_started_at_boot(index: CaseIndex, down: GuestOutage) -> bool:

@@ -27,7 +27,7 @@ from pveforensics.incidents.network_restarts import (
     find_unconfirmed_guests,
     has_just_restarted_network,
 )
-from pveforensics.incidents.notable import find_doubtful_web_edit, find_stop_before_removal, last_round
+from pveforensics.incidents.notable import find_doubtful_web_edit, find_stops_before_removal, last_round
 from pveforensics.incidents.rank import first_ranked, sort_known_problems
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.selection import is_new_at_requested_time
@@ -40,6 +40,7 @@ from pveforensics.model import (
     Course,
     Event,
     Finding,
+    GuestOutage,
     IncidentCategory,
     NodeState,
     Outcome,
@@ -455,37 +456,55 @@ def _check_of_vm(timeout: UnansweredCommand) -> AdvisedStep:
 
 
 def mention_removed_guest(index: CaseIndex, times: TimePhrases, opening: Opening) -> Opening:
-    """Add the recent removal of a guest that was in use. No incident has it."""
-    stop = find_stop_before_removal(index)
-    if stop is None or stop.down_from is None:
+    """Add the recent removal of guests that were in use. No incident has it."""
+    stops = find_stops_before_removal(index)
+    if not stops:
         return opening
-    clause = cited(f" {guest_label(stop.guest)} was stopped", stop.interval.evidence, strong=True)
-    removal = (clause, *times.at("at", stop.down_from), Phrase(" and then removed."))
+    removal = _state_removal(index, times, stops, f" {list_guests(stop.guest for stop in stops)}")
     return replace(opening, headline=(*opening.headline, *removal), is_draft=False)
 
 
+def _state_removal(index: CaseIndex, times: TimePhrases, stops: Sequence[GuestOutage], names: str) -> Sentence:
+    moments = [stop.down_from for stop in stops if stop.down_from]
+    when = times.between(moments[0], moments[-1]) if len(stops) > 1 else times.at("at", moments[0])
+    lines = stops[0].interval.evidence
+    clause = f"{names} {'were' if len({stop.guest for stop in stops}) > 1 else 'was'} stopped"
+    return (
+        cited(clause, (*index.lines_at(moments[0], lines), *lines), strong=True),
+        *when,
+        Phrase(" and then removed."),
+    )
+
+
 def _removed_guest(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening | None:
-    """Return a headline about the removal of a guest that was in use, if nothing has happened since."""
-    stop = find_stop_before_removal(index)
-    if stop is None or stop.down_from is None or _failed_units(index.case) or _has_new_error(index):
+    """Return a headline about the removal of guests that were in use, if nothing has happened since."""
+    stops = find_stops_before_removal(index)
+    at = stops[-1].down_from if stops else None
+    if at is None or _failed_units(index.case) or _has_new_error(index):
         return None
-    at = stop.down_from
     if any(incident.has_happened and incident.start_us > at.us for incident in incidents):
         return None
     failures = [incident for incident in incidents if incident.has_failed]
     if any(failure.status is not Status.RECOVERED for failure in failures):
         return None
-    clause = f"{guest_label(stop.guest, index.name_of_guest(stop.guest))} was stopped"
-    removal = (*times.at("at", at), Phrase(" and then removed."))
-    lines = index.lines_at(at, stop.interval.evidence)
-    row = StoryRow(at, "", "", f"{clause}.", (stop.node_before,), evidence=lines[:1])
-    timeline = (row,) if lines else ()
-    stopped = cited(clause, (*lines, *stop.interval.evidence), strong=True)
+    names, timeline = _name_removed(index, stops, at)
+    removal = _state_removal(index, times, stops, names)
     if not failures:
-        return Opening((stopped, *removal), Status.NO_FAILURE, timeline=timeline)
+        return Opening(removal, Status.NO_FAILURE, timeline=timeline)
     # Below this headline, the recovery from those failures would read as the return of the guest.
     remark = Phrase(f" The report also lists {count_words(len(failures), 'earlier failure')}.")
-    return Opening((stopped, *removal, remark), Status.UNKNOWN, timeline=timeline)
+    return Opening((*removal, remark), Status.UNKNOWN, timeline=timeline)
+
+
+def _name_removed(index: CaseIndex, stops: Sequence[GuestOutage], at: Instant) -> tuple[str, tuple[StoryRow, ...]]:
+    """Return the names of the guests, and the row of a single stop. Several have only the rows of their tasks."""
+    if len(stops) > 1:
+        return list_guests(stop.guest for stop in stops), ()
+    [stop] = stops
+    name = guest_label(stop.guest, index.name_of_guest(stop.guest))
+    lines = index.lines_at(at, stop.interval.evidence)
+    row = StoryRow(at, "", "", f"{name} was stopped.", (stop.node_before,), evidence=lines[:1])
+    return name, (row,) if lines else ()
 
 
 def _unrecognized_error(index: CaseIndex, times: TimePhrases, errors: Sequence[Event]) -> Opening | None:

@@ -44,6 +44,17 @@ def test_a_page_without_an_outage_has_ten_rows_from_the_last_day():
     assert (seconds_of(sequence.activity), seconds_of(sequence.rows)) == (seconds[:2], seconds[2:])
 
 
+def test_guests_that_were_removed_together_are_counted():
+    log = RepairLog()
+    for number in range(80):
+        log.task(20 + number, "qmstart", 100 + number, "root@pam", program="pve-guests")
+        log.task(600 + 3 * number, "qmstop", 100 + number)
+        log.task(602 + 3 * number, "qmdestroy", 100 + number)
+    case = log.analyze()
+    assert "80 guests were stopped between 02:10 and 02:13 and then removed" in case.summary.headline
+    assert [(row.at.seconds_since(START), row.count) for row in listed_rows(case)] == [(20, 80), (600, 80), (602, 80)]
+
+
 def test_a_page_with_an_outage_has_no_list_of_the_latest_work():
     case = failed_start().analyze()
     assert [sequence.incident for sequence in case.sequences] == [case.summary.incident]
