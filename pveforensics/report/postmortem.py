@@ -118,8 +118,8 @@ class _Postmortem(MarkupWriter):
     def _timeline_row(self, row: schema.StoryStatement, clock: ReportClock) -> list[str]:
         text = f"Note: {row.text}" if row.kind == StatementKind.NOTE else row.text
         result = "" if row.result == ActionResult.UNKNOWN else RESULTS.get(row.result, "")
-        remarks = filter(None, (row.label or result, "Inferred" if row.basis == StoryBasis.DERIVED else ""))
-        text += "".join(f" ({remark})" for remark in remarks)
+        if remarks := list(filter(None, (row.label or result, "Inferred" if row.basis == StoryBasis.DERIVED else ""))):
+            text += f" ({', '.join(remarks).capitalize()})"
         time = self._cell(timestamp(row.at), clock=clock)
         return [time, self._cell(text, time_us(row.at), self.reading.clock), self._refer_to(row.evidence)]
 

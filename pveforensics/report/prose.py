@@ -15,6 +15,7 @@ _SPECIAL = LazyPattern(
     r"|(?P<at>\b[Aa]t (?:or after )?(?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"
 )
 _STAMP = r"(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d UTC"
+_WITHIN_PERIOD = (" to ", " and ", " until ")
 _OPENING_PERIOD = LazyPattern(rf"Between (?P<first>{_STAMP}) and {_STAMP}")
 
 
@@ -31,11 +32,21 @@ def split_prose(text: str, clock: ReportClock, near: int | None = None) -> Itera
     text = _without_empty_period(text, clock, near)
     position = 0
     may_be_special = "`" in text or "“" in text or " UTC" in text
+    previous = None
     for found in _SPECIAL.finditer(text) if may_be_special else ():
-        yield _plain_piece(text[position : found.start()], clock)
-        yield _special_piece(found, clock, near)
-        position = found.end()
+        between = text[position : found.start()]
+        yield _plain_piece(between, clock)
+        own_clock = _clock_of_end(previous, found, clock, near) if previous and between in _WITHIN_PERIOD else clock
+        yield _special_piece(found, own_clock, near)
+        previous, position = found, found.end()
     yield _plain_piece(text[position:], clock)
+
+
+def _clock_of_end(start: re.Match[str], end: re.Match[str], clock: ReportClock, near: int | None) -> ReportClock:
+    """Return the clock for the end of a period. Without a date, it would seem to be on the day of a dated start."""
+    edges = (clock.resolve(edge["date"], edge["time"], near) for edge in (start, end) if edge["time"])
+    days = {clock.local(us).date() for us in edges if us is not None}
+    return clock.with_dates() if len(days) > 1 else clock
 
 
 def _without_empty_period(text: str, clock: ReportClock, near: int | None) -> str:

@@ -24,7 +24,7 @@ from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import guest_label, list_guests, list_nodes, name_guests, sort_names
 from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.quotes import quote_error, quote_message
-from pveforensics.timebase import HOUR, Instant, Meaning
+from pveforensics.timebase import HOUR, MINUTE, Instant, Meaning
 
 _MOST_NAMES = 3
 _LONGEST_OPTIONS = 160
@@ -78,13 +78,15 @@ def word_repeats(entry: Entry) -> str:
     if entry.last is None:
         return ""
     times = "twice" if entry.count == 2 else f"{entry.count:,} times"
+    if entry.last.us - entry.at.us < MINUTE:
+        return f" ({times} within a minute)"
     return f" ({times}, last at {_time_after(entry.at, entry.last)})"
 
 
 def _word_last_of_series(actions: Sequence[Action]) -> str:
     """Return when the last object had its turn, if the time of the row would mislead about it."""
     first, last = actions[0].at, actions[-1].at
-    return f" (the last at {_time_after(first, last)})" if last.us - first.us > 2 * STEP_PAUSE_US else ""
+    return f" (the last at {_time_after(first, last)})" if last.us - first.us >= MINUTE else ""
 
 
 def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Iterator[str]:

@@ -17,7 +17,7 @@ phrases:
     no_bridge: "the bridge does not exist[[ on {node}]]"
     no_link: "port {cut.fields.port} has no link"
     port_down: "port {cut.fields.port} is administratively down"
-    unplugged: "the guest ports are not attached to it[[ after a restart of {cut.fields.restarted}]]"
+    unplugged: "the guest ports were detached from it[[ by a restart of {cut.fields.restarted}]]"
     vlan: "its uplink does not carry VLAN {cut.fields.tag}"
 criticality: high
 severity_reason: "running guests cannot reach the network"

@@ -23,6 +23,8 @@ BERLIN = ReportClock(WallClock("Europe/Berlin"), NOON)
         ("It was down from 2025-12-31 08:00:00 UTC.", "It was down from 31 Dec 2025 09:00:00."),
         ("It failed at 2026-04-01 08:00:00 UTC.", "It failed on 1 Apr at 10:00:00 CEST."),
         ("It was saved by 2025-10-24 20:00:57 UTC.", "It was saved by 24 Oct 2025 22:00:57 CEST."),
+        ("From 2026-03-08 13:49:00 UTC to 2026-03-14 18:45:00 UTC.", "From 8 Mar 14:49:00 to 14 Mar 19:45:00."),
+        ("From 2026-03-14 13:49:00 UTC to 2026-03-14 18:45:00 UTC.", "From 14:49:00 to 19:45:00."),
         ("It failed at 11:00:05 UTC.", "It failed at 12:00:05."),
         ("Run `journalctl -U '2026-03-14 01:15:03 UTC'`.", "Run journalctl -U '2026-03-14 01:15:03 UTC'."),
         ("It logged “vm:105 stalled at 01:15:03 UTC”.", "It logged “vm:105 stalled at 01:15:03 UTC”."),
