@@ -212,7 +212,8 @@ def _name_object(actions: Sequence[Action]) -> tuple[str, bool]:
     if first.phrase:
         return first.phrase.words_for(listed)[0], False
     if first.part:
-        return f"{first.part} of {listed}" if listed else first.part, False
+        are_options = first.verb is Verb.CHANGE and len(first.options) > 1
+        return f"{first.part} of {listed}" if listed else first.part, are_options
     return listed, count > 1
 
 
