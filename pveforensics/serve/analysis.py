@@ -37,7 +37,14 @@ from pveforensics.report.story.reading import StoryReading
 from pveforensics.report.story.statements import StatementKind
 from pveforensics.report.subject_choices import list_choices, name_choices
 from pveforensics.rulepack import load_pack
-from pveforensics.serve.case_options import ACCEPT_FILE, FIELDS_OF_OPTIONS, describe_window_error, field_of, split_zones
+from pveforensics.serve.case_options import (
+    ACCEPT_FILE,
+    FIELDS_OF_OPTIONS,
+    describe_window_error,
+    field_of,
+    split_zones,
+    times_of_outage,
+)
 from pveforensics.serve.dated_options import date_options
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
@@ -175,6 +182,7 @@ def _split_uploads(order: ChildOrder) -> tuple[list[str], Options]:
 
 def _make_options(chosen: CaseOptions) -> Options:
     fallback, zones_of_nodes = split_zones(chosen.timezone)
+    at, ended = times_of_outage(chosen)
     now = utc_now().strftime("%Y-%m-%dT%H:%M:%S.000Z")
     return Options(
         now=now,
@@ -184,8 +192,8 @@ def _make_options(chosen: CaseOptions) -> Options:
         since=chosen.logs_since,
         until=chosen.logs_until,
         outages=chosen.outage_list,
-        at=chosen.at,
-        ended=chosen.ended,
+        at=at,
+        ended=ended,
         notes=chosen.note_list,
         cause=chosen.cause,
         fix=chosen.fix,

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.typed_notes import LONGEST_NOTE, check_notes
-from pveforensics.clocks.dating.window import check_incident_time, check_ticket_options, check_window
+from pveforensics.clocks.dating.window import check_incident_time, check_ticket_options, check_window, in_zone
 from pveforensics.errors import UsageError
 from pveforensics.model import Options
 from pveforensics.model.case import STATEMENT_KINDS
@@ -29,6 +29,7 @@ LABELS = {
     "outage": "subject",
     "at": "incident time",
     "ended": "end of the outage",
+    "outage_timezone": "time zone of the outage",
     "accept": "accept file",
     "notes": "list of notes",
     "cause": "cause",
@@ -66,8 +67,9 @@ _LONGEST_WITH_LINES = {"accept": LONGEST_ACCEPT_FILE, "notes": 8_000}
 def read_options(fields: Mapping[str, object], current: CaseOptions = CaseOptions()) -> CaseOptions:
     """Return `current` with the options in `fields`. An empty value clears one. Raises RefusedRequestError."""
     options = read_some_options(fields, current)
+    at, ended = times_of_outage(options)
     try:
-        check_ticket_options(Options(outages=options.outage_list, at=options.at, ended=options.ended))
+        check_ticket_options(Options(outages=options.outage_list, at=at, ended=ended))
     except UsageError as error:
         raise bad_request(describe_window_error(error), field_of(error)) from None
     return options
@@ -83,8 +85,8 @@ def read_some_options(fields: Mapping[str, object], current: CaseOptions) -> Cas
             "The time zone names no node before the equals sign. Use a format such as pve1=Europe/Berlin.", "timezone"
         )
     for zone in (fallback, *zones_of_nodes.values()):
-        if zone is not None and load_zone(zone) is None:
-            raise bad_request(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.', "timezone")
+        _check_zone(zone, "timezone")
+    _check_zone(options.outage_timezone, "outage_timezone")
     try:
         check_window(Options(since=options.logs_since, until=options.logs_until))
         check_incident_time(options.at)
@@ -93,6 +95,18 @@ def read_some_options(fields: Mapping[str, object], current: CaseOptions) -> Cas
     except UsageError as error:
         raise bad_request(describe_window_error(error), field_of(error)) from None
     return options.without_secrets()
+
+
+def _check_zone(zone: str | None, field: str) -> None:
+    if zone is not None and load_zone(zone) is None:
+        raise bad_request(f'The time zone "{zone}" is unknown. Use a name such as Europe/Berlin.', field)
+
+
+def times_of_outage(options: CaseOptions) -> tuple[str | None, str | None]:
+    """Return the values of `--at` and `--ended`, in the time zone that was chosen for them."""
+    zone = options.outage_timezone
+    at, ended = (in_zone(text, zone) if text and zone else text for text in (options.at, options.ended))
+    return at, ended
 
 
 def field_of(error: UsageError) -> str | None:

@@ -3,6 +3,7 @@
 from pveforensics.clocks.dating.typed_notes import split_note
 from pveforensics.clocks.dating.window import has_relative_day, with_date
 from pveforensics.model import Case
+from pveforensics.serve.case_options import times_of_outage
 from pveforensics.serve.record import CaseOptions
 from pveforensics.summary.annotations import date_note
 from pveforensics.timebase import Instant, parse_moment
@@ -10,9 +11,10 @@ from pveforensics.timebase import Instant, parse_moment
 
 def date_options(chosen: CaseOptions, case: Case) -> dict[str, str]:
     """Return the new value of each option that has such a day, by the name of its field."""
+    at, ended = times_of_outage(chosen)
     times = {
-        "at": (chosen.at, case.options.at),
-        "ended": (chosen.ended, case.options.ended),
+        "at": (at, case.options.at),
+        "ended": (ended, case.options.ended),
         "logs_since": (chosen.logs_since, case.options.since),
         "logs_until": (chosen.logs_until, case.options.until),
     }

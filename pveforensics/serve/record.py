@@ -65,6 +65,7 @@ class CaseOptions(Struct, frozen=True, kw_only=True):
     """What the sender chose. `timezone` lists the values of `--timezone`, and no output contains the ticket number.
 
     `logs_since` and `logs_until` are `--since` and `--until`, and `accept` is the content of an accept file.
+    `outage_timezone` is the time zone of `at` and `ended`.
     """
 
     ticket_number: str | None = None
@@ -76,6 +77,7 @@ class CaseOptions(Struct, frozen=True, kw_only=True):
     outage: str | None = None
     at: str | None = None
     ended: str | None = None
+    outage_timezone: str | None = None
     notes: str | None = None
     cause: str | None = None
     fix: str | None = None

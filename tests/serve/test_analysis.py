@@ -9,6 +9,7 @@ import signal
 import subprocess
 import sys
 import zipfile
+from zoneinfo import ZoneInfo
 
 import msgspec
 import pytest
@@ -300,6 +301,28 @@ def test_only_an_upload_with_a_system_log_gets_an_all_clear(start, has_logs):
         text = client.get(address, headers=BROWSER).text
         assert ("No failure found" in text, "Impact: none" in text) == (has_logs, has_logs)
         assert ("Outage not ruled out" in text) is not has_logs
+
+
+@pytest.mark.parametrize(
+    ("at", "zone", "shown"),
+    [
+        ("yesterday 11:10", "Asia/Tokyo", "Asia/Tokyo"),
+        ("2026-03-14 11:10", "+09:00", "Asia/Tokyo"),
+        ("02:10 UTC", "UTC", "UTC"),
+        ("2026-03-14 11:10 +09:00", "Europe/Berlin", "Europe/Berlin"),
+    ],
+)
+def test_the_time_zone_of_the_outage_applies_to_its_times_without_one(tmp_path, monkeypatch, at, zone, shown):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(analysis, "utc_now", lambda: datetime.datetime(2026, 3, 15, 7, tzinfo=datetime.UTC))
+    (tmp_path / "syslog").write_bytes(LOG)
+    end = datetime.datetime(2026, 3, 14, 2, 15, tzinfo=datetime.UTC).astimezone(ZoneInfo(shown))
+    order = order_for(tmp_path, ["syslog"], outage="alpha", at=at, ended=f"{end:%H:%M}", outage_timezone=zone)
+    record = CaseRecord(id="1", uploaded=analysis.utc_now(), options=order.options)
+    for _ in ("typed", "stored"):
+        record.end_with(analysis.write_reports(msgspec.structs.replace(order, options=record.options), lambda _: None))
+        (ticket,) = load_document((tmp_path / analysis.DOCUMENT).read_bytes()).reported
+        assert (ticket.start[:16], ticket.end[:16]) == ("2026-03-14T02:10", "2026-03-14T02:15")
 
 
 def test_a_case_stores_the_date_of_a_relative_day(tmp_path, monkeypatch):

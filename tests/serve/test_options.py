@@ -18,6 +18,7 @@ CHOSEN = {
     "logs_since": "-2h",
     "logs_until": "2026-03-14 03:00",
     "ended": "02:20",
+    "outage_timezone": "America/New_York",
     "outage": "shop, web:alpha",
     "at": "02:15",
     "notes": "02:20 Replaced the cable\n\nTicket 7",
@@ -61,6 +62,7 @@ def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
     mistakes = [
         ({"timezone": "Europe/Atlantis"}, 'The time zone "Europe/Atlantis" is unknown.'),
         ({"timezone": "UTC, alpha="}, 'The time zone "" is unknown.'),
+        ({"outage_timezone": "Berlin"}, 'The time zone "Berlin" is unknown.'),
         ({"timezone": "=UTC"}, "The time zone names no node"),
         ({"ticket_number": "7" * 501}, "The ticket number is longer than 500 characters."),
         ({"ticket_number": "7" * 5000}, "The ticket number is longer than 500 characters."),

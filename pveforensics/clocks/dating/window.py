@@ -67,6 +67,13 @@ def with_date(text: str, moment: Instant, clock: WallClock) -> str:
     return f"{local:%Y-%m-%d %H:%M:%S}".removesuffix(":00") if typed.has_clock else f"{local:%Y-%m-%d}"
 
 
+def in_zone(text: str, zone: str) -> str:
+    """Return a time of day with the name of a time zone, unless it has its own. Any other text stays as it is."""
+    readings = read_time(text) if seconds_back(text) is None else []
+    lacks_zone = bool(readings) and all(each.has_clock and not (each.zone or each.utc_time) for each in readings)
+    return f"{text} {zone}" if lacks_zone else text
+
+
 def _is_order_certain(options: Options, last: Instant | None) -> bool:
     """Return whether `--since` and `--until` can be compared before the bundle has been read."""
     since, until = read_time(options.since or ""), read_time(options.until or "")

@@ -302,7 +302,7 @@
   document.documentElement.classList.add("script");
   document.querySelectorAll("[data-copy]").forEach(enableCopy);
   document.querySelectorAll("[data-prepare]").forEach(enablePreparation);
-  document.querySelectorAll("input[name=timezone]").forEach(suggestTimeZones);
+  document.querySelectorAll("input[name$=timezone]").forEach(suggestTimeZones);
   if (get("server-address")) get("server-address").textContent = location.origin;
   if (get("upload")) enableUpload(get("upload"));
   if (get("progress")) followProgress(get("progress"));
