@@ -63,7 +63,6 @@ class Viewpoint:
         self.guest = report.doc.guest_story
         self.is_led_by_guest = self.is_lead and self.guest is not None
         """Whether its headline and its status are those of the guest of `--guest`. Other incidents keep their own."""
-        has_own_status = not self.is_lead or (self.is_failure and not self.is_led_by_guest)
         self.head = report.findings.get(self.incident.head)
         self.is_requested_stop = self.head is not None and self.head.class_ == "guest_stopped"
         """Whether it is about guests that were stopped on request, which is neither a failure nor an all-clear."""
@@ -71,10 +70,21 @@ class Viewpoint:
         if self.is_lead and not self.is_failure:
             self.findings.update(report.summary.findings)
         self.impact = self._select_impact()
-        status = self.incident.status if has_own_status else report.summary.status
+        status = self.incident.status if self._has_own_status() else report.summary.status
         self.has_status_of_incident = status == self.incident.status
         self.status = self._displayed(status)
         """The displayed status. It tells whether the guests work, because a hazard to their data has its own box."""
+
+    def _has_own_status(self) -> bool:
+        """Return whether the status is that of the incident, and not that of the report or of its one guest."""
+        if not self.is_lead:
+            return True
+        if not (self.is_failure and self.is_led_by_guest):
+            return self.is_failure
+        # A ticket or `--at` can choose an outage that is over, while another one still affects the guest.
+        lasting = {row.incident for row in self.impact if row.ongoing}
+        is_over = self.incident.status == Status.RECOVERED and self.id not in lasting
+        return bool(self.report.summary.selection) and is_over and bool(lasting)
 
     def _displayed(self, status: str) -> str:
         has_recovered = self.incident.outcome.status == OutcomeStatus.RECOVERED

@@ -192,6 +192,22 @@ def test_a_ticket_about_one_guest_is_answered_in_the_report_about_that_guest(tmp
     assert case.summary.status is Status.UNKNOWN
 
 
+@pytest.mark.parametrize(("at", "status"), [("02:05", Status.RECOVERED), ("03:30", Status.ONGOING)])
+def test_a_report_on_one_guest_has_the_status_of_the_outage_on_its_ticket(tmp_path, at, status):
+    victim = "task_memcg=/qemu.slice/100.scope,task=kvm,pid=4711,uid=0"
+    killed = (
+        (300, f"kernel: oom-kill:constraint=CONSTRAINT_NONE,nodemask=(null),global_oom,{victim}"),
+        (300, "kernel: Out of memory: Killed process 4711 (kvm) total-vm:9000kB, anon-rss:8000kB"),
+        (302, "qmeventd[90]: Starting cleanup for 100"),
+    )
+    failed = [(at, text.replace(" OK", " start failed: QEMU exited")) for at, text in task(5460, "qmstart", 100)]
+    lines = (*killed, *task(420, "qmstart", 100), *task(5400, "qmstop", 100), *failed)
+    case = quiet_night(tmp_path, *lines, guest="100", outages=("100",), at=at)
+    story = ToldReport(make_document(case)).story
+    assert (story.outcome.status, story.outcome.is_anything_down) == (status, True)
+    assert any(statement.kind == "still_affected" for statement in story.statements)
+
+
 def test_a_ticket_without_any_sign_of_its_subject_says_what_is_unknown(tmp_path):
     files = excerpt(*(f"02:{minute:02}:00 CRON[70]: routine message" for minute in range(60)))
     case = case_on_disk(tmp_path, files, outages=("web",), at="02:30")
