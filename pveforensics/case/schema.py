@@ -783,6 +783,9 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome = IncidentOutcome()
     lines: IncidentLines = IncidentLines()
+    without_cause: str = ""
+    without_status: str = ""
+    without_both: str = ""
 
 
 class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
@@ -834,6 +837,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     news_status: str | None = None
     since_then: str = ""
     citations: list[Citation] = []
+    without_cause: str = ""
 
 
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):

@@ -20,7 +20,12 @@ from pveforensics.errors import InputError, UsageError
 from pveforensics.migration.citations import add_citations
 from pveforensics.migration.older_keys import OlderKeys, add_missing_keys, without_nulls
 from pveforensics.migration.periods import add_periods
-from pveforensics.migration.sentences import keep_original_summary, update_narratives, with_one_headline
+from pveforensics.migration.sentences import (
+    add_short_headlines,
+    keep_original_summary,
+    update_narratives,
+    with_one_headline,
+)
 from pveforensics.migration.sequences import add_sequences
 from pveforensics.migration.summaries import add_downtimes, add_outages, add_outcomes, complete_summary
 
@@ -102,6 +107,8 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
     if older.sequences is None:
         document = add_sequences(document)
     document = with_one_headline(document)
+    if older.summary.without_cause is None:
+        document = add_short_headlines(document)
     return add_citations(document) if older.summary.citations is None else document
 
 

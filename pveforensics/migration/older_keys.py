@@ -51,6 +51,7 @@ class OlderIncidentSummary(Struct, frozen=True):
 class _OlderSummary(Struct, frozen=True):
     worse_outage: str = ""
     citations: Any = None
+    without_cause: str | None = None
     incidents: list[OlderIncidentSummary] = []
 
 

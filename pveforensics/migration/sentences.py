@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.case.schema import OriginalPassage
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.migration.older_keys import OlderIncidentSummary, OlderKeys
 from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic, Phrase, SentenceBasis, Status
 from pveforensics.model.hedges import basis_at
@@ -129,6 +130,16 @@ def with_one_headline(document: schema.Document) -> schema.Document:
     ]
     summary = replace(summary, headline=lead.headline, headline_parts=[Phrase(lead.headline)])
     return replace(document, summary=summary, original_summary=original)
+
+
+def add_short_headlines(document: schema.Document) -> schema.Document:
+    """Return a report in which the title of each incident serves as its headline without a cause or a status."""
+    summary, incidents = document.summary, []
+    for incident in summary.incidents:
+        title = next((as_sentence(found[0]) for found in find_sentences(incident.title)), "")
+        incidents.append(replace(incident, without_cause=title, without_status=title, without_both=title))
+    of_lead = next((each.without_cause for each in incidents if each.incident == summary.incident), "")
+    return replace(document, summary=replace(summary, incidents=incidents, without_cause=of_lead))
 
 
 def _had_own_opening(document: schema.Document, lead: schema.IncidentSummary) -> bool:

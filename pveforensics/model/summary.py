@@ -309,6 +309,11 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     outcome: IncidentOutcome = IncidentOutcome(OutcomeStatus.UNCONFIRMED)
     hazard: str = ""
     lines: IncidentLines = IncidentLines()
+    without_cause: str = ""
+    """The first sentence of the headline for a page on which the administrator states the cause."""
+    without_status: str = ""
+    """The same for a stated status. It says when the failure began, but not how long it lasted."""
+    without_both: str = ""
 
 
 class OtherProblem(Struct, frozen=True):
@@ -379,6 +384,7 @@ class Summary(Struct, frozen=True):
     since_then: str = ""
     citations: tuple[Citation, ...] = ()
     """The lines of each sentence of the headline."""
+    without_cause: str = ""
 
 
 class DowntimeRow(ImpactRow, frozen=True):

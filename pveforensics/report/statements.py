@@ -37,7 +37,8 @@ def head_with_statement(doc: schema.Document) -> schema.Document:
     if not any(fact.topic == ANALYSIS_RESULT for fact in facts):
         facts = [schema.KeyFact(topic=ANALYSIS_RESULT, answer=summary.headline), *facts]
     parts = [Phrase(title, strong=True)]
-    return replace(doc, summary=replace(summary, headline=title, headline_parts=parts, citations=[], facts=facts))
+    summary = replace(summary, headline=title, headline_parts=parts, without_cause=title, citations=[], facts=facts)
+    return replace(doc, summary=summary)
 
 
 def _find_outages_of_lead(doc: schema.Document) -> list[schema.IncidentSummary | schema.OutageRow]:

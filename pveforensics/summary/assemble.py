@@ -60,7 +60,7 @@ from pveforensics.summary.cause import describe_root_cause
 from pveforensics.summary.citations import cite_sentences, cited_phrases, without_lines
 from pveforensics.summary.gaps import add_gaps
 from pveforensics.summary.headline import add_names
-from pveforensics.summary.headline_parts import StatedFacts, plain_text
+from pveforensics.summary.headline_parts import StatedFacts, plain_text, title_without_reason
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.incident_lines import add_lines_of_state
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
@@ -365,6 +365,7 @@ def _summarize(
         headline=plain_text(headline),
         headline_parts=without_lines(headline),
         citations=cite_sentences(headline),
+        without_cause=_title_without_cause(opening, headline, by_id),
         severity=worst.criticality if worst else Criticality.INFO,
         severity_reason=name_guests(worst.severity_reason) if worst else "",
         impact_level=rating.level,
@@ -400,6 +401,12 @@ def _finish_opening(index: CaseIndex, opening: Opening, described: Mapping[str, 
     if not opening.is_draft:
         return add_names(index, opening.incident, opening.headline)
     return _own_headline(described[opening.incident.id])
+
+
+def _title_without_cause(opening: Opening, headline: Sentence, described: Mapping[str, IncidentSummary]) -> str:
+    if opening.incident and opening.is_draft:
+        return described[opening.incident.id].without_cause
+    return title_without_reason(headline)
 
 
 def _own_headline(incident: IncidentSummary) -> Sentence:

@@ -39,6 +39,7 @@ from pveforensics.summary.headline_parts import (
     HeadlineFact,
     HeadlinePart,
     Pairing,
+    ReasonPhrase,
     count_headline_words,
     first_that_fits,
     fit_headline,
@@ -180,7 +181,7 @@ def _forms_of_failure(
     later = incident.later_fault
     if later is not None and incident.is_led_by_later_fault:
         failure = state_failure(logs, [later], times)
-        return [failure.followed_by(f" because {later.headline.because}."), failure.followed_by(".")]
+        return [failure.explained_by(f" because {later.headline.because}."), failure.followed_by(".")]
     failure = state_main_failure(logs, incident, times, with_duration=with_duration)
     if qualifier := doubt_about(incident.view.head):
         failure = HeadlinePart((Phrase(qualifier),)) + failure
@@ -198,19 +199,19 @@ def _reasons(incident: AssessedIncident, qualifier: str) -> Iterator[HeadlinePar
     reason = incident.cause.reason
     if reason is None:
         if deed := suspected_deed(incident):
-            yield HeadlinePart((Phrase(f", {hedge(SentenceBasis.LIKELY)}because {deed}."),))
+            yield HeadlinePart((ReasonPhrase(f", {hedge(SentenceBasis.LIKELY)}because {deed}."),))
         return
     conjunction = _conjunction(reason, qualifier)
     if deed := deed_as_reason(incident):
-        yield HeadlinePart((Phrase(f"{conjunction} {name_guests(deed)}."),))
+        yield HeadlinePart((ReasonPhrase(f"{conjunction} {name_guests(deed)}."),))
     else:
-        full = HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.clause)}."),), facts=HeadlineFact.REASON)
+        full = HeadlinePart((ReasonPhrase(f"{conjunction} {name_guests(reason.clause)}."),), facts=HeadlineFact.REASON)
         root = incident.cause.finding
         # The error of a failure names an unmet requirement in its own words.
         named = reason.finding or (root if root.rule == REQUIREMENT_RULE else None)
         yield full.telling(named) if named and _is_whole_as_reason(named) else full
     if reason.brief:
-        yield HeadlinePart((Phrase(f"{conjunction} {name_guests(reason.brief)}."),))
+        yield HeadlinePart((ReasonPhrase(f"{conjunction} {name_guests(reason.brief)}."),))
 
 
 def _is_whole_as_reason(cause: Finding) -> bool:
@@ -237,6 +238,17 @@ def finish_headline(
         abridged = 1
     own = draft.sentence[: len(draft.sentence) - abridged]
     return add_names(logs, incident, (*own, *downtimes))
+
+
+def write_onset(logs: LogContext, incident: AssessedIncident, times: TimePhrases, headline: Sentence) -> Sentence:
+    """Return what failed, when and why, in words that hold whether or not it is over. The reason is the headline's."""
+    failure = Phrase(doubt_about(incident.view.head) + describe(incident.view.group, logs))
+    start = incident.main.first.start
+    when = times.when(start) if start and not incident.long_standing else ()
+    reasons = (phrase for phrase in headline if isinstance(phrase, ReasonPhrase))
+    # The reason of a later fault does not explain this failure.
+    ending = Phrase(".") if incident.is_led_by_later_fault else next(reasons, Phrase("."))
+    return add_names(logs, incident, (failure, *when, ending))
 
 
 def _remarks_on_downtime(incident: AssessedIncident, headline: HeadlinePart, clock: WallClock) -> Iterator[Phrase]:

@@ -6,11 +6,16 @@ from collections.abc import Iterable, Sequence
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.model import Evidence, Finding, ImpactRow, Phrase
 from pveforensics.summary.citations import with_lines
 from pveforensics.summary.times import Sentence
 
 MOST_WORDS = 30
+
+
+class ReasonPhrase(Phrase, frozen=True):
+    """The end of a headline's first sentence, from the conjunction before its reason to its period."""
 
 
 class StatedFacts(Struct, frozen=True):
@@ -68,6 +73,10 @@ class HeadlinePart(Struct, frozen=True):
     def followed_by(self, text: str) -> "HeadlinePart":
         """Return the statement with more words that state no further fact."""
         return replace(self, sentence=(*self.sentence, Phrase(text)))
+
+    def explained_by(self, ending: str) -> "HeadlinePart":
+        """Return the statement with the end of its sentence, which gives the reason."""
+        return replace(self, sentence=(*self.sentence, ReasonPhrase(ending)))
 
     def shown_by(self, lines: Iterable[Evidence]) -> "HeadlinePart":
         """Return the same words with the lines that show their first sentence."""
@@ -138,6 +147,12 @@ def stated_by_rows(rows: Iterable[ImpactRow]) -> StatedFacts:
 def plain_text(sentence: Iterable[Phrase]) -> str:
     """Return the text of a sentence without its emphasis."""
     return "".join(phrase.text for phrase in sentence)
+
+
+def title_without_reason(headline: Sentence) -> str:
+    """Return the first sentence of a headline as it reads without its reason."""
+    bare = plain_text(Phrase(".") if isinstance(phrase, ReasonPhrase) else phrase for phrase in headline)
+    return next((sentence[0] for sentence in find_sentences(bare)), "")
 
 
 def count_headline_words(sentence: Iterable[Phrase]) -> int:

@@ -24,8 +24,8 @@ from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.citations import cite_sentences, first_lines
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.fix import word_fix
-from pveforensics.summary.headline import finish_headline
-from pveforensics.summary.headline_parts import HeadlinePart, plain_text
+from pveforensics.summary.headline import finish_headline, write_onset
+from pveforensics.summary.headline_parts import HeadlinePart, plain_text, title_without_reason
 from pveforensics.summary.known_problems import write_own_headline
 from pveforensics.summary.newer_data import describe_left_data
 from pveforensics.summary.recent_changes import lines_of_change
@@ -49,6 +49,7 @@ def summarize_incident(
     narrative = narrate(draft) if narrate else ()
     phrases = finish_headline(logs, incident, draft, narrative)
     headline = plain_text(phrases)
+    onset = write_onset(logs, incident, times, phrases)
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -66,6 +67,9 @@ def summarize_incident(
         narrative=narrative,
         headline=headline,
         opening=headline,
+        without_cause=title_without_reason(phrases),
+        without_status=plain_text(onset),
+        without_both=title_without_reason(onset),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,

@@ -40,7 +40,7 @@ def write_own_headline(logs: LogContext, incident: AssessedIncident, times: Time
 
 
 def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterator[HeadlinePart]:
-    """Yield one sentence with the start of a known problem and its harm, and then one without the harm."""
+    """Yield one sentence with the start of a known problem and its reason or harm, and then one without those."""
     has_ended = incident.main.seconds is not None and not incident.main.last.ongoing
     is_over = incident.is_main_failure_over or incident.are_nodes_back or has_ended
     if is_over and incident.ongoing and incident.category is IncidentCategory.OUTAGE:
@@ -54,8 +54,13 @@ def state_known_problem(logs: LogContext, incident: AssessedIncident) -> Iterato
     alike = [failure for failure in view.problems if failure.rule == view.head.rule and not failure.guests]
     if elsewhere := set(nodes_of(alike)).difference(nodes_of(view.group)):
         clause += f" (also on {list_nodes(elsewhere)})"
-    for ending in (_describe_harm(logs, incident), ""):
-        yield HeadlinePart((cited(as_sentence(clause + ending), lines_of(view.group)),))
+    bare, lines = as_sentence(clause), lines_of(view.group)
+    reason, harm = _describe_reason_or_harm(logs, incident)
+    if reason:
+        yield HeadlinePart((cited(bare.removesuffix("."), lines),)).explained_by(as_sentence(reason))
+    else:
+        yield HeadlinePart((cited(as_sentence(clause + harm), lines),))
+    yield HeadlinePart((cited(bare, lines),))
 
 
 def remark_on_other_storages(problem: AssessedIncident, incidents: Sequence[AssessedIncident]) -> HeadlinePart | None:
@@ -116,24 +121,25 @@ def _starts_of_events(group: Sequence[Finding]) -> list[Instant]:
     return list(filter(None, (*matched, *(event.start for event in events))))
 
 
-def _describe_harm(logs: LogContext, incident: AssessedIncident) -> str:
+def _describe_reason_or_harm(logs: LogContext, incident: AssessedIncident) -> tuple[str, str]:
+    """Return the words on the reason and those on the harm. A sentence has room for only one of them."""
     head = incident.view.head
     if incident.storages_without_guests:
-        return ", but holds no guest disks"
+        return "", ", but holds no guest disks"
     reason = incident.cause.reason
     is_failed_backup = head.course is Course.EVENT and interrupts_backups(head)
     last_backup = incident.impact[0].last_backup if len(incident.impact) == 1 else None
     if reason and (is_failed_start(head) or (is_failed_backup and last_backup is None)):
-        return f",{reason.conjunction.lstrip(',')} {name_guests(reason.clause)}"
+        return f",{reason.conjunction.lstrip(',')} {name_guests(reason.clause)}", ""
     if head.jobs:
-        return _describe_replica(incident)
+        return "", _describe_replica(incident)
     if head.rule == "scheduled-backup-not-run" and (age := _field_of([head], "age")):
-        return f", so the last good backup is {age} old"
+        return "", f", so the last good backup is {age} old"
     if not is_failed_backup or len(incident.impact) != 1:
-        return ""
+        return "", ""
     if last_backup is None:
-        return ", with no earlier success logged"
-    return f", after a last success on {date_words(last_backup, logs.clock)}"
+        return "", ", with no earlier success logged"
+    return "", f", after a last success on {date_words(last_backup, logs.clock)}"
 
 
 def _describe_replica(incident: AssessedIncident) -> str:

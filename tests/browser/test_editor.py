@@ -1,5 +1,6 @@
 """The report and the brief in the editor: corrected, saved, reopened, copied and printed."""
 
+import datetime
 import random
 import re
 
@@ -39,6 +40,7 @@ from pveforensics.sources.saved_text.own_outputs import is_own_output
 
 pytestmark = pytest.mark.browser
 
+CAUTION = "Do not reboot the node."
 STORY = "main > [data-story]"
 WITHOUT_CONTROLS = """() => {
   const controls = [...document.querySelectorAll("main :is(button, .hint, .buttons, .filters, .offer, .pane)")];
@@ -90,7 +92,6 @@ def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report
     row = remove(page, page.locator(".sequence li").first)
     include(page, CHANGE)
     press(page, "Cause and fix")
-    page.locator("dialog").get_by_label(gone[0]).check()
     answer(page, What_caused=f"A cable was pulled. {MARKUP}")
     press(page, "Add an event")
     answer(page, Time="7:30", What_happened="The rack was moved.", Mark="Cause")
@@ -191,9 +192,29 @@ def test_a_stated_status_changes_the_headline_the_color_and_the_labels(edit, tmp
         r"23:58 \S+\.\s*Edit\s*\(stated by the administrator\)\s+At the end of the logs \(.+\): Ongoing", status
     )
     assert state in status
-    assert found_in(save(page, tmp_path / "saved.html"), [headline]) == []
+    reason = headline[headline.index(" because ") :]
+    assert words_of(page.locator("h1")).endswith(reason)
+    save(page, tmp_path / "saved.html")
     press(page, "Undo")
-    assert words_of(page.locator("h1")) == headline
+    assert page.locator(red).count() >= 3
+    page = edit(tmp_path / "saved.html")
+    press(page, "Cause and fix")
+    answer(page, What_caused="The image was deleted.")
+    assert re.search(r"\d:\d\d", page.title())
+    assert found_in(save(page, tmp_path / "again.html"), [reason]) == []
+
+
+def test_a_stated_recovery_folds_the_steps_but_keeps_their_cautions(edit):
+    document = make_document(recording_case("iso-deleted"))
+    repairs = [replace(each, cautions=[CAUTION]) for each in document.repairs]
+    page = edit(ReportWithActivity(replace(document, repairs=repairs)))
+    commands = page.locator("#repair code:visible")
+    assert commands.count() > 0
+    press(page, "Status")
+    answer(page, Status="recovered")
+    assert commands.count() == 0
+    assert CAUTION in page.locator("#repair").inner_text()
+    assert "advised for the state at the end of the logs" in page.locator(".events ~ #repair").inner_text()
 
 
 def test_copy_print_brief_and_file_follow_the_chosen_outage(open_report, tmp_path):
@@ -249,6 +270,46 @@ def test_an_outage_is_stated_on_a_page_without_one_by_keyboard_on_a_phone(open_r
     assert violations(page, COLOR_RULES) == []
 
 
+def test_one_statement_replaces_the_story_of_another_outage(edit, open_report, small, tmp_path):
+    page = edit(small)
+    dialog, headline = page.locator("dialog"), words_of(page.locator("h1"))
+    at = page.locator(".activity li", has_text=BACKUP).get_attribute("data-at")
+    day, time = at[:10], at[11:16]
+    press(page, "State another outage")
+    dialog.get_by_label("What was out").select_option("*")
+    assert dialog.get_by_label(BACKUP).is_checked() is False
+    dialog.get_by_label(BACKUP).check()
+    answer(page, Name="The shop", Effect="Slow", Start=time, Date=day, End="0:00")
+    assert dialog.get_by_label("Date").last.evaluate("field => field.validationMessage").startswith("The end is before")
+    answer(page, End="23:59", What_caused="The backup filled the link.", What_fixed="It was throttled.")
+    save(page, tmp_path / "saved.html")
+    saved = open_report(tmp_path / "saved.html", script=False)
+    assert words_of(saved.locator("h1")) == f"The shop was slow from {time} until 23:59."
+    date = datetime.date.fromisoformat(day)
+    assert saved.locator(".about .day").inner_text() == f"{date:%A} {date.day} {date:%B %Y}"
+    assert saved.locator(".sequence .when").all_text_contents() == [at[11:19]]
+    shown = saved.locator("main").inner_text()
+    assert found_in(shown, [headline, "filled the link", "throttled"]) == ["filled the link", "throttled"]
+    assert saved.locator(f"{STORY} :is(.pane, .proofs, .draw, #repair)").count() == 0
+    assert "Times without a date are on" in saved.locator("#appendix").text_content()
+
+
+def test_a_stated_outage_proposes_only_the_work_on_its_subject_in_its_period(edit, small):
+    page = edit(small)
+    dialog, at = page.locator("dialog"), page.locator(".activity li", has_text=CHANGE).get_attribute("data-at")
+    press(page, "State another outage")
+
+    def proposed(subject, day):
+        dialog.get_by_label("What was out").select_option(subject)
+        dialog.get_by_label("Start").first.fill(at[11:16])
+        dialog.get_by_label("Date").first.fill(day)
+        return [text for text in (BACKUP, LOGIN, CHANGE) if dialog.get_by_label(text).is_checked()]
+
+    assert proposed("node:alpha", at[:10]) == [CHANGE]
+    assert proposed("web:alpha", at[:10]) == []
+    assert proposed("node:alpha", "2030-01-01") == []
+
+
 def test_the_other_activity_is_filtered_by_guest_and_node(edit, small):
     page = edit(small)
     fold = page.locator(".activity")
@@ -263,6 +324,7 @@ def test_the_other_activity_is_filtered_by_guest_and_node(edit, small):
 def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(edit, fenced):
     page = edit(fenced)
     headline, before = words_of(page.locator("h1")), page.evaluate(ALL_WORDS)
+    question = words_of(page.locator("[data-kind=question]").first)
     for position, mark in enumerate(("Cause", "Fix", "Fix")):
         control(page.locator(".sequence li").nth(position))
         answer(page, Mark=mark)
@@ -275,12 +337,14 @@ def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(ed
     answer(page, What_caused="A cable was pulled.", What_fixed="It was plugged in.")
     assert words_of(page.locator("h1 + p")) == "A cable was pulled."
     assert "because" not in page.title()
-    assert page.locator("[data-kind=question]").count() > 0
+    assert page.locator("[data-kind=question], [data-kind=test]").count() == 0
+    page.locator(".losses li", has_text=question).get_by_role("button").click()
+    assert words_of(page.locator("[data-kind=question]")) == question
     page.locator(".losses li", has_text=headline).get_by_role("button").click()
     assert page.title() == headline
     press(page, "Status")
     answer(page, Status="ongoing")
-    assert page.title() != headline
+    assert "because" not in page.title()
 
 
 def test_the_chart_loses_only_what_was_changed_and_the_editor_says_so(edit, fenced):
@@ -401,11 +465,9 @@ def test_after_random_edits_the_saved_files_say_what_the_screen_showed(edit, ope
         sources[version] = save(page, tmp_path / f"{version}.html")
         saved = open_report(tmp_path / f"{version}.html", script=False)
         assert saved.evaluate(WITHOUT_CONTROLS) == page.evaluate(WITHOUT_CONTROLS)
-    # A headline that nobody reworded keeps its short form, which a later status needs.
-    short_headline = page.locator("h1 > span").get_attribute("data-without-status")
-    # So does a later cause, whose form is only the beginning of the shown headline.
-    beginning = page.locator("h1 > span").get_attribute("data-without-cause") or ""
-    assert found_in(page.title(), [beginning.removesuffix(".")])
-    sentences = [text for text in seen if text.endswith(".") and text not in (short_headline, beginning)]
+    # A headline that nobody reworded keeps the forms that a later cause or status needs.
+    forms = page.locator("h1 > span").evaluate("title => Object.values(title.dataset)")
+    assert len(forms) == 1 or "Typed" not in page.title()
+    sentences = [text for text in seen if text.endswith(".") and text not in forms]
     on_screen = found_in("".join(screens.values()).replace("<", "&lt;"), sentences)
     assert set(found_in(sources["report"] + sources["brief"], sentences)) <= set(on_screen)

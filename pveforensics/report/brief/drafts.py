@@ -32,10 +32,16 @@ class BriefDrafts:
 
     def outside_text(self, reading: StoryReading, row: schema.StoryStatement) -> str | None:
         """Return the words of a row in the brief: empty if they are the same, and None if it must stay out."""
+        if reading.story.incident not in self.bodies:
+            return None
         text = self._anonymize(row)
         if row.is_internal or self._report.focus.is_about_others(row.text):
             return None
         return "" if text == row.text else as_one_line(plain_prose(text, reading.clock, time_us(row.at)))
+
+    def outside_texts(self, reading: StoryReading) -> list[str | None]:
+        """Return the same for each row of the other activity."""
+        return [self.outside_text(reading, row) for row in reading.activity]
 
     def stand_ins(self) -> dict[str, str]:
         """Return what a brief has in place of each name in lower case, for what the administrator types.

@@ -73,7 +73,7 @@ class GuestHeadline:
         else:
             kept_down = self._why_kept_down(main, incident)
             reasons = [] if kept_down else [self._reason_for_stop(main, row)]
-        forms = [downtime.followed_by(f"{reason}.") for reason in (*reasons, "")]
+        forms = [downtime.explained_by(f"{reason}.") for reason in (*reasons, "")]
         urgent = _remarks(
             *kept_down,
             self._lasting_obstacle(main),
@@ -269,7 +269,7 @@ class GuestHeadline:
         else:
             effect = HeadlinePart(self._effect(row))
             causes = self._causes(incident, group)
-        return fit_headline([effect.followed_by(f"{cause}.") for cause in (*causes, "")], ()).sentence
+        return fit_headline([effect.explained_by(f"{cause}.") for cause in (*causes, "")], ()).sentence
 
     def _effect(self, row: ImpactRow) -> Sentence:
         """Return a statement such as `VM 105 stopped responding at 09:02 for 81 s`, in the tense that fits the row."""

@@ -12,7 +12,7 @@ from pveforensics.model.hedges import hedge
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import date_words
-from pveforensics.summary.headline_parts import HeadlinePart, StatedFacts, remark
+from pveforensics.summary.headline_parts import HeadlinePart, ReasonPhrase, StatedFacts, remark
 from pveforensics.summary.times import Sentence, TimePhrases
 from pveforensics.timebase import MINUTE
 
@@ -33,7 +33,7 @@ def state_report(logs: LogContext, matches: Sequence[TicketMatch], times: TimePh
     # Only the times of the ticket are reported ones. The row and the story have the edges of traffic or of a defect.
     report = (Phrase(statement, strong=True), *_date_ticket(first, times))
     if len(matches) == 1 and because:
-        return HeadlinePart((*report, Phrase(f", {hedge(SentenceBasis.LIKELY)}because {because}.")))
+        return HeadlinePart((*report, ReasonPhrase(f", {hedge(SentenceBasis.LIKELY)}because {because}.")))
     headline = HeadlinePart((*report, Phrase(".")))
     gap = _describe_gap(logs, first)
     return headline + remark(gap, strong=False) if gap else headline

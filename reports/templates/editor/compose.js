@@ -61,7 +61,8 @@ const keptRepairs = (story, withdrawn) => {
 // The findings and the other incidents would repeat what the administrator has corrected. The evidence stays.
 const makeAppendix = (story, edits, withdrawn) => {
   const repairs = keptRepairs(story, withdrawn), linked = targetsOf(story);
-  const removedPanes = withdrawn.flatMap(item => all(item, ".pane"));
+  // The rows of a stated outage still cite the logs that have left its page.
+  const removedPanes = edits.shown.logs === false ? withdrawn.flatMap(item => all(item, ".pane")) : [];
   const own = new Set([...all(story, "[id]"), ...removedPanes].map(element => element.id));
   const copyMissing = (selector, isNeeded) => all(SOURCE, selector)
     .filter(part => !own.has(part.id) && isNeeded(part)).map(part => part.cloneNode(true));
@@ -71,7 +72,9 @@ const makeAppendix = (story, edits, withdrawn) => {
   const quoted = lines.length ? [makeFold("Quoted log lines", `${lines.length} in total.`, lines)] : [];
   const sources = make("section", {}, make("h2", {}, "Evidence"), ...quoted, ...copyOf("#sources, #redaction"));
   const contents = repairs.length ? "Repairs, evidence and sources." : "Evidence and sources.";
-  return Object.assign(makeFold("Appendix", contents, [...guests, ...repairs, ...panes, sources]), { id: "appendix" });
+  const day = nameLoggedDay(story), parts = [...guests, ...repairs, ...panes, sources];
+  if (day) parts.unshift(make("p", { className: "m" }, day));
+  return Object.assign(makeFold("Appendix", contents, parts), { id: "appendix" });
 };
 
 const removeDeadLinks = report => {

@@ -21,10 +21,23 @@ const timeFields = (clock, label, at, required = false) => {
     pattern: "([01]?\\d|2[0-3]):[0-5]\\d(:[0-5]\\d)?", placeholder: "HH:MM", title: "14:05 or 14:05:30", required,
   });
   day.required = true;
+  let isDayTyped = false;
+  day.addEventListener("input", () => { isDayTyped = true; });
   return {
+    day,
+    // Makes this the end of a period, which is on the day of its start unless another day is typed.
+    follow(start) {
+      const check = () => {
+        if (!isDayTyped) day.value = start.day.value;
+        const isReversed = Date.parse(this.at) < Date.parse(start.at);
+        day.setCustomValidity(isReversed ? "The end is before the start. Check the time and the date." : "");
+      };
+      for (const { element } of [start, this]) element.addEventListener("input", check);
+    },
     element: make("div", {}, labeled(`${label} (${clock.zone})`, time, "short"), labeled("Date", day, "short")),
     get at() {
-      return time.value && time.validity.valid && day.validity.valid ? typedTime(clock, day.value, time.value) : null;
+      const isComplete = time.value && time.validity.valid && day.value && !day.validity.rangeOverflow;
+      return isComplete ? typedTime(clock, day.value, time.value) : null;
     },
   };
 };

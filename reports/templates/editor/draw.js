@@ -1,7 +1,6 @@
 // Applies the edits to a copy of a story, for the report and for the brief. Whatever they withdraw is deleted from it.
 const OF_REPAIR = "[data-key=repair], [data-kind=next_step], [data-in-repair]"; // The brief has only its goals.
-const KEPT_FOR_OWN_OUTAGE = `[data-stated], .timed li, .status *, [data-kind=gap], [data-key=title],
-  [data-key=subject], [data-key=logs], [data-no-outage] [data-key=chart]`;
+const KEPT_FOR_OWN_OUTAGE = "[data-stated], [data-kind=state], [data-kind=unread], [data-key=subject]";
 const END_OF_LOGS = "the end of the logs";
 
 const isPast = status => status === "recovered" || status === "no_failure";
@@ -12,9 +11,9 @@ const statementsIn = (story, edits) => {
   const isOver = isPast(stated), hasOutage = !("noOutage" in story.dataset);
   const isRepeated = STATUSES[stated] === story.dataset.outcome || (stated === "recovered" && found === stated);
   return {
-    hasCause: Boolean(edits.texts.cause?.Text),
-    // What is left to do after a logged recovery is still due, and a caution can outlast the outage.
-    endsRepair: isOver && found === "ongoing" && !story.querySelector("#repair .dont") && !edits.shown.repair,
+    answered: ["cause", "fix"].filter(key => edits.texts[key]?.Text),
+    // What is left to do after a logged recovery is still due.
+    endsRepair: isOver && hasOutage && found !== "recovered" && !edits.shown.repair,
     contradictsStatus: Boolean(stated) && hasOutage && found !== "unknown" && (found === "recovered") !== isOver,
     outcome: edits.isOwnOutage || !hasOutage || isRepeated ? "" : story.dataset.outcome,
     clock: clockOf(story),
@@ -28,9 +27,11 @@ const isWithdrawn = (item, edits, stated) => {
   if (choice !== undefined) return !choice;
   // A sentence that the administrator has reworded no longer says what the analysis found.
   if (item.dataset.key in edits.texts || item.querySelector(".edited")) return false;
+  // A caution can outlast the outage, so `dateRepair` only folds the steps of its repair.
+  const isEnded = stated.endsRepair && !item.querySelector(".dont");
   return (edits.isOwnOutage && !item.matches(KEPT_FOR_OWN_OUTAGE))
-    || (stated.hasCause && item.matches("[data-kind=cause]"))
-    || ((edits.shown.repair === false || stated.endsRepair) && item.matches(OF_REPAIR))
+    || stated.answered.includes(item.dataset.replacedBy)
+    || ((edits.shown.repair === false || isEnded) && item.matches(OF_REPAIR))
     || (stated.contradictsStatus && item.matches("[data-kind=remark]"));
 };
 
@@ -52,11 +53,12 @@ const reword = (item, texts, note, clock) => {
   (marked.length === 1 ? marked : wordsOf(item))[0].after(mark);
 };
 
+const endOf = item => item.matches("div, section") ? item.querySelector("p") ?? item : item;
+
 const addComment = (warning, text) => {
   removeAll(warning, ".comment");
-  const place = warning.matches("div") ? warning.firstElementChild : warning;
   const comment = make("span", { className: "comment" }, " ", make("span", {}, text), sourceNote(SETTINGS.stated));
-  if (text) place.append(comment);
+  if (text) endOf(warning).append(comment);
 };
 
 // What the logs showed stays after the stated status, with its time.
@@ -82,6 +84,21 @@ const drawStatus = (page, { name, at }, { outcome, clock, end }) => {
   }
 };
 
+// The steps were advised for a state that is over. Only those that protect data stay open and in their place.
+const dateRepair = (story, { clock, end }) => {
+  const repair = itemOf(story, "repair");
+  if (!repair || repair.querySelector(".dated")) return;
+  const content = repair.lastElementChild, when = end ? [" (", timeWithZone(clock, end), ")"] : [];
+  if (!isWarning(repair)) {
+    const cautions = all(repair, ".dont").filter(caution => !caution.closest("details"));
+    const steps = Object.assign(makeFold("Steps of the repair", "", [...content.children]), { className: "repair" });
+    content.replaceChildren(steps, ...cautions);
+    all(story, ".part").at(-1).after(repair);
+  }
+  const note = [`This was advised for the state at ${END_OF_LOGS}`, ...when, "."];
+  content.prepend(make("p", { className: "m dated" }, ...note));
+};
+
 // A chart must not show what the table or the list no longer says.
 const followInChart = (page, changedRows) => {
   for (const key of changedRows) removeAll(page, `[data-of="${key}"], [data-key=chart]`);
@@ -95,14 +112,30 @@ const followInChart = (page, changedRows) => {
   });
 };
 
+const forgetShortTitles = title => {
+  for (const form of ["withoutCause", "withoutStatus", "withoutBoth"]) delete title.dataset[form];
+};
+
+// Returns the form of the headline that agrees with the edits, and leaves only those that a later edit can need.
+const shortenTitle = (title, edits, { answered, contradictsStatus }) => {
+  const { withoutCause, withoutStatus, withoutBoth } = title.dataset, bare = withoutBoth ?? withoutStatus;
+  const hasCause = answered.includes("cause"), isTyped = "title" in edits.texts;
+  if (!isTyped && (edits.shown.title || !(hasCause || contradictsStatus))) return null;
+  forgetShortTitles(title);
+  if (isTyped) return null;
+  if (hasCause && contradictsStatus) return bare ?? withoutCause;
+  if (hasCause && bare) title.dataset.withoutStatus = bare;
+  if (contradictsStatus && withoutBoth) title.dataset.withoutCause = withoutBoth;
+  return hasCause ? withoutCause : withoutStatus;
+};
+
 // Returns the items whose original words are gone. `mask` prepares typed text for this version.
 const drawItems = (page, edits, stated, mask) => {
   const withdrawn = [], title = itemOf(page, "title");
   addImpactRows(page, edits, stated.clock);
   for (const item of all(page, "[data-key]")) {
-    const { key, withoutStatus, withoutCause } = item.dataset;
-    const shorter = (stated.contradictsStatus && withoutStatus) || (stated.hasCause && withoutCause);
-    const texts = edits.texts[key] ?? (shorter && !edits.shown[key] && { Text: shorter });
+    const { key } = item.dataset, shorter = item === title && shortenTitle(title, edits, stated);
+    const texts = edits.texts[key] ?? (shorter && { Text: shorter });
     if (isWarning(item)) {
       if (key in edits.comments) addComment(item, mask(edits.comments[key]));
     } else if (isWithdrawn(item, edits, stated)) {
@@ -112,11 +145,11 @@ const drawItems = (page, edits, stated, mask) => {
       if (textOf(item)) withdrawn.push(item.cloneNode(true));
       const masked = Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, mask(text)]));
       reword(item, masked, item === title && edits.isOwnOutage ? SETTINGS.stated : "edited", stated.clock);
-      delete item.dataset.withoutCause;
-      if (key in edits.texts || stated.contradictsStatus) delete item.dataset.withoutStatus;
     }
   }
-  if (stated.hasCause) page.querySelector("h1").after(Object.assign(itemOf(page, "cause"), { className: "lead" }));
+  if (stated.answered.includes("cause")) {
+    page.querySelector("h1").after(Object.assign(itemOf(page, "cause"), { className: "lead" }));
+  }
   if (edits.status) drawStatus(page, edits.status, stated);
   if (edits.isOwnOutage) page.querySelector(".events > h2").textContent = "What happened";
   return withdrawn;
@@ -129,12 +162,17 @@ const tidy = (page, edits, withdrawn) => {
 };
 
 const drawReport = (story, edits) => {
+  moveToDay(story, dayOfOwnOutage(edits));
   const stated = statementsIn(story, edits);
   placeRows(story, edits);
   markRows(story, edits);
   const withdrawn = drawItems(story, edits, stated, text => text);
   tidy(story, edits, withdrawn);
+  if (stated.endsRepair) dateRepair(story, stated);
+  dateKeptTimes(story, story);
   if (edits.isOwnOutage) {
+    // The lines that the analysis chose prove another outage. The appendix has those that a row still cites.
+    removeAll(story, ".proofs, .lead-up");
     for (const name of ["noOutage", "outcome"]) delete story.dataset[name];
     story.dataset.status = "unknown";
   }
@@ -156,5 +194,7 @@ const drawBrief = (brief, drawnStory, edits, stated) => {
   const withdrawn = drawItems(brief, edits, stated, maskNames);
   listInBrief(brief, drawnStory, edits, maskNames);
   tidy(brief, edits, withdrawn);
+  if (drawnStory.dataset.loggedDay) brief.querySelector(".day").textContent = writeDay(stated.clock.day);
+  dateKeptTimes(brief, drawnStory);
   for (const time of all(brief, "[data-utc]")) delete time.dataset.utc;
 };

@@ -4,7 +4,7 @@ const CHARTED_COLUMNS = ["What", "Effect", "From", "Until"];
 
 const termsOf = text => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
 const phraseOf = text => ` ${termsOf(text).join(" ")} `;
-const shownTexts = story => all(story, ".words").filter(words => !words.closest(".activity"))
+const shownTexts = (story, skipped = ".activity") => all(story, ".words").filter(words => !words.closest(skipped))
   .map(words => words.textContent).filter(text => termsOf(text).length);
 
 // A row that was only extended still agrees with its bar.
@@ -16,10 +16,13 @@ const contradictsChart = (row, edits) => {
 };
 
 // Returns a test of whether a text has words that the edits took out of the story.
-const echoTest = (original, story) => {
+const echoTest = (original, story, edits) => {
   const kept = shownTexts(story).map(phraseOf), isKept = phrase => kept.some(each => each.includes(phrase));
-  const gone = shownTexts(original).map(phraseOf).filter(phrase => !isKept(phrase));
-  const lost = gone.flatMap(termsOf).filter(term => term.length >= SHORTEST_TERM && !isKept(` ${term} `));
+  const goneFrom = texts => texts.map(phraseOf).filter(phrase => !isKept(phrase));
+  // A headline that has only become shorter denies none of the events that it named.
+  const gone = goneFrom(shownTexts(original, "title" in edits.texts ? ".activity" : ".activity, h1"));
+  const lost = goneFrom(shownTexts(original)).flatMap(termsOf)
+    .filter(term => term.length >= SHORTEST_TERM && !isKept(` ${term} `));
   return text => {
     const phrase = phraseOf(text);
     const isRepeated = gone.some(each => each.includes(phrase) || phrase.includes(each));
@@ -48,7 +51,7 @@ const cropLabels = chart => {
 
 // Returns what was removed, as `lossesIn` lists it.
 const removeEchoes = (report, original, edits) => {
-  const story = report.firstChild, isEcho = echoTest(original, story), losses = new Map();
+  const story = report.firstChild, isEcho = echoTest(original, story, edits), losses = new Map();
   const listedTimes = page => all(page, ".sequence li[data-at]").map(row => row.dataset.at.slice(11, 19));
   const unlisted = listedTimes(original).filter(time => !listedTimes(story).includes(time));
   for (const chart of all(report, "svg:has([data-of=labels])")) {

@@ -5,7 +5,7 @@
   const button = name => editor.querySelector(`[data-do=${name}]`);
   const unedited = document.querySelector("main"), reportStyle = document.styleSheets[0];
   const currentPage = () => document.querySelector("main");
-  let view = null, savedState = session.state, opener = null, earlierLosses = [];
+  let view = null, savedState = session.state, opener = null, earlierLosses = [], lastTask = "";
 
   const makeControl = (task, label, item) => {
     const control = make("button", { type: "button", className: "control" }, label);
@@ -51,7 +51,9 @@
 
   // Whatever an edit takes with it is named, and can be restored at once.
   const listLosses = () => {
-    const losses = lossesIn(view).filter(({ name, isRequested }) => !isRequested && !earlierLosses.includes(name));
+    const isNews = ({ name, isRequested }) => !isRequested && !earlierLosses.includes(name);
+    // A stated outage is meant to replace the whole story.
+    const losses = lastTask === "stateOutage" ? [] : lossesIn(view).filter(isNews);
     const items = losses.map(loss => {
       const control = make("button", { type: "button", ariaLabel: `Restore: ${loss.name.slice(0, 80)}` }, "Restore");
       control.addEventListener("click", () => {
@@ -167,6 +169,7 @@
   const run = control => {
     const name = control.dataset.do, item = control.closest("[data-key]");
     earlierLosses = lossesIn(view).map(loss => loss.name);
+    lastTask = name;
     if (name in COMMANDS) COMMANDS[name](control, item);
     else openDialog(...TASKS[name](view, item), () => redrawAround(control));
   };

@@ -10,7 +10,7 @@ const writeDuration = (start, end) => {
 };
 
 const periodCells = (clock, start, end, isOngoing) => {
-  const write = at => at ? writeTime(clock, at) : "Unknown";
+  const write = at => at ? writeTyped(clock, at) : "Unknown";
   return { From: write(start), Until: isOngoing ? "Ongoing" : write(end), Duration: writeDuration(start, end) };
 };
 

@@ -8,7 +8,7 @@ const makeHead = page => [
 
 const briefFile = ({ brief }) => {
   removeAll(brief, "[hidden]");
-  for (const name of ["withoutCause", "withoutStatus"]) delete itemOf(brief, "title").dataset[name];
+  forgetShortTitles(itemOf(brief, "title"));
   const head = makeHead(brief).map(element => element.outerHTML).join("\n");
   return `${FRAME_START}${head}${FRAME_MIDDLE}${brief.outerHTML}${FRAME_END}\n`;
 };

@@ -16,6 +16,23 @@ const make = (tag, properties = {}, ...children) => {
   return element;
 };
 
+// Gives the rows of the other activity the marks of all other rows. `pack_activity` in editable.py has the format.
+for (const list of all(SOURCE, "[data-packed]")) {
+  const entries = list.dataset.packed.split(",");
+  let time = "";
+  delete list.dataset.packed;
+  [...list.children].forEach((row, position) => {
+    const change = entries[position].replace("*", ""), what = row.querySelector(".what");
+    const words = [...what.childNodes].filter(node => !node.matches?.(".cite, .mark"));
+    what.prepend(make("span", { className: "words" }, ...words));
+    row.dataset.key = `a${position + 1}`;
+    if (change !== entries[position]) row.dataset.outside ??= "";
+    if (change === "?") return;
+    time = time.slice(0, time.length - change.length) + change;
+    row.dataset.at = time.slice(-19) + time.slice(0, -19);
+  });
+}
+
 const STORIES = new Map(all(SOURCE, "[data-story]").map(story => [story.dataset.story, story]));
 const BRIEFS = new Map(all(SOURCE, "template[data-brief]").map(brief => [brief.dataset.brief, brief.content]));
 const [LEADING] = STORIES.keys();

@@ -4,12 +4,12 @@ const MARKS = [["", "Nothing"], ["Cause", "Cause"], ["Fix", "Fix"]];
 const OUTAGE_STATUSES = ["recovered", "ongoing", "unknown"];
 const LOST_CHART = "The Timeline chart, which shows the impact as it was logged";
 const LOST_LANE = "The bar of a changed Impact row in the chart";
+const QUESTIONS = [["cause", "What caused it?", textField], ["fix", "What fixed it?", textField]];
 const TASK_OF_KEY = {
   status: "stateStatus", cause: "stateCause", fix: "stateCause", ticket: "addNote", note: "addNote",
 };
 
 const nameItem = item => textOf(item) || oneLine((item.querySelector("h2") ?? item).textContent);
-const describeRow = row => `${row.querySelector(".when").textContent} ${textOf(row)}`;
 
 // Returns the fields for the administrator's own statements, and the function that stores those that were changed.
 const statedFields = (page, fields) => {
@@ -36,23 +36,6 @@ const removeEarlier = (story, key) => {
   const keys = all(story, ".sequence li").map(row => row.dataset.key), position = keys.indexOf(key);
   const remove = edits => keys.slice(0, position + 1).forEach(each => removeItem(edits, each));
   return position > 0 && { "Remove this and all earlier rows": remove };
-};
-
-// A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
-const namesSubject = (row, subject) => {
-  const wanted = subject.replace(/^web:/, "node:"), name = wanted.slice(wanted.indexOf(":") + 1);
-  return wanted === "*" || subjectsOf(row).includes(wanted) || phraseOf(textOf(row)).includes(phraseOf(name));
-};
-
-const activityFields = (rows, subject) => {
-  const own = rows.filter(row => namesSubject(row, subject)), others = rows.filter(row => !own.includes(row));
-  const boxes = own.map(row => checkbox(describeRow(row), row.dataset.key, Boolean(row.closest(".sequence"))));
-  const selectAll = make("button", { type: "button" }, "Select all");
-  selectAll.addEventListener("click", () => boxes.forEach(box => { box.firstChild.checked = true; }));
-  return [
-    own.length ? checkboxGroup("Activity to include", [selectAll, ...boxes]) : hint("No activity names this subject."),
-    checkboxGroup("Other activity to include", others.map(row => checkbox(describeRow(row), row.dataset.key, false))),
-  ];
 };
 
 const eventTask = ({ story }, row) => {
@@ -108,17 +91,7 @@ const rewordTask = ({ story, original }, item) => {
   return [isTitle ? "Headline" : "Edit", isRow(item) ? [...fields, mark] : fields, answers];
 };
 
-const statusFields = (story, label, names = OUTAGE_STATUSES) => {
-  const status = itemOf(story, "status").dataset, choices = names.map(name => [name, STATUSES[name]]);
-  return [selectField(choices, status.name), timeFields(clockOf(story), label, status.at || null)];
-};
-
-const proposeHeadline = (clock, subject, start, end) => {
-  const write = at => writeTime(clock, at);
-  if (start && end) return `${subject} was unavailable from ${write(start)} to ${write(end)}.`;
-  if (start) return `${subject} became unavailable at ${write(start)}.`;
-  return `${subject} was unavailable${end ? ` until ${write(end)}` : ""}.`;
-};
+const statusField = (names, chosen) => selectField(names.map(name => [name, STATUSES[name]]), chosen);
 
 const TASKS = {
   addEvent: view => eventTask(view),
@@ -127,6 +100,7 @@ const TASKS = {
     const what = lineField("", { required: true }), effect = lineField("Down", { required: true });
     const names = make("datalist", { id: "impact-names" }, ...Object.values(SUBJECTS).map(name => new Option(name)));
     what.setAttribute("list", names.id);
+    end.follow(start);
     const ongoing = checkbox("Still ongoing", "", false);
     const store = edits => {
       if (!typedLine(what)) return;
@@ -145,19 +119,9 @@ const TASKS = {
     return key in TASK_OF_KEY ? TASKS[TASK_OF_KEY[key]](view) : rewordTask(view, item);
   },
   stateCause({ page }) {
-    const questions = [["cause", "What caused it?", textField], ["fix", "What fixed it?", textField]];
-    const [fields, store] = statedFields(page, questions);
-    const note = hint("Your cause appears below the headline, and replaces the one that the logs suggest.");
-    // Only the administrator knows whether an answer settles these.
-    const related = all(page, "[data-kind=question], [data-kind=test], [data-kind=fix]");
-    const boxes = related.filter(item => !isRow(item) && !isWarning(item))
-      .map(item => checkbox(nameItem(item), item.dataset.key, false));
-    const outdated = checkboxGroup("Also remove, if no longer true", boxes);
-    const storeAll = edits => {
-      store(edits);
-      for (const key of checkedIn(outdated)) removeItem(edits, key);
-    };
-    return ["Cause and fix", [note, ...fields, outdated], { OK: storeAll }];
+    const [fields, store] = statedFields(page, QUESTIONS);
+    const note = hint("Your answers replace those that the logs suggest, and close the search for them.");
+    return ["Cause and fix", [note, ...fields], { OK: store }];
   },
   addNote({ page }) {
     const [fields, store] = statedFields(page, [["ticket", "Ticket number", lineField], ["note", "Note", textField]]);
@@ -166,13 +130,15 @@ const TASKS = {
   stateStatus(view) {
     const hasOutage = !("noOutage" in view.story.dataset);
     const names = hasOutage ? [...OUTAGE_STATUSES, "no_failure"] : ["no_failure", "unknown"];
-    const [name, time] = statusFields(view.story, "Time, if known", names);
+    const clock = clockOf(view.story), current = itemOf(view.story, "status").dataset;
+    const name = statusField(names, current.name), time = timeFields(clock, "Time, if known", current.at || null);
     const before = textOf(itemOf(view.page, "title")), headline = textField(before, { required: true, rows: 2 });
     const headlineLabel = labeled("Headline", headline);
-    // A headline about a failure would contradict that status.
+    // A headline about a failure would contradict "Nothing failed", and one that was typed can have any status.
+    const isTyped = "title" in session.edits.texts || Boolean(view.original.querySelector("h1 .edited"));
     const adapt = () => {
       time.element.hidden = name.value === "no_failure";
-      headlineLabel.hidden = !time.element.hidden;
+      headlineLabel.hidden = !time.element.hidden && !isTyped;
     };
     name.addEventListener("input", adapt);
     adapt();
@@ -185,7 +151,7 @@ const TASKS = {
       if (title && title !== before) setText(edits, "title", title);
       if (!itemOf(view.story, OUTAGE_IMPACT)) return;
       const end = name.value === "recovered" ? time.at : null;
-      const { Until, Duration } = periodCells(clockOf(view.story), edits.outageStart, end, name.value === "ongoing");
+      const { Until, Duration } = periodCells(clock, edits.outageStart, end, name.value === "ongoing");
       edits.texts[OUTAGE_IMPACT] = { ...edits.texts[OUTAGE_IMPACT], Until, Duration };
     };
     const answers = {
@@ -195,38 +161,7 @@ const TASKS = {
     const note = hint("The state at the end of the logs and the steps that protect data stay on the page.");
     return ["Status", [note, labeled("Status", name), time.element, headlineLabel], answers];
   },
-  stateOutage({ story }) {
-    const clock = clockOf(story), rows = all(story, ".timed li:not([data-added])");
-    rows.sort((one, other) => Date.parse(one.dataset.at) - Date.parse(other.dataset.at));
-    const subject = selectField([["", "Select a guest or node"], ...Object.entries(SUBJECTS), ["*", "Something else"]]);
-    const start = timeFields(clock, "Start"), [name, end] = statusFields(story, "End");
-    const headline = textField("", { required: true, rows: 2 }), activity = make("div");
-    const what = lineField("", { required: true });
-    subject.required = true;
-    subject.addEventListener("input", () => {
-      what.value = SUBJECTS[subject.value] ?? "";
-      activity.replaceChildren(...subject.value ? activityFields(rows, subject.value) : []);
-    });
-    const fields = make("div", {}, labeled("What was out", subject), labeled("Name under Impact", what));
-    fields.append(start.element, labeled("Status", name), end.element);
-    const endTime = () => name.value === "recovered" ? end.at : null;
-    let proposed = "";
-    fields.addEventListener("input", () => {
-      if (headline.value !== proposed || !SUBJECTS[subject.value]) return;
-      headline.value = proposed = proposeHeadline(clock, SUBJECTS[subject.value], start.at, endTime());
-    });
-    const store = edits => {
-      if (!typedLine(headline)) return;
-      const included = checkedIn(activity);
-      for (const { dataset: { key } } of rows) edits.shown[key] = included.includes(key);
-      setText(edits, "title", typedLine(headline));
-      Object.assign(edits, { isOwnOutage: true, outageStart: start.at, status: { name: name.value, at: endTime() } });
-      const period = periodCells(clock, start.at, endTime(), name.value === "ongoing");
-      edits.texts[OUTAGE_IMPACT] = { What: typedLine(what), Effect: "Unavailable", ...period };
-      delete edits.shown[OUTAGE_IMPACT];
-    };
-    return ["State the outage", [fields, labeled("Headline", headline), activity], { OK: store }];
-  },
+  stateOutage: view => outageTask(view),
   restore(view) {
     const losses = lossesIn(view);
     const list = checkboxGroup("Removed or replaced", losses.map(({ name }, place) => checkbox(name, place, false)));
@@ -239,7 +174,8 @@ const lossesIn = ({ page, original, echoes }) => {
   const { texts, shown } = session.edits;
   const isLost = item => {
     const { key } = item.dataset, drawn = itemOf(page, key);
-    return key === "title" ? !(key in texts) && textOf(drawn) !== textOf(item) : !drawn && !isRow(item);
+    if (key === "title") return !(key in texts) && textOf(drawn) !== textOf(item);
+    return !drawn && !isRow(item);
   };
   const losses = all(original, "[data-key]").filter(isLost).map(item => {
     const { key } = item.dataset;

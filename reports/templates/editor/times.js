@@ -20,11 +20,21 @@ const writeDate = (clock, time) => {
   return [day, MONTHS[month - 1], !clock.day.startsWith(year) && year].filter(Boolean).join(" ");
 };
 
+const writeDay = time => {
+  const [weekday, month] = [{ weekday: "long" }, { month: "long" }]
+    .map(part => new Date(dayOf(time)).toLocaleDateString("en-US", { ...part, timeZone: "UTC" }));
+  return `${weekday} ${Number(time.slice(8, 10))} ${month} ${time.slice(0, 4)}`;
+};
+
 const writeTime = (clock, time, hasDate = dayOf(time) !== dayOf(clock.day)) => {
   const date = hasDate && writeDate(clock, time);
   const zone = offsetOf(time) !== offsetOf(clock.day) && `UTC${offsetOf(time)}`;
   return [date, time.slice(11, clock.hasSeconds ? 19 : 16), zone].filter(Boolean).join(" ");
 };
+
+// A typed time keeps its seconds, so that it agrees with the duration.
+const hasSeconds = time => time.slice(17, 19) !== "00";
+const writeTyped = (clock, time) => writeTime({ ...clock, hasSeconds: hasSeconds(time) }, time);
 
 // Returns an element that follows the Show UTC button.
 const inBothZones = (local, utc) => {
@@ -44,7 +54,7 @@ const dateRows = (clock, rows) => {
   const writeAll = (each, list) => {
     const hasDates = list.some(time => dayOf(time) !== dayOf(each.day));
     return list.map((time, position) => {
-      const isRough = "added" in dated[position].dataset && time.slice(17, 19) === "00";
+      const isRough = "added" in dated[position].dataset && !hasSeconds(time);
       return writeTime({ ...each, hasSeconds: !isRough }, time, hasDates);
     });
   };
