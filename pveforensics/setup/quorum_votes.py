@@ -101,18 +101,15 @@ def _first_listed_node(
 
 
 def quorum_by_votes(
-    cluster: Cluster, nodes: Collection[str], *, expected: int | None = None, breakers: frozenset[str] | None = None
+    cluster: Cluster, nodes: Collection[str], *, breakers: frozenset[str] | None = None
 ) -> QuorumByVotes:
-    """Return whether a partition of these nodes can be quorate.
-
-    `expected` overrides the expected votes, as `pvecm expected` does. `breakers` is the result of `tie_breakers`.
-    """
+    """Return whether a partition of these nodes can be quorate. `breakers` is the result of `tie_breakers`."""
     votes = votes_of(cluster, nodes)
-    total = expected if expected is not None else cluster.expected_votes
+    total = cluster.expected_votes
     if not nodes or (total is None and cluster.quorum is None):
         return UNDECIDED
     needed = cluster.quorum
-    if needed is None or expected is not None:
+    if needed is None:
         needed = needed_votes(total or 0, two_node=cluster.two_node)
     if votes >= needed:
         # With wait_for_all, the votes count only after all nodes have been online together.

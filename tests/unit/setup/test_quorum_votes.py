@@ -68,8 +68,7 @@ def test_tie_breaker_selection(setting, breakers):
     assert tie_breakers(made_cluster(4), setting) == (breakers if breakers is None else frozenset(breakers))
 
 
-def test_an_override_lowers_what_is_needed():
-    assert quorum_by_votes(made_cluster(5), (A,), expected=1).quorate is True
+def test_one_of_five_nodes_has_no_quorum():
     assert quorum_by_votes(made_cluster(5), (A,)).quorate is False
 
 
