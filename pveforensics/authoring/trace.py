@@ -16,7 +16,7 @@ from pveforensics.findings.apply_rule import try_steps
 from pveforensics.findings.causes import QuestionAnswer
 from pveforensics.findings.conditions import Passes, check_fields, fill_tests
 from pveforensics.findings.context import DoesNotHold, Holds, Result, RuleContext, moment_of, resolve_window
-from pveforensics.findings.evaluate import evaluate
+from pveforensics.findings.evaluate import evaluate, find_matches
 from pveforensics.findings.index import CannotTell, FactIndex, FactMatch
 from pveforensics.findings.rule_run import RuleRun, on_one_node
 from pveforensics.findings.sentences import clock_time
@@ -267,24 +267,19 @@ def _find_failing_condition(clause: Placed, context: RuleContext) -> str:
     subject = "output" if isinstance(clause, clauses.SnapshotClause) else subject
     # The clause is stripped of its conditions, which are then added back one at a time.
     bare: Placed = type(clause)(kinds, on=clause.on, pick=clause.pick)
-    everywhere = _matches(replace(bare, on="any"), context)
+    everywhere = find_matches(replace(bare, on="any"), context)
     if not everywhere:
         return f"no such {subject} in the bundle"
-    here = _matches(bare, context)
+    here = find_matches(bare, context)
     if not here:
         return f"no such {subject} on {context.node or 'these nodes'}; it was found on {', '.join(sorted({each.node for each in everywhere}))}"
-    fitting = _matches(replace(bare, where=clause.where), context)
+    fitting = find_matches(replace(bare, where=clause.where), context)
     if not fitting:
-        near = _matches(replace(bare, between=clause.between), context) or here
+        near = find_matches(replace(bare, between=clause.between), context) or here
         return f"a field differs: {_describe_wrong_fields(clause, near[0], context)} ({_describe_matches(near[:1])})"
-    if in_window := _matches(replace(bare, where=clause.where, between=clause.between), context):
+    if in_window := find_matches(replace(bare, where=clause.where, between=clause.between), context):
         return _why_matches_do_not_suffice(clause, in_window)
     return f"{'the fields match, but ' if clause.where else ''}the {subject} is outside the window: {_describe_nearest_match(clause, fitting, context)}"
-
-
-def _matches(clause: Clause, context: RuleContext) -> tuple[FactMatch, ...]:
-    result = evaluate(clause, context)
-    return result.matches if isinstance(result, Holds) else ()
 
 
 def _why_matches_do_not_suffice(clause: Placed, both: tuple[FactMatch, ...]) -> str:
@@ -353,7 +348,7 @@ def _seconds_from_window(match: FactMatch, low: Instant | None, high: Instant | 
 
 def _why_threshold_fails(clause: clauses.ThresholdClause, context: RuleContext) -> str:
     """Describe why a threshold is not reached: nothing matches, or too few matches are close together on one node."""
-    found = _matches(replace(clause.inner, count=1), context)
+    found = find_matches(replace(clause.inner, count=1), context)
     if not found:
         return _find_failing_condition(replace(clause.inner, count=1), context)
     count = sum(match.count for match in found)

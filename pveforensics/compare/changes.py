@@ -4,10 +4,11 @@ import posixpath
 from collections.abc import Iterator
 
 from pveforensics import model
+from pveforensics.case.restore import restore_time
 from pveforensics.case.schema import Change, Cluster, Node
 from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.baselines import compare_configurations
-from pveforensics.compare.reports import ComparedReport, moment_of
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.schema import Difference
 from pveforensics.compare.visibility import GUEST_CONFIGURATION, is_shared
 from pveforensics.model.change_wording import name_subject
@@ -95,7 +96,7 @@ def _logged_after(old: ComparedReport, new: ComparedReport) -> list[Change]:
     """Return the changes in the new logs that were made after the old logs end."""
 
     def is_later(change: Change) -> bool:
-        at = moment_of(change.at)
+        at = restore_time(change.at)
         return at is not None and old.end is not None and at.us > old.end.us
 
     return [each for each in new.document.changes if is_later(each) and not {each.kind, each.topic} & _NOT_CHANGES]

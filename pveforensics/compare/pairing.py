@@ -4,9 +4,10 @@ from collections.abc import Callable, Sequence
 
 import msgspec
 
+from pveforensics.case.restore import restore_time
 from pveforensics.case.schema import Finding
 from pveforensics.common.grouping import group_by_key
-from pveforensics.compare.reports import ComparedReport, moment_of
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.findings.subjects import CLUSTER
 
 _MOVABLE_THINGS = ("guest:", "job:", "osd:", "ceph:")
@@ -75,7 +76,7 @@ def has_same_event(report: ComparedReport, finding: Finding) -> bool:
 
 
 def _began_together(one: Finding, other: Finding) -> bool:
-    start, other_start = moment_of(one.start), moment_of(other.start)
+    start, other_start = restore_time(one.start), restore_time(other.start)
     return start is not None and other_start is not None and abs(other_start.seconds_since(start)) <= _SAME_START_S
 
 

@@ -2,9 +2,10 @@
 
 from collections.abc import Sequence
 
+from pveforensics.case.restore import restore_time
 from pveforensics.case.schema import Finding
 from pveforensics.compare.pairing import FindingPair
-from pveforensics.compare.reports import ComparedReport, moment_of
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.model import Course, Ending
 from pveforensics.model.wording import name_guests
 
@@ -38,7 +39,7 @@ def is_reinterpreted(pair: FindingPair, old: ComparedReport, new: ComparedReport
         return False
     if old.end is None or new.end is None or new.end.us <= old.end.us:
         return True
-    recoveries = [moment_of(finding.end) if finding.ending == Ending.RECOVERY else None for finding in pair.new]
+    recoveries = [restore_time(finding.end) if finding.ending == Ending.RECOVERY else None for finding in pair.new]
     return bool(recoveries) and all(moment and moment.us <= old.end.us for moment in recoveries)
 
 
@@ -100,7 +101,7 @@ def _is_unresolved(finding: Finding, report: ComparedReport) -> bool:
         return False
     if finding.course != Course.EVENT:
         return finding.ending == Ending.LAST_MESSAGE
-    last = moment_of(finding.end) or moment_of(finding.start)
+    last = restore_time(finding.end) or restore_time(finding.start)
     if last is None or not finding.needs_working:
         return True
     guests = (need.partition(":") for need in finding.needs_working)

@@ -5,19 +5,12 @@ from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
 from pveforensics.case.incident_lookup import incidents_by_finding
+from pveforensics.case.restore import restore_time
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Ending, IncidentCategory
-from pveforensics.timebase import SECOND, Instant, merge_spans, parse_moment
+from pveforensics.timebase import SECOND, Instant, merge_spans
 
 Spans = tuple[tuple[Instant, Instant], ...]
-
-
-def moment_of(time: str | None) -> Instant | None:
-    """Return the moment of a time in a report, or None if it has none or is no real date."""
-    try:
-        return parse_moment(time) if time else None
-    except ValueError:  # The schema accepts dates such as 31 February.
-        return None
 
 
 def seconds_in(spans: Spans, after: Instant | None = None) -> float:
@@ -117,13 +110,13 @@ class ComparedReport:
     def shows_working(self, thing: str, after: Instant) -> bool:
         """Return whether command output shows that a thing, such as `pool:tank@pve1`, was working after a time."""
         shown = (interval for interval in self.document.intervals if interval.subject == f"working:{thing}")
-        starts = filter(None, (moment_of(interval.start) for interval in shown))
+        starts = filter(None, (restore_time(interval.start) for interval in shown))
         return any(start.us > after.us for start in starts)
 
     def shows_start(self, guest: str, after: Instant) -> bool:
         """Return whether a guest, such as `vm:100`, started after a time and was still running at the end."""
         periods = (interval for interval in self.document.intervals if interval.subject == f"guest:{guest}")
-        starts = (moment_of(period.start) for period in periods if period.state == "running" and period.end is None)
+        starts = (restore_time(period.start) for period in periods if period.state == "running" and period.end is None)
         return any(start and start.us > after.us for start in starts)
 
     def lines(self, ids: Iterable[str]) -> list[schema.Evidence]:
@@ -133,5 +126,5 @@ class ComparedReport:
 
 def parse_spans(spans: Sequence[schema.Span]) -> Spans:
     """Return the spans of a report that have both times."""
-    moments = ((moment_of(span.start), moment_of(span.end)) for span in spans)
+    moments = ((restore_time(span.start), restore_time(span.end)) for span in spans)
     return tuple((start, end) for start, end in moments if start and end)

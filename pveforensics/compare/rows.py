@@ -6,6 +6,7 @@ from collections.abc import Sequence
 import msgspec
 from msgspec.structs import replace
 
+from pveforensics.case.restore import restore_time
 from pveforensics.case.schema import Evidence, Finding, Span
 from pveforensics.compare.pairing import FindingPair, nodes_of, pair_findings
 from pveforensics.compare.phrases import length_words, times_words
@@ -18,7 +19,7 @@ from pveforensics.compare.recoveries import (
     join_outcomes,
     works_again,
 )
-from pveforensics.compare.reports import ComparedReport, moment_of, seconds_in
+from pveforensics.compare.reports import ComparedReport, seconds_in
 from pveforensics.compare.schema import STATUSES, Observation, Row, RowStatus
 from pveforensics.compare.visibility import Blindness, can_check, doubt_resolution, find_blindness, find_witnesses
 from pveforensics.model.basics import SEVERITY_RANKS, severity_rank
@@ -148,7 +149,7 @@ class _PairJudge:
 
     def _is_after_old_logs(self, finding: Finding) -> bool:
         """Return whether an event of the new report happened or continued after the old logs end."""
-        last = moment_of(finding.end) or moment_of(finding.start)
+        last = restore_time(finding.end) or restore_time(finding.start)
         if last is None or self.old_end is None or finding.id in self.new.ongoing:
             return True
         return last.us > self.old_end.us + _SAME_MOMENT_S * SECOND
@@ -158,7 +159,7 @@ class _PairJudge:
         return self.predates_old_end and all(map(self._began_before_old_end, self.after))
 
     def _began_before_old_end(self, finding: Finding) -> bool:
-        start = moment_of(finding.start)
+        start = restore_time(finding.start)
         return start is not None and self.old_end is not None and start.us <= self.old_end.us
 
     def _verdict(self) -> RowVerdict:
@@ -242,7 +243,7 @@ class _PairJudge:
 
     def _describe_doubt(self) -> str:
         """Return what is unknown about a finding that the old bundle could not have shown."""
-        starts = (moment_of(finding.start) for finding in self.after)
+        starts = (restore_time(finding.start) for finding in self.after)
         old_end = self.old.end
         if not self.is_state and old_end and any(start and start.us > old_end.us for start in starts):
             return "It happened after the old logs end. It is unknown whether it had happened before."

@@ -5,10 +5,11 @@ from collections.abc import Iterator, Sequence
 
 import msgspec
 
+from pveforensics.case.restore import restore_time
 from pveforensics.case.schema import Document, Event, Finding, Source
 from pveforensics.common.grouping import group_by_key
 from pveforensics.compare.pairing import has_same_event, node_of_subject, nodes_of, objects_of
-from pveforensics.compare.reports import ComparedReport, moment_of
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.schema import Checks, LostSight
 from pveforensics.findings.checks import BOOT_END_CLASSES, overlapping_classes
 from pveforensics.model import Course, Outcome, join_names
@@ -289,7 +290,7 @@ def standing_refusals(*documents: Document) -> list[Event]:
 
 def _order(event: Event) -> tuple[int, bool]:
     """Sort by time. A refusal follows the reload that has the same timestamp."""
-    moment = moment_of(event.last or event.at)
+    moment = restore_time(event.last or event.at)
     return moment.us if moment else 0, event.kind in _REFUSALS
 
 

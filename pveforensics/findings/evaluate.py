@@ -69,6 +69,12 @@ def holds(clause: Clause, context: RuleContext) -> bool:
     return isinstance(evaluate(clause, context), Holds)
 
 
+def find_matches(clause: Clause, context: RuleContext) -> tuple[FactMatch, ...]:
+    """Return the events or intervals that match a clause, or nothing if it does not hold or cannot be checked."""
+    answer = evaluate(clause, context)
+    return answer.matches if isinstance(answer, Holds) else ()
+
+
 def _span_of(clause: Clause) -> clauses.ClauseWindow | None:
     """Return the window of a clause, or None if it applies at all times or leaves the window to its parts."""
     return getattr(clause.inner if isinstance(clause, clauses.ThresholdClause) else clause, "between", None)

@@ -1,13 +1,13 @@
 """Matches a finding to a known bug. The bundle must show both the affected version and the symptom."""
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.conditions import Passes, check_fields
 from pveforensics.findings.context import CITED, Holds, RuleContext
-from pveforensics.findings.evaluate import evaluate
+from pveforensics.findings.evaluate import evaluate, find_matches
 from pveforensics.findings.index import FactMatch
 from pveforensics.model import Evidence, Finding, Remedy
 from pveforensics.rulepack.clauses import (
@@ -102,10 +102,10 @@ def tell_known_fault(finding: Finding, found: FoundFault) -> Finding:
 def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -> FoundFault | None:
     """Return the affected version. The kernel that was running takes precedence over the installed one."""
     packages = StateClause(("package.installed",), where=(("package", FieldTest("in", fault.package)),))
-    installed = _matches(packages, context)
+    installed = find_matches(packages, context)
     if KERNEL in fault.package:
-        running = _matches(_RUNNING, context)[:1]
-        witnesses = (trouble, *running, *_matches(_TRACE_HEADING, context))
+        running = find_matches(_RUNNING, context)[:1]
+        witnesses = (trouble, *running, *find_matches(_TRACE_HEADING, context))
         if release := next(filter(None, (match.fields.get(KERNEL) for match in witnesses)), ""):
             version = _affected_version(fault, release, _package_of_release(release, (*running, *installed)))
             return FoundFault(fault, KERNEL, version) if version else None
@@ -114,12 +114,6 @@ def _find_version(fault: KnownFault, trouble: FactMatch, context: RuleContext) -
         if version := _affected_version(fault, fields.get("version", ""), fields.get(_KERNEL_PACKAGE, "")):
             return FoundFault(fault, fields.get("package", ""), version, match.evidence[:1])
     return None
-
-
-def _matches(clause: Clause, context: RuleContext) -> Sequence[FactMatch]:
-    """Return the events or intervals that match a clause, or nothing if it does not hold or cannot be checked."""
-    answer = evaluate(clause, context)
-    return answer.matches if isinstance(answer, Holds) else ()
 
 
 def _package_of_release(release: str, matches: Iterable[FactMatch]) -> str:

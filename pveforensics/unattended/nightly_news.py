@@ -5,10 +5,11 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.case.restore import restore_time
 from pveforensics.case.schema import Document, Finding
 from pveforensics.compare.pairing import FindingPair, nodes_of, objects_of, pair_findings
 from pveforensics.compare.recoveries import DATA_SAVED_RULE, join_outcomes, shows_recovery
-from pveforensics.compare.reports import ComparedReport, moment_of
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import MISSING_LOG_RULE, judge_pair
 from pveforensics.compare.schema import Row
 from pveforensics.compare.visibility import standing_refusals
@@ -242,14 +243,14 @@ class _NewsJudge:
 
     def _is_unread(self, finding: Finding, *times: str | None) -> bool:
         """Return whether the first known one of these times is after the logs of earlier runs. No time counts as such."""
-        moment = next(filter(None, map(moment_of, times)), None)
+        moment = next(filter(None, map(restore_time, times)), None)
         return moment is None or moment.us > self._read_until(finding.nodes)
 
     def _has_recurred(self, finding: Finding, known: KnownProblem) -> bool:
         """Return whether an event has happened again. Several occurrences can be one finding, whose end then moves."""
         is_end_an_occurrence = not known.is_open and finding.ending not in (Ending.RECOVERY, Ending.INTERRUPTED)
         time = (finding.end if is_end_an_occurrence else None) or finding.start
-        moment = moment_of(time)
+        moment = restore_time(time)
         if finding.kind == "state" or moment is None or not self._is_unread(finding, time):
             return False
         return all(moment.us > earlier_us + SAME_MOMENT_US for earlier_us in _times_us(known.report.findings))

@@ -101,7 +101,7 @@ def _possible_holders(view: TimelineIndex, node: str, lock: str) -> Mapping[str,
     if lock == "backup":
         jobs = (run for run in runs_of_node(view, node) if not run.task.tid and not run.task.has_succeeded)
         tasks += ((interrupted_vmid(run), run.task) for run in jobs)
-    tasks.sort(key=lambda pair: _start_us(pair[1]))
+    tasks.sort(key=lambda pair: pair[1].start_us)
     return group_by_key((vmid, task) for vmid, task in tasks if not was_refused(task))
 
 
@@ -122,12 +122,8 @@ def find_lock_setter(view: TimelineIndex, guest: Guest) -> NodeTask | None:
     if guest.lock == "backup":
         # A job for several guests is listed only where it broke off, so a later one that worked is not among these.
         unlocked_us = max((backup.at.us for backup in good_backups_of(view, guest.vmid)), default=0)
-        setters = [task for task in setters if task.tid or _start_us(task) > unlocked_us]
-    return max(reversed(setters), key=_start_us, default=None)
-
-
-def _start_us(task: NodeTask) -> int:
-    return task.start.us if task.start else 0
+        setters = [task for task in setters if task.tid or task.start_us > unlocked_us]
+    return max(reversed(setters), key=lambda task: task.start_us, default=None)
 
 
 def find_lasting_lock(view: TimelineIndex, guest: str) -> Instant | None:

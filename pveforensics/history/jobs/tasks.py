@@ -73,6 +73,11 @@ class NodeTask(Struct):
     """Whether its process is known to have ended without writing a result, as when it is killed."""
 
     @property
+    def start_us(self) -> int:
+        """The start in microseconds, or 0 if it is unknown."""
+        return self.start.us if self.start else 0
+
+    @property
     def pid(self) -> str:
         """Return the ID of the task's process, or an empty string if the UPID does not include it."""
         try:

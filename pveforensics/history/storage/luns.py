@@ -13,7 +13,7 @@ _HOST = "hardware.scsi_host"
 def describe_lun(view: TimelineIndex, error: Event, dev: str) -> dict[str, str]:
     """Return the `transport` of the disk of an error, and its `lun_storage` and `portal`, or nothing for a local disk.
 
-    The first number of a SCSI address is that of its host, whose driver the kernel logs. Each boot numbers them anew.
+    The first number of a SCSI address is that of its host, whose driver the kernel logs. Each boot renumbers them.
     """
     detections = _detections_before(view, error)
     attached = (each.fields["addr"] for each in reversed(detections) if each.fields.get("dev") == dev)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key, only_name
-from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
+from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.history.storage.named_storages import path_of_mount
 from pveforensics.index.by_node import boot_end_after, remembered
 from pveforensics.index.sorted_times import TimeSequence
@@ -55,7 +55,7 @@ class MountHistory:
         self._view = view
         self._node = node
         starts = (task for task in tasks_of_node(view, node) if task.type in ("vzstart", "vzreboot"))
-        self._starts = TimeSequence(sorted(starts, key=_start_us), lambda task: task.start)
+        self._starts = TimeSequence(sorted(starts, key=lambda task: task.start_us), lambda task: task.start)
         changes = sorted(self._read_changes(), key=_time_us)
         self._by_device = group_by_key((change.device, change) for change in changes)
         self._by_name = group_by_key((name, change) for change in changes for name in change.identity if name)
@@ -129,7 +129,7 @@ class MountHistory:
 
     def _start_before(self, mount: MountChange) -> int:
         recent = self._starts.between(mount.at.us - _LONGEST_START_US, mount.at.us)
-        return max(_start_us(task) for task in recent if task.guest == mount.identity.container)
+        return max(task.start_us for task in recent if task.guest == mount.identity.container)
 
     def final_name(self, device: str, at: Instant) -> str:
         """Return the name that the device of a file system has at the end of the logs, or nothing if that is unknown."""
@@ -163,7 +163,7 @@ class MountHistory:
         """Return the only container that was starting. A task without a logged end lasts until a mount."""
         recent = self._starts.between(at.us - _LONGEST_START_US, at.us)
         running = (
-            task for task in recent if (task.end.us > at.us - SECOND if task.end else _start_us(task) > last_mount_us)
+            task for task in recent if (task.end.us > at.us - SECOND if task.end else task.start_us > last_mount_us)
         )
         return only_name({task.guest for task in running})
 
@@ -183,10 +183,6 @@ def _time_us(change: MountChange) -> int:
 
 def _after(changes: Sequence[MountChange], at: Instant) -> Sequence[MountChange]:
     return changes[bisect_right(changes, at.us, key=_time_us) :]
-
-
-def _start_us(task: NodeTask) -> int:
-    return task.start.us if task.start else 0
 
 
 def _step_of(event: Event) -> str:

@@ -29,7 +29,7 @@ def choose_states(incident: AssessedIncident, states: Sequence[Entry]) -> Iterat
 
 
 def _weigh_return(state: Entry, listed: Container[str]) -> Weight | None:
-    """Return the weight of the end of a failure, or None unless it matters by itself or its start is `listed`."""
+    """Return the weight of the end of a failure, or None unless it matters in its own right or its start is `listed`."""
     is_return = state.weight <= Weight.IMPORTANT or any(finding.id in listed for finding in state.findings)
     return min(state.weight, Weight.IMPORTANT) if is_return and not lacks_own_words(state) else None
 
