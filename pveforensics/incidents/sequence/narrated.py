@@ -5,10 +5,10 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.failures import lines_of
-from pveforensics.incidents.incident_view import is_same_failure
+from pveforensics.incidents.incident_view import IncidentView, is_same_failure
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Entry, Milestones, Weight
-from pveforensics.model import Evidence, Finding, NarrativeRole, NarrativeSentence, NarrativeTopic
+from pveforensics.model import Evidence, NarrativeRole, NarrativeSentence, NarrativeTopic
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -23,7 +23,7 @@ def add_sentences(
         nearby = (entry for entry in entries if abs(entry.at.us - at.us) <= SECOND and not entry.sentences)
         same = [entry for entry in nearby if _is_described_by(entry, lines)]
         if not same:
-            entries = _with_own_row(entries, _entry_of_passage(at, passage, incident), incident.view.head)
+            entries = _with_own_row(entries, _entry_of_passage(at, passage, incident), incident.view)
             continue
         best = min(same, key=lambda entry: entry.weight)
         entries = [replace(entry, is_repeat=True) if _is_named_with(entry, best) else entry for entry in entries]
@@ -38,13 +38,17 @@ def _is_described_by(entry: Entry, lines: set[Evidence]) -> bool:
     return entry.kind is RowKind.FAILURE and not lines.isdisjoint(lines_of(entry.findings))
 
 
-def _with_own_row(entries: Sequence[Entry], narrated: Entry, head: Finding) -> list[Entry]:
+def _with_own_row(entries: Sequence[Entry], narrated: Entry, view: IncidentView) -> list[Entry]:
     """Return the entries with that of a passage. One that restates the main failure only gives it a better time."""
-    starts = (entry for entry in entries if entry.kind is RowKind.FAILURE and head in entry.findings)
+    # If only command output shows the main failure, its row is that of the first message about it.
+    is_dated_by_report = view.first_report is not None and view.first_report.start == narrated.at
+    main = view.first_report if is_dated_by_report else view.head
+    starts = (entry for entry in entries if entry.kind is RowKind.FAILURE and main in entry.findings)
     start = next(starts, None)
     if start is None or start.sentences or narrated.sentences[0].topic is not NarrativeTopic.FAILURE:
         return [*entries, narrated]
-    redated = replace(start, at=narrated.at, evidence=narrated.evidence, sentences=narrated.sentences)
+    lines = (*start.evidence[:1], *narrated.evidence) if is_dated_by_report else narrated.evidence
+    redated = replace(start, at=narrated.at, evidence=tuple(dict.fromkeys(lines)), sentences=narrated.sentences)
     return [redated if entry is start else entry for entry in entries]
 
 

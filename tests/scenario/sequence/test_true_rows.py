@@ -124,6 +124,12 @@ def test_a_task_that_is_the_trigger_is_one_row(name, words):
     assert [row.mark for word in words for row in listed_rows(case, word)] == ["trigger"]
 
 
+def test_a_failure_that_a_message_dates_and_command_output_explains_is_one_row():
+    row = listed_row(recording_case("access-log-owned-by-root-during"), "The web interface on pve1")
+    assert "cannot write to /var/log/pveproxy/access.log" in row.text
+    assert "Permission denied" in row.evidence[0].text
+
+
 @pytest.mark.parametrize(("has_ended", "seconds"), [(True, []), (False, [2997])])
 def test_a_reboot_of_a_guest_belongs_to_a_crash_only_if_it_was_in_progress(has_ended, seconds):
     log = RepairLog()
