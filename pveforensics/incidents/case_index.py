@@ -319,6 +319,12 @@ class CaseIndex:
         return outages_of(replace(self.case.history, boots=boots, node_periods=periods))
 
     @cached_property
+    def signs_of_polls(self) -> frozenset[Evidence]:
+        """The lines from which it only follows that an earlier poll of pvestatd had found a storage working."""
+        successes = (seen for seen in self.outages.observations if seen.effect is None)
+        return frozenset(line for seen in successes if seen.is_inferred for line in seen.evidence)
+
+    @cached_property
     def reported(self) -> ReportedOutages:
         """The groups of outages, and the findings that report each."""
         return ReportedOutages(self.outages, self.case.history, self.case.findings)

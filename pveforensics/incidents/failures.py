@@ -159,6 +159,12 @@ def lines_of(findings: Iterable[Finding]) -> list[Evidence]:
     return [line for finding in findings for line in (*finding.proof, *finding.evidence)]
 
 
+def last_lines_of(findings: Sequence[Finding]) -> list[Evidence]:
+    """Return the lines of findings from the last to the first. Only what a rule matched is sure to include its end."""
+    matched = [line for finding in findings for match in finding.facts for line in match.first.evidence]
+    return [*reversed(matched), *reversed(lines_of(findings))]
+
+
 def has_held_up_guest(finding: Finding) -> bool:
     """Return whether a stopped guest waited for a task that failed, such as its migration."""
     return any(match.first.fields.get("kept_down") for match in finding.facts)

@@ -2,6 +2,8 @@
 
 from collections.abc import Mapping
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Evidence, Snapshot
 
@@ -28,6 +30,16 @@ def line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:
     if f"{name}_line" not in dump.fields:
         return dump.evidence[:1]
     return lines_of_rows(dump, {"line": dump.fields[f"{name}_line"], "text": dump.fields[f"{name}_text"]})
+
+
+def line_before(line: Evidence, words: str) -> tuple[Evidence, ...]:
+    """Return the nearest of the lines just above another one that has these words. It inherits the time of that one."""
+    for distance, text in enumerate(reversed(line.before), 1):
+        if words in text:
+            above = line.before[:-distance]
+            below = (*line.before[len(above) + 1 :], line.text)
+            return (replace(line, line=line.line - distance, text=text, match=None, before=above, after=below),)
+    return ()
 
 
 def pid_of_line(text: str) -> str:

@@ -144,8 +144,9 @@ class Action(Struct, frozen=True):
     options: tuple[str, ...] = ()
     """The options of a guest that an update sets or removes."""
     error: str = ""
-    error_lines: tuple[Evidence, ...] = ()
-    """The status of a task that failed, and the line that has it."""
+    """The status of a task that failed."""
+    result_lines: tuple[Evidence, ...] = ()
+    """The line that has the result of a task or of the start of a unit, whether that failed or not."""
     logged_options: str = ""
     """The options of an update with their values, as far as these may be shown."""
     is_unconfirmed_reboot: bool = False

@@ -32,7 +32,7 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     if fix.kind not in (FixKind.CHANGE, FixKind.AFTERMATH):
         return FixWords()
     groups = _group_by_deed(fix.changes)[-_MOST_DEEDS:]
-    lines = first_lines(line for group in groups for line in group[0].evidence[:1])
+    lines = first_lines(line for group in groups for line in _lines_of_deed(group[0]))
     deeds = _describe_changes(fix.changes, groups)
     if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
         deeds += " again"
@@ -82,3 +82,9 @@ def _with_pronouns(deed: str, guest: str, parts: Iterable[str]) -> str:
     for part in parts:
         deed = deed.replace(f"{part} of {guest}", f"its {part.removeprefix('the ')}")
     return deed if f"of {guest}" in deed else deed.replace(guest, "it")
+
+
+def _lines_of_deed(action: Action) -> tuple[Evidence, ...]:
+    """Return the command with which something was done, or else the result of its task, or else its first line."""
+    is_shown_by_result = bool(action.guest and action.has_succeeded) and not (action.command or action.is_inferred)
+    return ((action.result_lines if is_shown_by_result else ()) or action.evidence)[:1]

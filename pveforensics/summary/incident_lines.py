@@ -5,6 +5,7 @@ from itertools import filterfalse
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.data_lines import lines_of_exposed_disks, lines_of_loss
@@ -18,10 +19,14 @@ from pveforensics.summary.citations import first_lines
 
 
 def lines_of_guests(incident: AssessedIncident, guests: Collection[str]) -> Iterator[Evidence]:
-    """Yield what shows that these guests were out: first what lasts, and a failure before a requested stop."""
+    """Yield what shows that these guests were out: first what lasts, and a failure before a requested stop.
+
+    Only the first row of a guest counts, because a reboot during its outage does not show that outage.
+    """
     rows = [row for row in incident.rows if row.subject in guests]
     rows.sort(key=lambda row: (not row.ongoing, row.planned, row.subject))
-    yield from (line for row in rows for line in row.proof)
+    by_guest = group_by_key((row.subject, row) for row in rows)
+    yield from (line for own in by_guest.values() for line in own[0].proof)
     # Requested stops get their rows only after all incidents are ranked.
     stops = (stop for stop in incident.planned_downtimes if stop.guest in guests)
     yield from (line for stop in stops for line in select_naming(stop.guest, stop.evidence)[:1])

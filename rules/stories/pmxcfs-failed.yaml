@@ -57,6 +57,7 @@ sentences:
       - {text: "The services that depend on pve-cluster had failed too and were not restarted.", when: are_all_left_failed}
       - "{left_failed} {left_failed:was|were} not restarted."
     when: [left_failed, started]
+    cite: left_failed
     link: not restarted
     topic: explanation
 examples:

@@ -231,7 +231,7 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
         if trace.trace is ActionTrace.TASK:
             action = replace(action, node=trace.node, detail=trace.detail or action.detail)
         action = replace(action, end=trace.end or trace.at, has_succeeded=trace.has_succeeded)
-        action = replace(action, error=trace.error, error_lines=trace.error_lines)
+        action = replace(action, error=trace.error, result_lines=trace.result_lines)
         action = replace(action, is_routine=action.is_routine or trace.is_routine)
         action = replace(action, is_unconfirmed_reboot=trace.is_unconfirmed_reboot)
     return edits.with_compared_options(action, chain)

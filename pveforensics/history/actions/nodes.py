@@ -91,7 +91,8 @@ def _actions_on_unit(view: TimelineIndex, node: str, unit: str, lines: Sequence[
             begun = replace(begun or action, end=at)
         else:
             verb = Verb.RESTART if begun else Verb.START
-            yield replace(begun or action, verb=verb, end=at, has_succeeded=event.kind == "service.started")
+            ended = replace(begun or action, verb=verb, end=at, result_lines=action.evidence)
+            yield replace(ended, has_succeeded=event.kind == "service.started")
             begun = None
     # systemd has only scheduled a restart that has no result by the end of the boot.
     if begun and begun.actor != SYSTEMD:

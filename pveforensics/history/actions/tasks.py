@@ -151,12 +151,6 @@ def _request_to_abort(view: TimelineIndex, node: str, at: Instant) -> WebRequest
     return recent[0] if len(recent) == 1 else None
 
 
-def _find_lines_of_status(task: GuestRequest | NodeTask) -> tuple[Evidence, ...]:
-    """Return the last line that has the status of a task, or else its last line."""
-    with_status = tuple(line for line in task.evidence if task.status in line.text)
-    return (with_status or task.evidence)[-1:]
-
-
 def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resource: Resource) -> Action:
     """Return the trace that a task leaves on a resource."""
     form = look_up_task(task.type)
@@ -174,7 +168,7 @@ def action_of_task(task: GuestRequest | NodeTask, at: Instant, verb: Verb, resou
         has_succeeded=task.has_succeeded if task.status else None,
         end=task.end,
         error=task.status if has_failed else "",
-        error_lines=_find_lines_of_status(task) if has_failed else (),
+        result_lines=task.result_lines,
         part=form.part,
         detail=form.detail,
         is_routine=form.is_routine and not (is_long_freeze or can_leave_lock),

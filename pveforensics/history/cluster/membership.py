@@ -466,7 +466,9 @@ def _losses(view: TimelineIndex, node: str, leaves: Mapping[str, SortedTimes]) -
             # This peer was down for good, so its loss is real even though it left the observer without quorum.
             if ring.at.us >= nodes_never_back(view).get(lost, FOREVER_US):
                 end, fields["side"] = None, "quorate"
-            yield ring.at, Interval(f"node:{lost}", "unreachable", ring.at, end, fields, ring.evidence[:3])
+            # The other lines list only the members that remain.
+            lines = tuple(sorted(ring.evidence[:3], key=lambda line: "Members left" not in line.text))
+            yield ring.at, Interval(f"node:{lost}", "unreachable", ring.at, end, fields, lines)
 
 
 def _manner_of_leave(ring: RingMembership, lost: str, leaves: Mapping[str, SortedTimes]) -> str:

@@ -59,7 +59,7 @@ def _reboots(view: TimelineIndex, node: str, guest: str) -> Iterator[ContainerRe
     """Yield the result of each reboot that got as far as stopping its container."""
     for reboot in _tasks_of_type(view, node, guest, "vzreboot").between(0, FOREVER_US):
         if reboot.end and _has_clear_result(reboot) and has_unit_ended(view, node, guest, reboot.at, reboot.end):
-            yield ContainerRestart(reboot.end, reboot.has_succeeded, reboot.evidence)
+            yield ContainerRestart(reboot.end, reboot.has_succeeded, reboot.result_lines)
 
 
 def _has_clear_result(task: GuestRequest) -> bool:

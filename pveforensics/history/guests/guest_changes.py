@@ -20,7 +20,7 @@ from pveforensics.history.operations.decide import operations_by_upid
 from pveforensics.history.operations.logged_tasks import CHANNELS
 from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import lines_of_rows
+from pveforensics.index.evidence import line_before, lines_of_rows
 from pveforensics.index.rings import rings_by_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
@@ -74,12 +74,13 @@ class GuestChangeKind(enum.StrEnum):
     MOVED = "moved"  # A requested migration finished.
     MOVE_ABORTED = "move_aborted"  # A requested migration was aborted.
     ENDED = "ended"  # Its process ended for any reason, according to qmeventd.
-    UNIT_ENDED = "unit_ended"  # Its process ended for any reason, according to systemd.
+    UNIT_ENDED = "unit_ended"  # Its process ended, according to systemd. `to` is empty if the line has only CPU time.
     SEEN = "seen"  # A replication job or a listing found it running.
     KILLED = "killed"  # `to` is `killed` for the OOM killer, `crashed` for QEMU, and `ended` for a failed migration.
 
 
 PROCESS_ENDED = (GuestChangeKind.ENDED, GuestChangeKind.UNIT_ENDED)
+DEACTIVATED = "deactivated"
 _FIXED_MEANINGS = {
     "ha_service_stop": (GuestChangeKind.ORDER, "stop"),
     "ha_service_migrate": (GuestChangeKind.ORDER, "move"),
@@ -186,8 +187,20 @@ def _change_of_event(view: TimelineIndex, at: Instant, event: Event) -> GuestCha
             return replace(change, what=GuestChangeKind.STARTED, to="ha")
         case "ha_service_started":
             return replace(change, what=GuestChangeKind.STOPPED)
+        case "noise.unit_done" if deactivation := _line_of_deactivation(event):
+            return replace(change, what=GuestChangeKind.UNIT_ENDED, to=DEACTIVATED, evidence=deactivation)
+        case "guest.cleanup":
+            change = replace(change, evidence=(*_line_of_deactivation(event), *change.evidence))
     what, to = _FIXED_MEANINGS[kind]
     return replace(change, what=what, to=to)
+
+
+def _line_of_deactivation(end: Event) -> tuple[Evidence, ...]:
+    """Return the line in which a unit was deactivated. Large logs are searched only for the lines that follow it."""
+    if end.kind == "noise.unit_done" and not end.fields.get("cpu"):
+        return end.evidence[:1]
+    unit = end.fields.get("unit") or f"{end.fields['vmid']}.scope"
+    return tuple(found for line in end.evidence[:1] for found in line_before(line, f" {unit}: Deactivated"))
 
 
 def _guest_of_event(view: TimelineIndex, event: Event) -> str:

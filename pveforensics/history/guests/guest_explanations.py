@@ -40,6 +40,7 @@ from pveforensics.sources.task_types import (
     REPLACING_TASKS,
     STARTING_TASKS,
     STOPPING_TASKS,
+    TaskEffect,
     noun_of_task,
 )
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant, duration_words
@@ -95,6 +96,13 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     return _explain_exit(view, down, setup, since)
 
 
+def _result_of_stop(task: GuestRequest) -> tuple[Evidence, ...]:
+    """Return the result of a task that left its guest off. The bare `TASK OK` of its own log shows less than systemd."""
+    if task.effect not in (TaskEffect.STOPS, TaskEffect.HIBERNATES):
+        return ()
+    return tuple(line for line in task.result_lines if task.type in line.text)
+
+
 def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since: Instant) -> Interval:
     """Return a downtime as planned, with the task that began it.
 
@@ -105,7 +113,9 @@ def _with_request(view: TimelineIndex, down: Interval, task: GuestRequest, since
     is_with_node = _is_for_node_shutdown(view, task, since)
     is_bulk = task.origin.type in _BULK_SHUTDOWNS and not is_with_node
     bulk_lines = task.origin.evidence[:1] if is_bulk else ()
-    lines = distinct_lines(*down.evidence[:1], *request.evidence, *bulk_lines, *down.evidence[1:])
+    lines = distinct_lines(
+        *_result_of_stop(task), *down.evidence[:1], *request.evidence, *bulk_lines, *down.evidence[1:]
+    )
     down = _with_fields(down, bulk="yes") if is_bulk else down
     down = _with_fields(down, hook_of=task.hook_of) if task.hook_of else down
     is_for_somebody = bool(task.requester) or task.channel is Channel.HA

@@ -18,6 +18,7 @@ from pveforensics.history.guests.container_restarts import (
     task_under_way,
 )
 from pveforensics.history.guests.guest_changes import (
+    DEACTIVATED,
     ORDER_HOLDS_US,
     PROCESS_ENDED,
     SAME_END_US,
@@ -55,7 +56,7 @@ _SAME_KILL_US = 5 * SECOND
 def with_implied_changes(view: TimelineIndex, logged: Sequence[GuestChange]) -> list[GuestChange]:
     """Return the changes by time, with the starts at boot and the ends that only systemd or a task list recorded."""
     starts = (*_starts_at_boot(view, logged), *_restarts_of_containers(view, logged))
-    changes = sorted((*logged, *starts), key=lambda change: change.at.us)
+    changes = sorted((*_cite_ends_of_units(logged), *starts), key=lambda change: change.at.us)
     ends = (*_ends_of_units(view, changes), *_stops_after_end_of_log(view, changes))
     changes = sorted((*_backdate_late_cleanups(changes), *ends), key=lambda change: change.at.us)
     changes = with_listed_changes(view, changes)
@@ -110,8 +111,27 @@ def _stops_after_end_of_log(view: TimelineIndex, changes: Sequence[GuestChange])
             continue
         if last_starts_us.get((request.guest, request.node), 0) > request.end.us:
             yield GuestChange(
-                request.end, request.guest, GuestChangeKind.STOPPED, request.node, evidence=request.evidence
+                request.end, request.guest, GuestChangeKind.STOPPED, request.node, evidence=request.result_lines
             )
+
+
+def _cite_ends_of_units(changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
+    """Yield the changes, in which the end of a process first cites the line in which systemd deactivated its unit.
+
+    The CPU time of that unit and the cleanup by qmeventd follow it, but a reader cannot see a stop in them.
+    """
+    deactivations: dict[tuple[str, str], GuestChange] = {}
+    for change in changes:
+        process = change.guest, change.node
+        end = deactivations.pop(process, None)
+        if change.what is GuestChangeKind.UNIT_ENDED and change.to == DEACTIVATED:
+            deactivations[process] = change
+            yield change
+        elif end and change.what in PROCESS_ENDED and change.at.us - end.at.us <= SAME_END_US:
+            deactivations[process] = end
+            yield replace(change, evidence=(*end.evidence, *change.evidence))
+        else:
+            yield change
 
 
 def _backdate_late_cleanups(changes: Sequence[GuestChange]) -> Iterator[GuestChange]:
@@ -178,7 +198,7 @@ def _completion_of_start(
     waiting for it. The beginning of the task is the last resort.
     """
     if request.end is not None and 0 <= request.end.us - request.at.us <= START_TAKES_US:
-        return request.end, request.evidence
+        return request.end, request.result_lines
     port = _port_of_start(view, request, until_us)
     if port is not None and port.at is not None:
         return port.at, (*port.evidence[:1], *request.evidence)

@@ -40,4 +40,4 @@ def _possible_ends(view: TimelineIndex, node: str, guest: str, since: Instant) -
             yield change.at, ClosedBy.BACK, change.evidence[:1]
     for task in requests_between(view, guest, since.us, FOREVER_US):
         if task.type in ("qmreset", "qmresume") and task.has_succeeded:
-            yield task.end or task.at, ClosedBy.BACK, task.evidence[:1]
+            yield task.end or task.at, ClosedBy.BACK, task.result_lines

@@ -80,7 +80,7 @@ def _unlogged_changes(view: TimelineIndex, known: Sequence[GuestChange]) -> Iter
         what = _outcome_of(task)
         if what is None or task.end is None:
             continue
-        outcome = GuestChange(max(task.at, task.end), task.guest, what, task.node, evidence=task.evidence)
+        outcome = GuestChange(max(task.at, task.end), task.guest, what, task.node, evidence=task.result_lines)
         if _is_known(task, outcome, known_times) or may_be_of_backup(view, task):
             continue
         if task.type in MOVING_TASKS:

@@ -88,7 +88,7 @@ def find_undone_deletion(view: TimelineIndex, down: Interval) -> Interval | None
     for removal, restore in list_replacements(view, down):
         is_undone = is_same_guest(view, removal, restore)
         if down.start and is_undone and restore.at.seconds_since(removal.at) >= _SHORTEST_ABSENCE_S:
-            lines = (*removal.evidence, *restore.evidence)
+            lines = (*removal.result_lines, *removal.evidence, *restore.evidence)
             fields = {"actor": removal.requester or "a task", "prepared": "yes" if backup else ""}
             return _missed_since(down, down.start, lines, why="deleted", restore=judge_restore(view, down), **fields)
     return None

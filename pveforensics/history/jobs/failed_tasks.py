@@ -382,7 +382,9 @@ def _with_failed_guests(view: TimelineIndex, task: NodeTask, failed: list[Event]
     if not failed:
         return task
     by_position = {(line.path, line.line): line for line in (*task.evidence, *first_lines(failed, 4))}
-    task = replace(task, evidence=tuple(by_position.values())[:4])
+    # The result of the job names neither the guest nor the reason, so it goes last.
+    lines = sorted(tuple(by_position.values())[:4], key=lambda line: line.text.rstrip().endswith("job errors"))
+    task = replace(task, evidence=tuple(lines))
     if task.guest:
         own = (event for event in failed if event.fields["vmid"] == task.tid and is_vague(task.reason))
         return replace(task, reason=next(map(_cause_of, own), task.reason))

@@ -91,6 +91,12 @@ class NodeTask(Struct):
         return is_task_success(self.status)
 
     @property
+    def result_lines(self) -> tuple[Evidence, ...]:
+        """The line that has its status, or else its last line. A task that is still running has none."""
+        with_status = tuple(line for line in self.evidence if self.status in line.text)
+        return (with_status[:1] or self.evidence[-1:]) if self.status else ()
+
+    @property
     def stated_error(self) -> str:
         """The error with which the task itself gave up. A backup job only sums up those of its guests."""
         is_silent = self.has_succeeded or self.lacks_result or self.type == "vzdump"

@@ -220,7 +220,7 @@ class _LastEvidence:
         ends_with_loss = self._log_end is not None and last.since.us - self._log_end.us <= _LAST_LINES_US
         is_down = has_had_time and ends_with_loss and bool(self._final_failures())
         losses = (loss for loss in self._states("unreachable") if loss.start == last.since)
-        lines = next((loss.evidence[::-1][:3] for loss in losses), last.evidence)
+        lines = next((loss.evidence[:3] for loss in losses), last.evidence)
         state = NodeState.DOWN if is_down else NodeState.UNKNOWN
         return replace(last, state=state, basis=PeriodBasis.PEERS, evidence=lines)
 

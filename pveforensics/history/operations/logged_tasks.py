@@ -36,8 +36,8 @@ def read_tasks(view: TimelineIndex, node: str) -> Iterator[GuestRequest]:
     logged = _logged_starts(view, node)
     for task in tasks_of_node(view, node):
         if begun := logged.pop(task.upid, None) or _unlogged_start(task):
-            guest = begun.guest or task.guest
-            yield replace(begun, guest=guest, end=task.end, status=task.status, outcome=_outcome_of(task.status))
+            ended = replace(begun, guest=begun.guest or task.guest, end=task.end, result_lines=task.result_lines)
+            yield replace(ended, status=task.status, outcome=_outcome_of(task.status))
     yield from logged.values()
 
 

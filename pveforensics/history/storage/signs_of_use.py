@@ -42,7 +42,7 @@ def first_start(view: TimelineIndex, node: str, guests: Collection[str], after: 
 def _success_of_start(view: TimelineIndex, task: GuestRequest) -> SignOfUse | None:
     """Return the proof that a guest started. The system log has no result for a start at boot, but the PID of a VM."""
     if task.status:
-        return SignOfUse(task.end or task.at, task.evidence[:1]) if task.has_succeeded else None
+        return SignOfUse(task.end or task.at, task.result_lines) if task.has_succeeded else None
     processes = view.events_with(task.node, "vmid", task.guest.partition(":")[2], "task.vm_started")
     return next((SignOfUse(at, process.evidence[:1]) for at, process in processes if at >= task.at), None)
 

@@ -5,11 +5,12 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import failure_time, is_failure
+from pveforensics.incidents.circumstances.state_lines import lines_without_quorum
+from pveforensics.incidents.failures import failure_time, is_failure, lines_of
 from pveforensics.incidents.impact.guest_surroundings import has_failed_to_start
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.links import CLASSES
-from pveforensics.model import Finding, GuestOutage
+from pveforensics.model import Evidence, Finding, GuestOutage
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.timebase import MINUTE, Instant
 
@@ -27,6 +28,8 @@ class Holdup(NamedTuple):
     until: Instant
     peers: tuple[str, ...] = ()
     """The other nodes whose guests are among `guests`, because they waited for the same thing."""
+    evidence: tuple[Evidence, ...] = ()
+    """The lines that show the wait, the best first."""
 
 
 def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
@@ -38,7 +41,18 @@ def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
     worst = max(alike.values(), key=lambda group: sum(one.until.us - one.booted.us for one in group), default=None)
     if worst is None:
         return None
-    return _join_equal(min(worst, key=lambda one: one.until), further)
+    holdup = _join_equal(min(worst, key=lambda one: one.until), further)
+    return holdup._replace(evidence=_lines_of_holdup(index, holdup))
+
+
+def _lines_of_holdup(index: CaseIndex, holdup: Holdup) -> tuple[Evidence, ...]:
+    """Return the lines of the obstacle, after any in which a boot put off the start of its guests until it had quorum."""
+    lines = lines_of([holdup.obstacle])
+    if holdup.obstacle.class_ != "quorum_loss":
+        return tuple(lines)
+    series = (index.event_series(node, "guests_waiting_for_quorum") for node in (holdup.node, *holdup.peers))
+    waits = (wait for of_node in series for wait in of_node.by_time.touching(holdup.booted.us, holdup.until.us))
+    return (*(line for wait in waits for line in wait.evidence[:1]), *lines_without_quorum(index, holdup.node, lines))
 
 
 def _join_equal(first: Holdup, holdups: list[Holdup]) -> Holdup:

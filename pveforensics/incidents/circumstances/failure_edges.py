@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import lines_of, nodes_of
+from pveforensics.incidents.failures import last_lines_of, nodes_of
 from pveforensics.model import Ending, Evidence, Finding
 from pveforensics.timebase import MINUTE, Instant, Meaning
 
@@ -38,7 +38,7 @@ def lines_of_end(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tup
     messages about restored corosync links are used.
     """
     first = group[0]
-    lines = index.lines_at(at, reversed(lines_of(group)))
+    lines = index.lines_at(at, last_lines_of(group))
     if first.ending is not Ending.RECOVERY:
         return lines
     if first.class_ == "node_lost":

@@ -43,7 +43,7 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
     if node.login_problem:
         return list(node.evidence[-1:])
     if node.state is NodeState.NO_QUORUM:
-        return list(_lines_without_quorum(index, node.name, node.evidence))
+        return list(lines_without_quorum(index, node.name, node.evidence))
     if node.state is not NodeState.ONLINE:
         return list(node.evidence)
     listings = reversed(index.intervals(f"node:{node.name}", "listed"))
@@ -58,12 +58,12 @@ def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
     if row.kind == "guest":
         lines = _lines_of_guest_row(index, row)
     elif row.kind == "node" and row.effect == "down":
-        lines = (*_lines_of_shutdown(index, row), *_lines_of_departure(index, row), *lines)
+        lines = (*_lines_of_shutdown(index, row), *lines)
     elif row.kind == "quorum":
-        lines = _lines_without_quorum(index, row.subject.partition(":")[2], lines)
+        lines = lines_without_quorum(index, row.subject.partition(":")[2], lines)
     elif row.kind == "storage" and row.basis == "inferred":
         storage = row.subject.partition(":")[2].partition("@")[0]
-        lines = [line for line in lines if storage in line.text]
+        lines = [line for line in lines if storage in line.text and line not in index.signs_of_polls]
     return tuple(lines[:1])
 
 
@@ -75,15 +75,26 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     if row.effect == "paused" and row.basis == "inferred" and row.end:
         return [*lines_of_start(index, row.subject, row.end), *own]  # Only the resume shows that it was paused.
     if row.effect != "down":
-        return own
+        # Such a guest is named only by what came later, such as the reboot that brought it back.
+        follows_other_outage = row.basis == "inferred" and own[:1] != list(row.evidence[:1])
+        return [] if follows_other_outage else own
     if row.ongoing:
         state = find_state_of_guest(index, row.subject)
-        return [*(lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else ()), *own]
+        lines = [*(lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else ()), *own]
+        # An inferred downtime also cites what shows that its guest had been running.
+        return [line for line in lines if row.basis != "inferred" or not _precedes(index, line, row)]
     if row.end is None:
         return own
     at_start = index.lines_at(row.start, own) if row.start else ()
     returns = lines_of_return(index, row, row.end)
-    return [*at_start, *(line for line in own if line not in returns), *returns]
+    # HA sets a guest to `started` before it tries to start it.
+    meanwhile = (line for line in own if line not in returns and " to 'started'" not in line.text)
+    return [*at_start, *meanwhile, *returns]
+
+
+def _precedes(index: CaseIndex, line: Evidence, row: OutageRow) -> bool:
+    at = index.time_of(line)
+    return at is not None and at.us < row.start_us - SAME_TIME_US
 
 
 def lines_of_return(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
@@ -104,10 +115,9 @@ def lines_of_start(index: CaseIndex, guest: str, started: Instant) -> list[Evide
 
 def lines_of_result(index: CaseIndex, task: Action) -> list[Evidence]:
     """Return the line with the result of a guest's task, and then its own lines. A start at boot logs no result."""
-    ends = index.event_series(task.node, "task.end").by_time.around(task.end, SAME_TIME_US) if task.end else ()
-    own = (end for end in ends if any(end.fields.get("upid", "?") in line.text for line in task.evidence))
-    results = [line for end in own for line in end.evidence[:1]]
-    return [*(results or _lines_of_unit_start(index, task)), *task.evidence]
+    # The log of a task ends with a bare `TASK OK`.
+    naming = select_naming(task.guest, task.result_lines)
+    return [*(naming or _lines_of_launch(index, task) or task.result_lines), *task.evidence]
 
 
 def lines_of_expiry(index: CaseIndex, fences: Iterable[Finding], within_us: int) -> Iterator[Evidence]:
@@ -119,17 +129,20 @@ def lines_of_expiry(index: CaseIndex, fences: Iterable[Finding], within_us: int)
                 yield from expiry.evidence[:1]
 
 
-def _lines_of_unit_start(index: CaseIndex, task: Action) -> list[Evidence]:
-    """Return the line in which systemd started the container of a start task."""
+def _lines_of_launch(index: CaseIndex, task: Action) -> list[Evidence]:
+    """Return the line in which a start task reports the process of its VM, or systemd the start of its container."""
     if task.verb is not Verb.START or not task.guest:
         return []
-    unit = f"pve-container@{number_of(task.guest)}"
-    last_us = (task.end or task.at).us + SAME_TIME_US
-    starts = index.event_series(task.node, "service.started").by_time.touching(task.at.us, last_us)
-    return [line for start in starts if start.fields.get("unit") == unit for line in start.evidence[:1]]
+    number = number_of(task.guest)
+    span = task.at.us, task.end.us + SAME_TIME_US if task.end else task.at.us + MINUTE
+    processes = index.event_series(task.node, "task.vm_started").by_time.touching(*span)
+    units = index.event_series(task.node, "service.started").by_time.touching(*span)
+    launches = [process for process in processes if process.fields.get("vmid") == number]
+    launches += (unit for unit in units if unit.fields.get("unit") == f"pve-container@{number}")
+    return [line for launch in launches[:1] for line in launch.evidence[:1]]
 
 
-def _lines_without_quorum(index: CaseIndex, node: str, lines: Sequence[Evidence]) -> Sequence[Evidence]:
+def lines_without_quorum(index: CaseIndex, node: str, lines: Sequence[Evidence]) -> Sequence[Evidence]:
     """Return the lines of a node without quorum. If it never had any since corosync started, no line states a loss."""
     at = index.time_of(lines[0]) if lines else None
     starts = index.event_series(node, "corosync_started").by_time.around(at, SAME_TIME_US) if at else ()
@@ -146,9 +159,3 @@ def _lines_of_shutdown(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     stops = index.dated_findings.around(row.start) if row.start and (row.planned or row.during_repair) else ()
     planned = (stop for stop in stops if stop.class_ == "planned_shutdown")
     return [line for stop in planned if not set(stop.evidence).isdisjoint(row.evidence[:1]) for line in stop.proof]
-
-
-def _lines_of_departure(index: CaseIndex, row: OutageRow) -> list[Evidence]:
-    """Return the line in which a peer names the node as lost, if a row begins with the list of the remaining members."""
-    losses = index.series(row.subject, "unreachable").citing(row.evidence[:1])
-    return [line for loss in losses if loss.start for line in reversed(index.lines_at(loss.start, loss.evidence))]

@@ -109,6 +109,9 @@ class StoryContext(Struct, frozen=True):
         else:
             at = min(filter(None, (match.start for match in matches)), default=None)
         lines = [line for match in matches[:_MOST_CITED_MATCHES] for line in match.evidence]
+        if part == "end" and at:
+            # An undated line that ends a state, such as one of a file, is its last.
+            lines = [*(self.index.lines_at(at, reversed(lines)) or lines[-1:]), *lines]
         return StoryFact(read_part(matches, part), lines, at)
 
     def findings_of(self, *rules_or_classes: str) -> list[Finding]:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import lines_of_return, prove_row
-from pveforensics.incidents.failures import nodes_of
+from pveforensics.incidents.failures import last_lines_of, nodes_of
 from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import DowntimeRow, Ending, Evidence, OutageRow
@@ -43,7 +43,8 @@ def _signs_of_work(index: CaseIndex, incident: AssessedIncident, end: Instant) -
         yield from index.join_lines_at(node, end)
     # The proof that an outage is over can include the last error before it.
     for line in _proofs_of_recovery(index, incident, span):
-        if (at := index.time_of(line)) is None or at.us >= span.start:
+        at = index.time_of(line)
+        if (at is None or at.us >= span.start) and line not in index.signs_of_polls:
             yield line
 
 
@@ -55,7 +56,7 @@ def _proofs_of_recovery(index: CaseIndex, incident: AssessedIncident, span: rang
         if finding.recovered_by and finding.recovered_by.us in span:
             yield from finding.recovery_proof
         if finding.ending is Ending.RECOVERY and finding.end and finding.end.us in span:
-            last_lines = index.lines_at(finding.end, reversed(finding.evidence))
+            last_lines = index.lines_at(finding.end, last_lines_of([finding]))
             yield from (line for line in last_lines if line not in finding.proof)
 
 

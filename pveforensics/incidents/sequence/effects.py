@@ -17,6 +17,7 @@ from pveforensics.incidents.sequence.entries import (
 )
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.incidents.sequence.subjects import is_only_file_time
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Finding
 from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -192,7 +193,9 @@ def _with_effects(deed: Entry, states: Sequence[Entry]) -> Entry:
     has_content = not any(is_only_file_time(action) or action.verb is Verb.BOOT for action in deed.actions)
     sentences = (sentence for state in states for sentence in state.sentences)
     remarks = [sentence for sentence in sentences if not (sentence.row_text and has_content)]
-    return replace(deed, weight=weight, sentences=remarks)
+    # A sentence that words the row also has the lines for it.
+    of_words = remarks[0].evidence if remarks and remarks[0].row_text else ()
+    return replace(deed, weight=weight, sentences=remarks, evidence=distinct_lines(*of_words, *deed.evidence))
 
 
 def _without_boots(deeds: Sequence[Entry], states: Sequence[Entry]) -> Iterator[Entry]:

@@ -14,6 +14,7 @@ from pveforensics.incidents.circumstances.failure_edges import (
     peer_lines_at,
 )
 from pveforensics.incidents.circumstances.last_messages import is_logged_again, recurs_until_end
+from pveforensics.incidents.circumstances.state_lines import lines_without_quorum
 from pveforensics.incidents.failures import is_risk, lines_of, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.incidents.sequence.entries import Edge, Entry, FailureEdge, Weight, group_simultaneous
@@ -123,6 +124,8 @@ def _start_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -
     lines = index.lines_at(at, lines_of(group))
     if first.is_node_end and first.course is Course.EVENT and at.meaning is not Meaning.ITSELF:
         lines = _last_line_first(index, group, lines) or peer_lines_at(index, first, at)
+    if first.class_ == "quorum_loss" and first.nodes:
+        lines = tuple(lines_without_quorum(index, first.nodes[0], lines))
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
     evidence = tuple(dict.fromkeys((*lines, *lines_of(group)))) if why or not lines else lines
     return _entry(Edge.START, at, group, evidence, weight, why)

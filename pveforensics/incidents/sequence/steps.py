@@ -98,7 +98,10 @@ def entry_of_step(step: Sequence[JudgedAction]) -> Entry:
     """Return the row of a step."""
     actions = [judged.action for judged in step]
     first = actions[0]
-    lines = (*first.evidence[:_LINES_PER_ACTION], *(line for action in actions[1:] for line in action.evidence[:1]))
+    # The start of a task does not show that it failed.
+    error = first.result_lines if first.has_succeeded is False else ()
+    of_others = (line for action in actions[1:] for line in action.evidence[:1])
+    lines = (*error, *first.evidence[:_LINES_PER_ACTION], *of_others)
     named = (name for action in actions for name in (action.guest, *action.operands))
     is_repeated = len(actions) > 1 and len({(action.resource, action.node) for action in actions}) == 1
     return Entry(

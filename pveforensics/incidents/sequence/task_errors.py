@@ -22,11 +22,12 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
     failures = _find_failures(index, task)
     output = _find_output(errors, task) if errors and failures else None
     proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
+    reasons = (line for failure in failures if failure.headline.because for line in failure.proof[:1])
     is_of_incident = any(failure in incident.view.findings for failure in failures)
     return replace(
         entry,
         source=entry.source._replace(failures=failures, output=output),
-        evidence=tuple(dict.fromkeys((*task.error_lines, *proofs, *entry.evidence))),
+        evidence=tuple(dict.fromkeys((*reasons, *task.result_lines, *proofs, *entry.evidence))),
         weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
     )
 
@@ -39,7 +40,7 @@ def _find_failures(index: CaseIndex, task: Action) -> list[Finding]:
 
 def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:
     """Return an unknown error that the process of a task logged while that ran, such as the message of a hook script."""
-    processes = {(line.node, pid_of_line(line.text)) for line in task.error_lines}
+    processes = {(line.node, pid_of_line(line.text)) for line in (*task.evidence, *task.result_lines)}
     during = errors.first_logged(task.at.us, task.last_us + ROUNDING_US)
     own = (
         each for each in during for line in each.evidence if (line.node, pid_of_line(line.text) or None) in processes
@@ -49,7 +50,7 @@ def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:
 
 def _reports(finding: Finding, task: Action) -> bool:
     """Return whether a finding from the time of a task is about its failure. HA logs a failed start in its own words."""
-    if not {*task.evidence, *task.error_lines}.isdisjoint(finding.evidence):
+    if not {*task.evidence, *task.result_lines}.isdisjoint(finding.evidence):
         return finding.class_ == "task_failure" or is_failed_start(finding)
     if is_failed_start(finding):
         return task.verb in (Verb.START, Verb.REBOOT)

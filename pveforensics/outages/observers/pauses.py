@@ -82,4 +82,5 @@ def of_pause_task(task: GuestRequest, effect: Effect | None) -> Observation:
     unpaused = Capability(Aspect.UNPAUSED, task.guest)
     # Both tasks can be logged in one second, and their order is already known.
     until_us = task.at.us - task.at.error_us - 1
-    return Observation(unpaused, at, effect, task.evidence, until_us=until_us, node=task.node, actor=task.requester)
+    lines = (*task.result_lines, *task.evidence)
+    return Observation(unpaused, at, effect, lines, until_us=until_us, node=task.node, actor=task.requester)

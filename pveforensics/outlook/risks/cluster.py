@@ -192,7 +192,7 @@ def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
     # Counting nodes is valid only for a pair, or if there are as many votes as nodes.
     elif nodes in (2, sum(votes)) and (fault := _risk_of_tie(nodes, two_node=cluster.two_node)):
         risk, facts = fault
-        keys = (_TWO_NODE, _NODE_NAMES) if risk == "two_node_flag" else (_NODE_NAMES,)
+        keys = (_TWO_NODE, _NODE_NAMES) if risk == "two_node_flag" else (r"quorum\.provider", _NODE_NAMES)
         yield "votes", risk, _conf_lines(view, *keys), {**facts, "qdevice_obstacles": obstacles}
 
 

@@ -113,7 +113,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
         *tell_other_downtimes(view),
         *tell_other_outages(view, clock, {matter.incident for matter in other_matters}),
         *tell_annotations(view),
-        *(state_follow_up(view, goal, repair) for goal in follow_ups),
+        *(state_follow_up(goal, repair) for goal in follow_ups),
         *tell_scope(view),
         *tell_repair(view, repair),
     )

@@ -82,15 +82,13 @@ def _for_reader(view: Viewpoint, goals: Iterable[FollowUp]) -> list[FollowUp]:
     return [goal for goal in distinct.values() if view.concerns_reader(goal.text)]
 
 
-def state_follow_up(view: Viewpoint, goal: FollowUp, repair: StoryRepair) -> schema.StoryStatement:
+def state_follow_up(goal: FollowUp, repair: StoryRepair) -> schema.StoryStatement:
     """Return the statement of a goal. Only a check gets its command, because a change needs the steps before it."""
-    origin = goal.repair.findings if goal.repair else goal.action.finding_ids if goal.action else ()
     part = StoryPart.LEAD if goal.is_next else StoryPart.FOLLOW_UP
     text = f"Next step: {goal.text}" if goal.is_next else goal.text
-    # In the lead, a link promises a line that shows the sentence, and none shows advice.
-    lines = [] if goal.is_next else view.proof_of(origin[:1])
+    # A citation promises a line that shows the sentence, and none shows advice.
     return replace(
-        state(part, _kind_of(goal), StoryBasis.DERIVED, text, lines),
+        state(part, _kind_of(goal), StoryBasis.DERIVED, text),
         repair=goal.repair.id if goal.repair else "",
         command=command_of(goal.action) if goal.action and goal.action.is_check and _is_goal(goal.action) else None,
         in_repair=goal.repair.id in repair.ids if goal.repair else goal.action in repair.steps,

@@ -75,13 +75,14 @@ def _store_row(view: Viewpoint, cells: UnavailableCells) -> schema.StoryImpact:
 
 def _prove_row(view: Viewpoint, cells: UnavailableCells) -> list[str]:
     """Return the line of one of the outages that a row sums up: of the first subject, and the lasting or the first one."""
-    by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id) if row.proof)
+    by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id))
     for total in cells.totals:
         spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
         own = [row for row in by_subject[total.first.subject] if _count_overlaps(row, spans)]
         opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
-        if best := min(opening, key=lambda row: (not row.ongoing, row.planned != total.first.planned), default=None):
-            return best.proof
+        proven = [row for row in opening if row.proof]
+        if proven:
+            return min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned)).proof
     return []
 
 

@@ -80,7 +80,8 @@ def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
     basis = _BASES.get(sentence.basis, StoryBasis.DERIVED)
     # A later stop is no event of the outage, but those who read its downtimes have noticed that one too.
     part = StoryPart.IMPACT if sentence.kind == kinds.LATER_STOP.name else StoryPart.EVENTS
-    return state(part, kind, basis, sentence.text, sentence.evidence)
+    lines = [] if sentence.kind == kinds.GENERAL_KNOWLEDGE else sentence.evidence
+    return state(part, kind, basis, sentence.text, lines)
 
 
 def _select_narrative(view: Viewpoint) -> list[schema.NarrativeSentence]:

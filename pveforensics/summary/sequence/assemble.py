@@ -3,6 +3,8 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of
@@ -17,7 +19,7 @@ from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
 from pveforensics.incidents.sequence.leads import choose_leads
 from pveforensics.incidents.sequence.state_entries import find_state_entries
 from pveforensics.model import IncidentCategory, NarrativeSentence, StoryRow
-from pveforensics.model.sequence import EventSequence, RowKind
+from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.model.summary import Lead
 from pveforensics.model.wording import without_parentheses
 from pveforensics.summary.opening import Opening
@@ -109,13 +111,23 @@ def _write_sequence(index: CaseIndex, incident: str, listing: Listing, fix: Inci
     start = Instant(max(first_us, index.start.us)) if index.start else None
     return EventSequence(
         incident=incident,
-        rows=write_rows(index, listing.rows, fix),
-        activity=write_rows(index, listing.activity),
+        rows=_without_indirect_lines(index, write_rows(index, listing.rows, fix)),
+        activity=_without_indirect_lines(index, write_rows(index, listing.activity)),
         start=start,
         end=index.end if last_us >= FOREVER_US else Instant(last_us),
         omitted=listing.omitted,
         unread=count_unread(index, listing.period),
     )
+
+
+def _without_indirect_lines(index: CaseIndex, rows: Sequence[SequenceRow]) -> tuple[SequenceRow, ...]:
+    """Return the rows, in which a recovery that is concluded from the end of the errors cites no line."""
+
+    def keep_direct(row: SequenceRow) -> SequenceRow:
+        direct = tuple(line for line in row.evidence if line not in index.signs_of_polls)
+        return replace(row, evidence=direct) if row.kind is RowKind.RECOVERY else row
+
+    return tuple(map(keep_direct, rows))
 
 
 def _write_timeline(index: CaseIndex, incident: str, states: Sequence[Entry]) -> Iterator[StoryRow]:

@@ -160,8 +160,7 @@ def tell_holdup(logs: LogContext, incident: AssessedIncident) -> Iterator[Statem
         reason = stated_reason(obstacle)
     # The guests return one by one, and some time after the obstacle is gone, so only their rows date that.
     text = f"After the boot of {nodes}, {list_guests(holdup.guests)} stayed down{reason}."
-    lines = lines_of([obstacle])
-    yield Statement(kinds.HOLDUP, text, lines, "stayed down", holdup.until)
+    yield Statement(kinds.HOLDUP, text, holdup.evidence, "stayed down", holdup.until)
 
 
 def tell_removals_from_ha(removals: Mapping[str, Event]) -> Iterator[Statement]:

@@ -11,7 +11,14 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.causes.certainty import basis_of_failure
 from pveforensics.incidents.causes.fences import describe_lost_locks
 from pveforensics.incidents.causes.root_cause import find_ancestors
-from pveforensics.incidents.failures import REQUIREMENT_RULE, failure_time, is_failed_start, is_risk, lines_of
+from pveforensics.incidents.failures import (
+    REQUIREMENT_RULE,
+    failure_time,
+    is_failed_start,
+    is_risk,
+    last_lines_of,
+    lines_of,
+)
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import TOGETHER_US
@@ -197,7 +204,7 @@ def describe_end(logs: LogContext, group: Sequence[Finding]) -> Statement | None
     if _has_several_subjects(last) or len({moment.us // SECOND for moment, _ in ends}) > 1:
         at = at.meant_as(Meaning.DETECTED)
     clause = write_clause(group, "recovered", logs) or "The problem had ended"
-    lines = last.recovery_proof or logs.lines_at(at, reversed(lines_of([last]))) or last.evidence[-1:]
+    lines = last.recovery_proof or logs.lines_at(at, last_lines_of([last])) or last.evidence[-1:]
     text = as_sentence(f"{clause} {sentence_time(at)}")
     return Statement(kinds.END, text, lines, last.headline.recovered, at)
 

@@ -10,6 +10,7 @@ from pveforensics.model import NarrativeRole as Role
 from pveforensics.model import NarrativeTopic as Topic
 from pveforensics.model import SentenceBasis as Basis
 from pveforensics.model.hedges import GUESSES
+from pveforensics.rulepack.procedures import FACT
 from pveforensics.rulepack.stories import SentenceTemplate, SharedPart, StoryTemplate
 
 
@@ -84,11 +85,22 @@ LAST_EXPLANATIONS = frozenset(kind.name for kind in (RELATED_EVENT, SERVER, UNAF
 CONSEQUENCE = "consequence"
 """The name for a sentence of a story that says more than the consequence of its rule."""
 
+GENERAL_KNOWLEDGE = "general_knowledge"
+"""The name for a sentence of a story that explains how Proxmox VE works. No line of a bundle shows that."""
+
 
 def kind_in_story(story: StoryTemplate, sentence: SentenceTemplate, *, is_quote: bool = False) -> SentenceKind:
     """Return the kind of a sentence in `rules/stories/`. The guesses of a story are counted apart from its facts."""
     basis = Basis.UNKNOWN if sentence.role is Role.UNKNOWN else sentence.basis or Basis.LOGGED
     name = f"{'guess' if basis in GUESSES else 'story'}.{story.id}"
+    if _is_general(sentence):
+        name = GENERAL_KNOWLEDGE
     if SharedPart.CONSEQUENCE in sentence.replaces:
         name = CONSEQUENCE
     return SentenceKind(QUOTE.name if is_quote else name, sentence.role, basis, sentence.topic)
+
+
+def _is_general(sentence: SentenceTemplate) -> bool:
+    """Return whether an explanation names no fact of its incident, cites none, and is no guess."""
+    has_facts = bool(sentence.cite) or any(FACT.search(each.text) for each in sentence.alternatives)
+    return sentence.topic is Topic.EXPLANATION and not has_facts and sentence.basis not in GUESSES

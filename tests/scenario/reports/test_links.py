@@ -1,6 +1,7 @@
 """The link of a statement opens a line that shows it."""
 
 import re
+import tarfile
 from functools import cache
 from pathlib import Path
 
@@ -17,6 +18,11 @@ EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
 @cache
 def report_of(episode):
     return ToldReport(make_document(shared_case(EPISODES / episode / "cluster.tgz")))
+
+
+@cache
+def report_of_recording(name):
+    return ToldReport(make_document(recording_case(name)))
 
 
 def first_line(report, claim):
@@ -117,7 +123,7 @@ def test_an_all_clear_says_what_was_not_found_and_in_which_logs():
 
 @pytest.mark.parametrize(("name", "is_anything_down"), [("qemu-process-killed", True), ("power-cut", False)])
 def test_the_status_knows_whether_anything_is_down(name, is_anything_down):
-    assert ToldReport(make_document(recording_case(name))).story.outcome.is_anything_down == is_anything_down
+    assert report_of_recording(name).story.outcome.is_anything_down == is_anything_down
 
 
 FIRST_CUSTOMERS = "../customers-1/"
@@ -147,3 +153,104 @@ def test_a_statement_cites_the_event_that_it_is_about(episode, kind, words, line
 def test_a_row_of_a_container_cites_its_first_stop_or_its_completed_start(episode, subject, line):
     report = report_of(FIRST_CUSTOMERS + episode)
     assert re.search(line, first_line(report, next(row for row in report.story.impact if subject in row.subjects)))
+
+
+@pytest.mark.parametrize(
+    ("episode", "kind", "words", "line"),
+    [
+        ("21-vm-sized-beyond-host", "step", "It failed because", r"end task \S+:qmstart:101:\S+ MAX 2 vcpus"),
+        ("21-vm-sized-beyond-host", "step", "shut down VM 101", r"qmshutdown:101:\S+$|qm shutdown 101"),
+        ("05-attached-iso-moved", "step", "automatically at boot. It failed", r"\.iso' does not exist"),
+        ("28-corosync-config-unparsable", "step", "restart corosync", r"Failed to start corosync"),
+        ("06-storage-full", "failure", "likely paused", r"VM 104 already running"),
+        ("19-wrong-guest-destroyed", "failure", "deleted it", r"end task \S+:vzdestroy:110:\S+ OK$"),
+        ("19-wrong-guest-destroyed", "fix", "restored", r"end task \S+:vzrestore:110:\S+ OK$"),
+    ],
+)
+def test_the_result_of_a_task_is_cited_unless_the_statement_only_dates_the_request(episode, kind, words, line):
+    report = report_of(episode)
+    assert re.search(line, first_line(report, find_statement(report, kind, words)))
+
+
+@pytest.mark.parametrize("episode", ["05-attached-iso-moved", "02-bridge-port-wrong"])
+def test_a_vm_that_stopped_with_its_node_cites_the_end_of_its_scope_at_its_place_in_the_log(episode):
+    """A large log is searched only for the CPU time that follows this line."""
+    report = report_of(episode)
+    row = next(row for row in report.story.impact if row.effect == "Down" and row.subjects[0].startswith("vm:"))
+    line = report.doc.evidence[row.evidence[0]]
+    assert line.text.endswith(f" {row.subjects[0].removeprefix('vm:')}.scope: Deactivated successfully.")
+    with tarfile.open(EPISODES / episode / "cluster.tgz") as archive:
+        member = next(each for each in archive if each.name.endswith(line.path))
+        assert archive.extractfile(member).read().decode().split("\n")[line.line - 1] == line.text
+
+
+@pytest.mark.parametrize(
+    ("episode", "kind", "words", "line"),
+    [
+        ("26-firewall-lockout", "fix", "cluster.fw", r"cluster\.fw has the modification time 2027-01-04 18:42:57 UTC"),
+        ("26-firewall-lockout", "step", "firewall disabled", r"^enable: 0"),
+        ("40-one-of-two-nodes-off", "event", "no QDevice", r"provider: corosync_votequorum"),
+        ("40-one-of-two-nodes-off", "occurrence", "waal was shut down", r"Members left: 2$"),
+        ("20-second-disk-skips-replication", "occurrence", "dropped out", r"Members left: 2$"),
+    ],
+)
+def test_the_first_line_of_a_file_or_a_membership_is_not_cited_for_what_another_shows(episode, kind, words, line):
+    report = report_of(episode)
+    assert re.search(line, first_line(report, find_statement(report, kind, words)))
+
+
+def test_a_guest_that_is_inferred_to_be_down_does_not_cite_its_last_start():
+    report = report_of("20-second-disk-skips-replication")
+    lines = {row.subjects[0]: first_line(report, row) for row in report.story.impact}
+    assert lines["vm:123"] is None
+    assert ":stopped:" in lines["vm:122"]
+
+
+def test_general_knowledge_has_no_link_unlike_what_it_explains():
+    report = report_of_recording("qdevice-dead-in-maintenance")
+    assert find_statement(report, "event", "Without quorum").evidence == []
+    assert "non-primary component" in first_line(report, find_statement(report, "occurrence", "lost quorum"))
+
+
+def test_a_recovery_that_follows_from_the_end_of_the_errors_keeps_its_row_without_a_link():
+    report = report_of_recording("nas-dies-and-start-fails")
+    assert find_statement(report, "occurrence", "available again").evidence == []
+
+
+def test_a_reboot_does_not_show_that_a_guest_had_been_unreachable():
+    report = report_of_recording("networking-restarted")
+    rows = [row for row in report.story.impact if row.effect == "Unreachable (inferred), then stopped"]
+    assert rows
+    assert not any(row.evidence for row in rows)
+    assert find_statement(report, "remark", "were unavailable").evidence == []
+
+
+@pytest.mark.parametrize(
+    ("name", "kind", "words", "line"),
+    [
+        ("disk-io-errors", "occurrence", "was mounted again", r"EXT4-fs \(sdb1\): mounted filesystem"),
+        ("nas-drops-three-times", "occurrence", "available again", r"storage vmstore is responding"),
+    ],
+)
+def test_a_recovery_cites_its_own_message(name, kind, words, line):
+    report = report_of_recording(name)
+    assert re.search(line, first_line(report, find_statement(report, kind, words)))
+
+
+def test_guests_that_waited_for_quorum_cite_that_wait():
+    report = report_of(FIRST_CUSTOMERS + "33-half-of-pair-returns-from-blackout")
+    assert "waiting for quorum" in first_line(report, find_statement(report, "event", "waiting for quorum"))
+
+
+def test_a_failed_backup_cites_its_error_instead_of_the_result_of_its_job(tmp_path):
+    task = "UPID:alpha:00000B08:00012F10:69B4C433:vzdump:101:root@pam:"
+    (tmp_path / "syslog").write_text(
+        "2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)\n"
+        f"2026-03-14T02:13:07+00:00 alpha vzdump[2823]: <root@pam> starting task {task}\n"
+        "2026-03-14T02:13:07+00:00 alpha vzdump[2824]: INFO: Starting Backup of VM 101 (qemu)\n"
+        "2026-03-14T02:13:08+00:00 alpha vzdump[2824]: ERROR: Backup of VM 101 failed - storage 'data' is disabled\n"
+        f"2026-03-14T02:13:08+00:00 alpha vzdump[2823]: <root@pam> end task {task} job errors\n"
+    )
+    report = ToldReport(make_document(shared_case(tmp_path)))
+    for kind in ("failure", "step"):
+        assert first_line(report, find_statement(report, kind, "was disabled")).endswith("'data' is disabled")
