@@ -1,4 +1,4 @@
-"""Compares the CPU time of this installation with that of another one, on the inputs of the other scripts.
+"""Compares the CPU time and the memory of this installation with that of another one, on the inputs of the other scripts.
 
     python benchmarks/releases.py OTHER/bin/python [--only INPUT ...] [--cache DIRECTORY]
 
@@ -107,7 +107,9 @@ def compare(name: str, arguments: Arguments, other: str) -> None:
         own_s += own_run[0]
         other_s += other_run[0]
         rounds += 1
-    print(f"| `{name}` | {own_s / rounds:.1f} s | {own_s / other_s:.2f} | {own_run[1]} MB |", flush=True)
+    time = f"{own_s / rounds:.1f} s | {own_s / other_s:.2f}"
+    memory = f"{own_run[1]} MB | {own_run[1] / other_run[1]:.2f}"
+    print(f"| `{name}` | {time} | {memory} |", flush=True)
 
 
 def main() -> None:
@@ -117,7 +119,7 @@ def main() -> None:
     parser.add_argument("--only", nargs="+", choices=RUNS, default=list(RUNS), metavar="INPUT", help=", ".join(RUNS))
     parser.add_argument("--cache", type=Path, default=Path(tempfile.gettempdir(), "pveforensics-benchmarks"))
     options = parser.parse_args()
-    print("| Input | CPU time | Relative to the other | Memory |\n|---|---:|---:|---:|")
+    print("| Input | CPU time | Relative | Memory | Relative |\n|---|---:|---:|---:|---:|")
     for name in options.only:
         # A command inherits the peak memory of the process that starts it, so another one generates the input.
         with ProcessPoolExecutor(1) as pool:
