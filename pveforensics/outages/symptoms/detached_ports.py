@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.bridges import messages_of_guest_ports
+from pveforensics.history.guests.guest_changes import SAME_END_US
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.records import GuestRecord, guest_records
@@ -27,7 +28,6 @@ _ATTACHMENT = LazyPattern(
 )
 _TEARDOWN_US = 2 * SECOND  # A bridge that is taken down disables all of its ports within this time.
 _SHORTEST_US = 10 * SECOND  # A reload attaches the ports again within this time.
-_GUEST_END_US = MINUTE  # The end of a guest is logged within this time of the removal of its port.
 _SHUTDOWN_US = 10 * MINUTE
 _MOST_LINES = 12
 
@@ -129,11 +129,11 @@ def _was_deleted(port: _Exit) -> bool:
 def _has_kept_running(view: TimelineIndex, port: _Exit, records: Mapping[str, GuestRecord]) -> bool:
     """Return whether a guest was running, and a complete log goes on without its end or that of its node."""
     record = records.get(port.guest)
-    node, settled = port.event.node, Instant(port.at.us + _GUEST_END_US)
+    node, settled = port.event.node, Instant(port.at.us + SAME_END_US)
     if record is None or not record.was_running_at(port.at) or not view.covered(node, port.at, settled):
         return False
     boot_end = boot_end_after(view, node, port.at)
-    has_ended = any(down.start and abs(down.start.us - port.at.us) <= _GUEST_END_US for down in record.downtimes)
+    has_ended = any(down.start and abs(down.start.us - port.at.us) <= SAME_END_US for down in record.downtimes)
     return not has_ended and (boot_end is None or settled < boot_end)
 
 

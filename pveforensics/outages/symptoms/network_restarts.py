@@ -20,12 +20,11 @@ from pveforensics.setup.dependencies.guest_networks import network_devices
 from pveforensics.setup.dependencies.node_defects import is_in_this_boot
 from pveforensics.setup.parts import Guest, bridge_of, port_names
 from pveforensics.sources.task_types import STARTING_TASKS
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
 
 _UNIT = f"{NETWORKING}.service"
 _ATTACHING_TASKS = STARTING_TASKS | {"vzreboot"}  # The reboot of a VM is followed by a start task of its own.
 _RESTART_US = 2 * MINUTE  # The service has started again within this time of its stop.
-_STOPPING_US = 10 * SECOND
 
 
 class NetworkRestartPeriod(NamedTuple):
@@ -187,7 +186,7 @@ def last_restart(view: TimelineIndex, node: str) -> NetworkRestartPeriod | None:
 
 def fields_of_restart_at(view: TimelineIndex, node: str, at: Instant) -> dict[str, str]:
     """Return the unit as `restarted` if it was being restarted at a time. Its stop is logged after it took the bridges."""
-    is_restarting = any(abs(restart.stopped.us - at.us) <= _STOPPING_US for restart in all_restarts(view, node))
+    is_restarting = any(abs(restart.stopped.us - at.us) <= _RESTART_US for restart in all_restarts(view, node))
     return {"restarted": _UNIT} if is_restarting else {}
 
 
