@@ -122,11 +122,12 @@ class Episode:
             self.collect("during", node, on_console=on_console)
 
     def collect(self, name: str, node: str | None = None, *, on_console: bool = False) -> None:
-        """Collect a bundle of all nodes, by default from any that answers."""
+        """Collect a bundle of all nodes, by default from any that answers, or at a console if none does."""
         batch_folder, bundle = self.folder.parent, self.folder / f"{name}.tgz"
         with collecting.turn_to_collect(batch_folder), self.logbook.as_role("routine"):
             reachable = [candidate for candidate in self.nodes if self.probe.state(f"node:{candidate}") == OK]
             node = node or self.random.choice(reachable or self.nodes)
+            on_console = on_console or not reachable
             command = collecting.REMOTE_COMMAND
             shell = self.lab.console(node, command) if on_console else self.lab.ssh(node, "root", command)
             self.logbook.collected_at[name] = time.time()

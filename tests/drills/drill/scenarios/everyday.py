@@ -215,27 +215,6 @@ def vm_paused_by_mistake(episode: Episode) -> None:
     episode.guests.command(guest, "resume")
 
 
-@scenario(_PINGED_CONTAINER)
-def guest_gets_wrong_vlan(episode: Episode) -> None:
-    """The NIC of a running guest gets a VLAN that the switch does not carry."""
-    guest = episode.pick(_PINGED_CONTAINER)
-    network = option_of(episode, guest, "net0")
-    episode.label(
-        f"{guest} kept running but was unreachable, because an admin had given its net0 the VLAN tag 30, which the "
-        "switch does not carry.",
-        f"{guest.name} was unreachable around TIME, although it was running",
-        [r"VLAN", r"tag.{1,3}30\b", r"net0"],
-        [guest.subject],
-    )
-    episode.begin_fault(guest.home, "an admin sets a VLAN tag on the wrong guest")
-    episode.guests.configure(guest, net0=f"{network},tag=30")
-    episode.endure()
-    episode.begin_repair(
-        lambda: episode.guests.command(guest, "reboot"), lambda: episode.admin.run(guest.home, "pve-firewall restart")
-    )
-    episode.guests.configure(guest, net0=network)
-
-
 @scenario(PLAIN_CONTAINER)
 def customer_powers_container_off(episode: Episode) -> None:
     """Somebody inside a container runs poweroff instead of reboot."""

@@ -29,6 +29,11 @@ def _try_on_console(episode: Episode, node: str) -> None:
     )
 
 
+def _edit_bridge_port(episode: Episode, node: str, bridge: str, port: str, *, on_console: bool) -> None:
+    edit = f"sed -i '/^iface {bridge} /,/bridge-ports/s/bridge-ports .*/bridge-ports {port}/' {_INTERFACES}"
+    episode.admin.run(node, edit, on_console=on_console)
+
+
 def _expect_isolation(episode: Episode, node: str) -> list[str]:
     """Return what fails when a node loses the network of corosync. On the LAN, its guests are cut off too."""
     if episode.site.cluster_net != "lan":
@@ -208,14 +213,9 @@ def bridge_port_wrong(episode: Episode) -> None:
         [rf"\b{wrong}\b", r"bridge.ports?", rf"{bridge}.*(port|uplink)", _INTERFACES],
         [f"node:{node}"],
     )
-
-    def set_port(name: str, *, on_console: bool) -> None:
-        edit = f"sed -i '/^iface {bridge} /,/bridge-ports/s/bridge-ports .*/bridge-ports {name}/' {_INTERFACES}"
-        episode.admin.run(node, edit, on_console=on_console)
-
     cut_off_guests_with(episode, node)
     episode.begin_fault(node, "an admin copies the name of the bridge port from a guide")
-    set_port(wrong, on_console=False)
+    _edit_bridge_port(episode, node, bridge, wrong, on_console=False)
     episode.continue_innocently()
     guests = {guest.subject for guest in episode.site.guests}
     with episode.logbook.planned(*set(subjects_of_node(episode, node)) - guests):
@@ -223,7 +223,7 @@ def bridge_port_wrong(episode: Episode) -> None:
     episode.logbook.require(episode.wait_for(f"node:{node}", "unreachable", 180), f"{node} had a network")
     episode.endure(node, on_console=True, seconds=(10, 25))
     _try_on_console(episode, node)
-    set_port(port, on_console=True)
+    _edit_bridge_port(episode, node, bridge, port, on_console=True)
     episode.admin.run(node, "systemctl reboot", on_console=True)
     episode.wait_for(f"node:{node}", "down", 240)
 
@@ -289,3 +289,25 @@ def switch_port_of_pair_disabled(episode: Episode) -> None:
         lambda: episode.admin.restart(node, "pvedaemon", on_console=True),
     )
     episode.hardware.set_port(node, "lan", "up")
+
+
+@scenario(ONE_NODE)
+def reload_removes_uplink(episode: Episode) -> None:
+    """The bridge is given a port that does not exist, and the edit is applied while the guests are running."""
+    node = episode.pick_node()
+    bridge, port, wrong = lan_bridge(episode, node), lan_port(episode, node), "enp9s0"
+    episode.label(
+        f"{node} and its guests kept running but were unreachable, because an admin replaced {port} with {wrong}, which "
+        f"does not exist, as the port of {bridge} in {_INTERFACES}, and reloaded the network configuration.",
+        f"{node} and all guests were unreachable from about TIME",
+        [wrong, r"bridge.ports?", rf"{bridge}.*(port|uplink)", _INTERFACES],
+        [f"node:{node}"],
+    )
+    cut_off_guests_with(episode, node)
+    episode.begin_fault(node, "an admin mistypes the port of the bridge and applies the edit")
+    _edit_bridge_port(episode, node, bridge, wrong, on_console=False)
+    episode.admin.request(node, f"PUT /nodes/{node}/network", subject=f"node:{node}", awaits_task=False)
+    episode.endure(node, on_console=True)
+    _try_on_console(episode, node)
+    _edit_bridge_port(episode, node, bridge, port, on_console=True)
+    episode.admin.run(node, "ifreload -a", on_console=True)
