@@ -28,6 +28,11 @@ class SiteStorage(msgspec.Struct, frozen=True):
         """Whether the storage is a file system of its own."""
         return self.type == "nfs" or self.is_mountpoint
 
+    @property
+    def pool_name(self) -> str:
+        """The ZFS pool, without the dataset in it that has the disks."""
+        return (self.pool or "").partition("/")[0]
+
     def subject_on(self, node: str) -> str:
         """Return the subject of this storage as one node sees it."""
         return f"storage:{self.name}@{node}"

@@ -3,7 +3,16 @@
 import re
 
 from drill.episode import Episode
-from drill.needs import ONE_NODE, PLAIN_CONTAINER, PLAIN_GUEST, PLAIN_VM, SEVERAL_NODES, SNIPPETS, WITHOUT_REPLICA
+from drill.needs import (
+    ON_OWN_DISK,
+    ONE_NODE,
+    PLAIN_CONTAINER,
+    PLAIN_GUEST,
+    PLAIN_VM,
+    SEVERAL_NODES,
+    SNIPPETS,
+    WITHOUT_REPLICA,
+)
 from drill.site import SiteGuest
 
 from .registry import scenario
@@ -11,6 +20,7 @@ from .steps import fail_to_restart, option_of, reboot_into_fault
 
 _LONE_GUEST = PLAIN_GUEST.also(WITHOUT_REPLICA)
 _LONE_VM = PLAIN_VM.also(WITHOUT_REPLICA)
+_VM_ON_OWN_DISK = PLAIN_VM.also(ON_OWN_DISK)
 _LONE_CONTAINER = PLAIN_CONTAINER.also(WITHOUT_REPLICA)
 
 
@@ -278,20 +288,21 @@ def iso_without_media(episode: Episode) -> None:
     episode.guests.start(guest)
 
 
-@scenario(_LONE_VM, without=("relapse",))
+@scenario(_VM_ON_OWN_DISK, without=("relapse",))
 def hibernation_state_deleted(episode: Episode) -> None:
     """The memory state of a hibernated VM is taken for a leftover."""
-    guest = episode.pick(_LONE_VM)
+    guest = episode.pick(_VM_ON_OWN_DISK)
     node = guest.home
     episode.label(
-        f"{guest} could not be resumed from hibernation, because an admin had deleted the volume with its memory state.",
+        f"{guest} could not be resumed from hibernation, because an admin had deleted the file with its memory state.",
         f"{guest.name} has been down since about TIME and does not resume",
         [r"vmstate|state-suspend", r"hibernat", r"(memory|saved) state"],
         [guest.subject],
     )
     episode.begin_fault(node, f"{guest} is hibernated, and a cleanup deletes its state")
     with episode.logbook.as_role("routine"):
-        hibernated = episode.admin.run(node, f"qm suspend {guest.id} --todisk 1", guest.subject)
+        command = f"qm suspend {guest.id} --todisk 1 --statestorage {guest.storage}"
+        hibernated = episode.admin.run(node, command, guest.subject)
     episode.logbook.require(hibernated.ok, f"{guest} was not hibernated")
     episode.admin.run(node, f"pvesm free {option_of(episode, guest, 'vmstate')}", guest.subject)
     episode.continue_innocently()

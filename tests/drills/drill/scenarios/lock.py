@@ -1,4 +1,4 @@
-"""A lock keeps a guest from starting."""
+"""A lock keeps a guest from being started or managed."""
 
 import shlex
 
@@ -105,27 +105,36 @@ def _fail_to_start(episode: Episode, guest: SiteGuest) -> None:
     episode.continue_innocently()
     episode.logbook.require(not episode.guests.start(guest).ok, f"{guest} started in spite of its lock")
     episode.endure(seconds=(25, 45))
-    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(guest.home, "pvedaemon"))
+    episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.guests.command(guest, "stop"))
 
 
-@scenario(_LONE_CONTAINER)
+@scenario(_LONE_CONTAINER, BACKUP_SHARE)
 def container_left_mounted(episode: Episode) -> None:
-    """An administrator mounts a stopped container to fix a file, and forgets to unmount it."""
+    """An administrator mounts a container to fix a file, and forgets to unmount it. That lock permits a start."""
     guest = episode.pick(_LONE_CONTAINER)
+    node, backup = guest.home, f"backup:{guest.subject}"
     episode.label(
-        f"{guest} could not be started after a shutdown, because an admin had run pct mount and not pct unmount, "
-        "which left the lock mounted.",
-        f"{guest.name} has been down since about TIME and does not start",
+        f"{guest} could be neither backed up nor shut down, because an admin had run pct mount during a planned "
+        "downtime and not pct unmount, which left the lock mounted. The container was started and kept running.",
+        f"the backup of {guest.name} failed around TIME, and we could not shut it down",
         [r"mount.*lock", r"lock.*mount"],
-        [guest.subject, f"lock:{guest.subject}"],
+        [backup, f"lock:{guest.subject}"],
     )
-    episode.begin_fault(guest.home, f"an admin shuts {guest} down and mounts it")
-    with episode.logbook.as_role("routine"):
+    with episode.logbook.planned(guest.subject):
         episode.guests.command(guest, "shutdown")
-    episode.admin.run(guest.home, f"pct mount {guest.id}", guest.subject)
-    _fail_to_start(episode, guest)
-    episode.admin.run(guest.home, f"pct unmount {guest.id}", guest.subject)
+    episode.begin_fault(node, f"an admin mounts {guest}, and starts it without unmounting it")
+    episode.admin.run(node, f"pct mount {guest.id}", guest.subject)
+    episode.continue_innocently()
     episode.guests.start(guest)
+    episode.continue_innocently()
+    episode.logbook.require(not episode.guests.back_up(guest).ok, f"{guest} was backed up in spite of its lock")
+    episode.logbook.infer(backup, "failing", episode.logbook.actions[-1].at)
+    episode.endure(seconds=(25, 45))
+    with episode.logbook.as_role("false_start"):
+        episode.logbook.require(not episode.guests.command(guest, "shutdown").ok, f"{guest} was shut down")
+    episode.begin_repair(lambda: episode.guests.back_up(guest), lambda: episode.admin.restart(node, "pvedaemon"))
+    episode.admin.run(node, f"pct unlock {guest.id}", guest.subject)
+    episode.guests.back_up(guest)
 
 
 @scenario(_LONE_CONTAINER)

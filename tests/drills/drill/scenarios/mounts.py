@@ -12,6 +12,7 @@ from drill.needs import (
     SEVERAL_NODES,
     WITHOUT_HA,
     WITHOUT_REPLICA,
+    GuestNeed,
 )
 from drill.site import SiteGuest
 
@@ -21,7 +22,9 @@ from .steps import fail_to_restart, listed, reboot_into_fault, wait_for_autostar
 _PLAIN_NAS_VM = NAS_VM.also(WITHOUT_HA)
 _GUEST_ON_OWN_DISK = PLAIN_GUEST.also(ON_OWN_DISK)
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS)
-_GUEST_ON_ZFS = PLAIN_GUEST.also(ON_ZFS)
+_GUEST_ON_DATA_POOL = PLAIN_GUEST.also(ON_ZFS).also(
+    GuestNeed("outside the root pool", lambda site, guest: site.storage_of(guest).pool_name != "rpool")
+)
 _LONE_CONTAINER = PLAIN_CONTAINER.also(WITHOUT_REPLICA)
 _LONE_GUEST = PLAIN_GUEST.also(WITHOUT_REPLICA)
 
@@ -146,6 +149,8 @@ def storage_excludes_own_node(episode: Episode) -> None:
     episode.begin_fault(other, "an admin restricts a storage to the wrong node")
     episode.admin.manage(other, subject, command, request, nodes=other)
     fail_to_restart(episode, guest)
+    if any(name.startswith("replication:") for name in episode.probe.troubles()):
+        episode.logbook.sequels.append("Replication jobs on that storage failed for the same reason.")
     episode.admin.manage(other, subject, command, request, delete="nodes")
     episode.guests.start(guest)
 
@@ -192,12 +197,12 @@ def data_disk_left_unmounted(episode: Episode) -> None:
     _botch_storage_work(episode, guests, f"umount {storage.path}", f"mount {storage.path}")
 
 
-@scenario(ONE_NODE, _GUEST_ON_ZFS, without=("reboot",))
+@scenario(ONE_NODE, _GUEST_ON_DATA_POOL, without=("reboot",))
 def pool_renamed(episode: Episode) -> None:
     """A ZFS pool is imported under a new name, while storage.cfg keeps the old one."""
-    guest = episode.pick(_GUEST_ON_ZFS)
+    guest = episode.pick(_GUEST_ON_DATA_POOL)
     guests = _guests_beside(episode, guest)
-    pool = str(episode.site.storage_of(guest).pool).partition("/")[0]
+    pool = episode.site.storage_of(guest).pool_name
     renamed = f"{pool}-ssd"
     episode.label(
         f"{listed(guests)} stayed down after a shutdown for maintenance, because an admin had imported the pool {pool} "

@@ -298,7 +298,7 @@ def reload_removes_uplink(episode: Episode) -> None:
     bridge, port, wrong = lan_bridge(episode, node), lan_port(episode, node), "enp9s0"
     episode.label(
         f"{node} and its guests kept running but were unreachable, because an admin replaced {port} with {wrong}, which "
-        f"does not exist, as the port of {bridge} in {_INTERFACES}, and reloaded the network configuration.",
+        f"does not exist, as the port of {bridge} in {_INTERFACES}, and ran ifreload.",
         f"{node} and all guests were unreachable from about TIME",
         [wrong, r"bridge.ports?", rf"{bridge}.*(port|uplink)", _INTERFACES],
         [f"node:{node}"],
@@ -306,7 +306,8 @@ def reload_removes_uplink(episode: Episode) -> None:
     cut_off_guests_with(episode, node)
     episode.begin_fault(node, "an admin mistypes the port of the bridge and applies the edit")
     _edit_bridge_port(episode, node, bridge, wrong, on_console=False)
-    episode.admin.request(node, f"PUT /nodes/{node}/network", subject=f"node:{node}", awaits_task=False)
+    # The reply to this command no longer reaches the admin.
+    episode.admin.run(node, "ifreload -a")
     episode.endure(node, on_console=True)
     _try_on_console(episode, node)
     _edit_bridge_port(episode, node, bridge, port, on_console=True)
