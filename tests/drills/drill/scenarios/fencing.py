@@ -103,8 +103,9 @@ def lossy_ring_fences_node(episode: Episode) -> None:
     episode.begin_fault(node, "a transceiver of the corosync network goes bad")
     episode.hardware.set_port(node, "ring", "loss", _LOSS_PERCENT)
     episode.logbook.require(episode.wait_for(f"node:{node}", "down", 240), f"{node} was not reset")
-    episode.wait_for(f"node:{node}")
-    episode.endure(episode.pick_node(node), seconds=(45, 60))
+    # Without quorum, pveproxy starts only after a timeout.
+    episode.wait_for(f"web:{node}", limit_s=240)
+    episode.endure(episode.pick_node(node), seconds=(15, 30))
     episode.begin_repair(lambda: episode.admin.restart(node, "corosync"))
     episode.hardware.set_port(node, "ring", "up")
 
