@@ -32,10 +32,10 @@ def line_of_field(dump: Snapshot, name: str) -> tuple[Evidence, ...]:
     return lines_of_rows(dump, {"line": dump.fields[f"{name}_line"], "text": dump.fields[f"{name}_text"]})
 
 
-def line_before(line: Evidence, words: str) -> tuple[Evidence, ...]:
-    """Return the nearest of the lines just above another one that has these words. It inherits the time of that one."""
+def line_before(line: Evidence, substring: str) -> tuple[Evidence, ...]:
+    """Return the nearest of the lines just above another one that has this substring. It inherits the time of that one."""
     for distance, text in enumerate(reversed(line.before), 1):
-        if words in text:
+        if substring in text:
             above = line.before[:-distance]
             below = (*line.before[len(above) + 1 :], line.text)
             return (replace(line, line=line.line - distance, text=text, match=None, before=above, after=below),)

@@ -79,10 +79,7 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
         follows_other_outage = row.basis == "inferred" and own[:1] != list(row.evidence[:1])
         return [] if follows_other_outage else own
     if row.ongoing:
-        state = find_state_of_guest(index, row.subject)
-        lines = [*(lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else ()), *own]
-        # An inferred downtime also cites what shows that its guest had been running.
-        return [line for line in lines if row.basis != "inferred" or not _precedes(index, line, row)]
+        return _lines_of_lasting_downtime(index, row, own)
     if row.end is None:
         return own
     at_start = index.lines_at(row.start, own) if row.start else ()
@@ -90,6 +87,13 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     # HA sets a guest to `started` before it tries to start it.
     meanwhile = (line for line in own if line not in returns and " to 'started'" not in line.text)
     return [*at_start, *meanwhile, *returns]
+
+
+def _lines_of_lasting_downtime(index: CaseIndex, row: OutageRow, own: Sequence[Evidence]) -> list[Evidence]:
+    state = find_state_of_guest(index, row.subject)
+    lines = [*(lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else ()), *own]
+    # An inferred downtime also cites what shows that its guest had been running.
+    return [line for line in lines if row.basis != "inferred" or not _precedes(index, line, row)]
 
 
 def _precedes(index: CaseIndex, line: Evidence, row: OutageRow) -> bool:
