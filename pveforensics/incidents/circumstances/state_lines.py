@@ -80,10 +80,12 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
         return [] if follows_other_outage else own
     if row.ongoing:
         return _lines_of_lasting_downtime(index, row, own)
-    if row.end is None:
-        return own
+    return _lines_of_past_downtime(index, row, row.end, own) if row.end else own
+
+
+def _lines_of_past_downtime(index: CaseIndex, row: OutageRow, end: Instant, own: Sequence[Evidence]) -> list[Evidence]:
     at_start = index.lines_at(row.start, own) if row.start else ()
-    returns = lines_of_return(index, row, row.end)
+    returns = lines_of_return(index, row, end)
     # HA sets a guest to `started` before it tries to start it.
     meanwhile = (line for line in own if line not in returns and " to 'started'" not in line.text)
     return [*at_start, *meanwhile, *returns]
