@@ -335,10 +335,10 @@ def _refused_tasks(view: TimelineIndex, node: str) -> Iterator[tuple[Event, Even
 def _failed_backup_jobs(view: TimelineIndex, node: str) -> Iterator[TaskMention]:
     """Yield the backups whose worker logged that they finished with errors. The scheduler logs no end of its tasks."""
     starts = view.events_with(node, "type", "vzdump", "task.start")
-    by_worker = group_by_key((int(start.fields["pid"], 16), (at, start)) for at, start in starts)
+    by_worker = group_by_key((int(start.fields.get("pid", "0"), 16), (at, start)) for at, start in starts)
     for ended, end in view.events_with(node, "result", "with errors", "backup.job_end"):
         worker = pid_of_line(end.text)
-        begun = [pair for pair in by_worker.get(int(worker or 0), ()) if 0 <= ended.us - pair[0].us <= LONGEST_TASK_US]
+        begun = [pair for pair in by_worker.get(int(worker or -1), ()) if 0 <= ended.us - pair[0].us <= LONGEST_TASK_US]
         for at, start in begun[-1:]:
             errors = (error for _, error in view.events_between(node, at.us, ended.us, "backup.guest_failed"))
             own = [error for error in errors if pid_of_line(error.text) == worker]
