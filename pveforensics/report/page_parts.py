@@ -14,7 +14,6 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.report import details, editable, labels
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.compact_script import compact_script
 from pveforensics.report.headline_times import split_headline
 from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.overview import MOST_DATES, when_words
@@ -29,6 +28,8 @@ if TYPE_CHECKING:
 
 # In a style sheet, a line that is indented by eight spaces continues the previous one. The page has them as one line.
 _CSS_CONTINUATION = "\n" + " " * 8
+# No string in a script depends on the indentation of a line or has a line that begins with two slashes.
+_SCRIPT_LAYOUT = LazyPattern(r"(?m)^ *//.*\n|^ +|^\n")
 _CSS_COMMENT = LazyPattern(r"(?ms)^ */\*.*?\*/\n?")
 
 
@@ -103,12 +104,11 @@ def template_environment() -> Environment:
 def inline_asset(name: str) -> str:
     """Return a style sheet or script exactly as it appears between its tags, which is also the text that is hashed."""
     text = (templates_folder() / name).read_text(encoding="utf-8").strip()
-    compact = _compact_style if name.endswith(".css") else compact_script
-    return f"\n{compact(text)}\n"
-
-
-def _compact_style(source: str) -> str:
-    return _CSS_COMMENT.sub("", source).replace(_CSS_CONTINUATION, " ")
+    if name.endswith(".css"):
+        text = _CSS_COMMENT.sub("", text).replace(_CSS_CONTINUATION, " ")
+    else:
+        text = _SCRIPT_LAYOUT.sub("", text)
+    return f"\n{text}\n"
 
 
 def policy_hash(text: str) -> str:

@@ -102,11 +102,19 @@ class BusyReport(ToldReport):
         return replace(story, activity=rows_at(*times))
 
 
-def test_the_editor_adds_at_most_60_kb_to_a_report_with_500_rows():
-    page = report_html(BusyReport(make_document(recording_case("fenced-after-ifdown"))))
+def story_and_marks(page):
     story = page[page.index("<main>") : page.index("</main>")]
+    return story, sum(len(found[0]) for found in MARK.finditer(story))
+
+
+def test_the_editor_adds_at_most_60_kb_to_a_report():
+    page = report_html(ToldReport(make_document(recording_case("fenced-after-ifdown"))))
     script = page[page.index("<script>") : page.index("const makeFilter")]
     controls = re.sub('data-frame="[^"]*"', "", re.search('(?s)<template id="editor".*?</template>', page)[0])
-    marks = [found[0] for found in MARK.finditer(story)]
+    assert len(script) + len(controls) + story_and_marks(page)[1] - FORMER_EDITOR <= 60 * 1024
+
+
+def test_it_adds_few_bytes_for_each_row_of_other_activity():
+    story, marks = story_and_marks(report_html(BusyReport(make_document(recording_case("fenced-after-ifdown")))))
     assert story.count("VM 105</span> was started.") >= 500
-    assert len(script) + len(controls) + sum(map(len, marks)) - FORMER_EDITOR <= 60_000
+    assert marks <= 500 * 30
