@@ -79,6 +79,17 @@ def test_a_vm_hangs_only_after_it_has_served_somebody():
     assert judged(judge, 150, "hung", "unreachable", 140) == ("hung", 150)
 
 
+def test_a_vm_without_clients_hangs_only_after_its_monitor_has_responded():
+    judge = Judge(SITE)
+
+    def state_at(now, process):
+        readings = {"vm:310": ProbeReading(process, now)} if process else {}
+        return judge.judge(now, {"ash": MachineView(True, 0, readings)}, {})["vm:310"].state
+
+    samples = [(100, None), (110, "hung"), (111, "hung"), (120, "ok"), (150, "hung")]
+    assert [state_at(*sample) for sample in samples] == ["down", "down", "down", "ok", "hung"]
+
+
 def test_a_guest_that_starts_but_never_answers_is_unreachable_from_its_start():
     judge = Judge(SITE)
     judged(judge, 100, None, "unreachable", 50)

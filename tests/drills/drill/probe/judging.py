@@ -82,9 +82,7 @@ class Judge:
     ) -> ProbeReading:
         """Return what the clients saw. A stop, pause or hang lasts until their first answer after it."""
         halt = self._last_halt.get(guest.subject)
-        # The monitor of a VM does not respond until QEMU has set up its devices.
-        is_starting = process.state == "hung" and halt is not None and halt.state == "down"
-        if is_starting:
+        if _is_monitor_starting(process, halt):
             process = process._replace(state="down")
         if process.state != OK:
             self._last_halt[guest.subject] = ProbeReading(process.state, now)
@@ -104,6 +102,9 @@ class Judge:
     def _with_ping(
         self, now: float, guest: SiteGuest, process: ProbeReading, ping: ProbeReading | None
     ) -> ProbeReading:
+        previous = self._previous.get(guest.subject)
+        if _is_monitor_starting(process, previous):
+            return ProbeReading("down", now, process.node)
         if process.state != OK or ping is None or ping.state == OK:
             return process
         started_at = self._started_at.get(guest.subject, 0)
@@ -111,6 +112,11 @@ class Judge:
         if is_starting and ping.at < started_at:
             return ProbeReading("down", now, process.node)
         return ProbeReading(ping.state, max(ping.at, started_at), process.node)
+
+
+def _is_monitor_starting(process: ProbeReading, before: ProbeReading | None) -> bool:
+    """Return whether a VM only seems to hang. Its monitor does not respond until QEMU has set up its devices."""
+    return process.state == "hung" and before is not None and before.state == "down"
 
 
 def _owner(lock: str, views: Mapping[str, MachineView]) -> str | None:
