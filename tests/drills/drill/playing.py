@@ -113,7 +113,8 @@ def _lead_up(episode: Episode, assignment: Assignment, problems: list[ChronicPro
 
 def _wind_down(episode: Episode, assignment: Assignment) -> None:
     logbook = episode.logbook
-    episode.wait_until(episode.is_healthy, 300)
+    if not assignment.entry.unrepaired:
+        episode.wait_until(episode.is_healthy, 300)
     recovered_at = time.time()
     episode.pause(15, 25)
     episode.reach("after")
