@@ -3,7 +3,7 @@ rules: requirement-unmet
 when: [need.fields.user_kind=backup_job|job, need.fields.thing=guest|node|path]
 subject: "{need.fields.user_name} {need.fields.option}"
 stage: redundancy
-goal: Correct the job {need.fields.user_name}, which refers to a {need.fields.thing} that does not exist.
+goal: Correct the job that refers to {need.fields.thing} {need.fields.resource}, which does not exist.
 steps:
   - role: change
     text: Remove the guests that no longer exist from the job. Their backups are kept.

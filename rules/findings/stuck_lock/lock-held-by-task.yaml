@@ -17,7 +17,7 @@ headline:
   weight: 45  # The storage of a backup matters less than the guest that it keeps locked.
 phrases:
   lock.fields.why:
-    unfinished: "its {lock.fields.task} task was still running"
+    unfinished: "its {lock.fields.task} task kept waiting"
     interrupted: "an interrupted {lock.fields.task} task had not removed its lock"
     failed: "a failed {lock.fields.task} task had not removed its lock"
     storage: "{lock.fields.storage} went offline during its backup"
