@@ -265,7 +265,7 @@ class _AgeJudge:
         """Return whether a failure takes down a guest, a node or quorum. A locked guest keeps running."""
         depth = self._depth_of(failure)
         is_deep = depth is not None and depth <= Depth.GUEST and depth is not Depth.LOCK
-        return is_deep or failure.is_node_end or _is_failed_start(failure)
+        return is_deep or failure.is_node_end or failure.breaks(Aspect.RUNNING)
 
     def _is_side_effect(self, failure: Finding) -> bool:
         """Return whether a failure began with a boot or a real outage, so that it is no habit of its own."""
@@ -358,12 +358,8 @@ def _is_open(failure: Finding) -> bool:
 
 def _lasts_until_repaired(failure: Finding) -> bool:
     """Return whether a failure needs no further line to persist, like a guest or a node that stays down."""
-    stays_down = _is_failed_start(failure) or failure.impact.effect == "down" or failure.is_node_end
+    stays_down = failure.breaks(Aspect.RUNNING) or failure.impact.effect == "down" or failure.is_node_end
     return stays_down or _is_open(failure) or (failure.course is Course.FAULT and failure.ending is Ending.INTERRUPTED)
-
-
-def _is_failed_start(failure: Finding) -> bool:
-    return failure.breaks(Aspect.RUNNING)
 
 
 def _last_sign_us(failure: Finding) -> int:

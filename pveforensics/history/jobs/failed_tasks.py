@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.held_guests import has_kept_guest_down, has_waited_for_storage
 from pveforensics.history.guests.starts import starts_at_boot
@@ -166,20 +167,19 @@ def _with_errors_of_qemu(view: TimelineIndex, node: str, failures: list[NodeTask
     Only a starting QEMU logs such an error. It reaches the system log if a service runs the task.
     """
     explained = list(failures)
-    starts = [(position, task) for position, task in enumerate(failures) if task.type == "qmstart"]
+    spans = {
+        position: (task.start.us, task.end.us + SECOND)
+        for position, task in enumerate(failures)
+        if task.type == "qmstart" and task.start and task.end
+    }
+    starts = SpanIndex(spans, spans.__getitem__)
     for at, event in view.dated_events(node, "guest.qemu_error"):
-        during = [(position, task) for position, task in starts if _was_running_at(task, at)]
-        if len(during) != 1:
-            continue
-        ((position, task),) = during
-        if is_vague(task.reason):
-            reason = unwrap_reason(f"kvm: {event.fields['error']}")
-            explained[position] = replace(task, reason=reason, evidence=distinct_lines(*task.evidence, *event.evidence))
+        during = list(starts.touching(at.us, at.us))
+        if len(during) == 1 and is_vague(failures[during[0]].reason):
+            task = failures[during[0]]
+            lines = distinct_lines(*task.evidence, *event.evidence)
+            explained[during[0]] = replace(task, reason=unwrap_reason(f"kvm: {event.fields['error']}"), evidence=lines)
     return explained
-
-
-def _was_running_at(task: NodeTask, at: Instant) -> bool:
-    return task.start is not None and task.end is not None and task.start.us <= at.us <= task.end.us + SECOND
 
 
 def _with_errors_of_retries(view: TimelineIndex, failures: list[NodeTask]) -> list[NodeTask]:
