@@ -66,7 +66,9 @@ def as_network_restart(index: CaseIndex, action: Action) -> NetworkRestart | Non
 
 
 def _have_ports_stayed(index: CaseIndex, restart: Action) -> bool:
-    """Return whether the kernel logged what became of the bridge ports in a restart, and disabled none of a guest."""
+    """Return whether a restart left the interfaces up, or the kernel logged its bridge ports and disabled no guest's."""
+    if index.event_series(restart.node, "net.interfaces_kept").by_time.touching(restart.at.us, restart.last_us):
+        return True
     changes = index.events(restart.node, "bridge_port_state")
     during = [change.fields for change in changes if change.at and restart.at.us <= change.at.us <= restart.last_us]
     disabled = (port["ifname"] for port in during if port["state"] == "disabled")

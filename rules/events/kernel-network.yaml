@@ -621,6 +621,20 @@
         port: 'eno1'
   not:
     - 'Mar  4 02:14:31 alpha pvedaemon[1501]: bridge ''vmbr2'' does not exist'
+- id: networking-not-deconfigured
+  kind: net.interfaces_kept
+  says: A stop of networking.service left all interfaces up, because a file system or swap space depends on the network.
+  program: [networking]
+  match: 'not deconfiguring network interfaces: (?P<reason>.+)'
+  versions: ifupdown2 (default in PVE 7-9, optional in earlier versions)
+  source: 'CumulusNetworks/ifupdown2:ifupdown2/sbin/start-networking'
+  severity: info
+  samples:
+    - line: 'Mar  4 02:14:31 alpha networking[811]: networking: not deconfiguring network interfaces: network file systems still mounted.'
+      fields:
+        reason: 'network file systems still mounted.'
+  not:
+    - 'Mar  4 02:14:31 alpha networking[811]: networking: Deconfiguring network interfaces'
 - id: dhclient-bound
   kind: net.dhcp_lease
   says: The node received or renewed an address through DHCP.

@@ -112,7 +112,7 @@
   verdict: trouble
   diagnose: [quorum, addresses]
   rules: [migration-failed]
-- kinds: [nic_link_up, bridge_port_state, net.link_ready, net.nic_opened]
+- kinds: [nic_link_up, bridge_port_state, net.link_ready, net.nic_opened, net.interfaces_kept]
   verdict: harmless
 - kinds: [net.adjacency_lost]
   verdict: depends

@@ -192,7 +192,10 @@ def fields_of_restart_at(view: TimelineIndex, node: str, at: Instant) -> dict[st
 
 @remembered
 def _stops_of_unit(view: TimelineIndex, node: str) -> TimeSequence[Instant]:
-    return TimeSequence((at for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped")), lambda at: at)
+    """Return the stops that took the interfaces down. ifupdown2 leaves them up while a network share is mounted."""
+    stops = (at for at, _ in view.events_with(node, "unit", _UNIT, "service.stopped"))
+    refusals = view.times_of(node, "net.interfaces_kept")
+    return TimeSequence((at for at in stops if not refusals.any_between(at.us - MINUTE, at.us)), lambda at: at)
 
 
 def _last_loss_of_routes(view: TimelineIndex, node: str, bridge: str) -> tuple[Instant, Event] | None:

@@ -2,6 +2,7 @@
 
 import pytest
 from support.bundles.storage_logs import END, analyzed, epoch, reboot, task, task_of_boot
+from support.checks.case_facts import whole_story
 
 PORTS = {"vm:100": "2(tap100i0)", "ct:200": "3(veth200i0)", "ct:201": "4(veth201i0)", "uplink": "1(eno1)"}
 VM_AND_CT = ("vm:100", "ct:200")
@@ -80,3 +81,18 @@ HARMLESS = {
 @pytest.mark.parametrize("name", HARMLESS)
 def test_other_disabled_ports_cut_off_no_guest(name):
     assert cut_off(*HARMLESS[name]) == {}
+
+
+@pytest.mark.parametrize("is_share_mounted", [True, False])
+def test_a_restart_that_leaves_the_interfaces_up_is_no_outage(is_share_mounted):
+    kept = "networking[91]: networking: not deconfiguring network interfaces: network file systems still mounted."
+    case = analyzed(
+        *task(10, "qmstart", 100),
+        (END - 300, "systemd[1]: Stopping networking.service - Network initialization..."),
+        *([(END - 300, kept)] if is_share_mounted else []),
+        (END - 299, "systemd[1]: Stopped networking.service - Network initialization."),
+        (END - 299, "systemd[1]: Starting networking.service - Network initialization..."),
+        (END - 294, "systemd[1]: Finished networking.service - Network initialization."),
+    )
+    assert any(row.effect == "unreachable" for row in case.outages) is not is_share_mounted
+    assert ("cut off" in whole_story(case)) is not is_share_mounted
