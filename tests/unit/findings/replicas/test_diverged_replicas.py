@@ -81,10 +81,6 @@ def test_rule(rule):
     assert rules(files) == expected
 
 
-def creation(minute, dataset=DISK):
-    return f"NAME  CREATION\n{dataset}@__replicate_100-0_{EPOCH}__  Sat Mar 14  1:{minute:02} 2026\n"
-
-
 def test_rule_c_needs_exact_times():
     files = {**lists("", "", later="")}
     files |= {"alpha/zfs-snap.txt": f"{DISK}@a\t{EPOCH}\n" * 2, "beta/zfs-snap.txt": f"{DISK}@a\t{EPOCH + 50}\n" * 2}

@@ -44,11 +44,6 @@ TASKS = [
         "type": "qmstart",
     }
 ]
-NODES = [
-    {"type": "node", "name": "alpha", "online": 0, "nodeid": 1},
-    {"type": "node", "name": "beta", "online": 1, "local": 1, "nodeid": 2},
-]
-QUORATE, ALONE = ({"type": "cluster", "name": "lab", "nodes": 2, "quorate": quorate} for quorate in (1, 0))
 
 
 def document(text, path="x/output.txt"):
