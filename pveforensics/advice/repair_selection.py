@@ -10,13 +10,12 @@ from msgspec.structs import replace
 from pveforensics.advice.states.guests_down import GUEST_DOWN, GUEST_IN_DOUBT, GUEST_PROCEDURES, GUEST_STOPPED
 from pveforensics.advice.states.undo import UNDOS
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, RepairStep, StepRole
+from pveforensics.model import AdvisedStep, Purpose, Remedy, Repair, RepairStage, StepRole
 from pveforensics.timebase import DAY, Instant
 
 _MOST_CONCURRENT = 2
 _KINDS = {StepRole.CHECK: "look", StepRole.PROTECT: "hold", StepRole.CHANGE: "press", StepRole.VERIFY: "look"}
 _HASTES = {RepairStage.DATA: "overwritten", RepairStage.REDUNDANCY: "unprotected", RepairStage.LEFTOVERS: "unprotected"}
-_NODE_PROCEDURES = frozenset({"node-down", "corosync-down"})
 _GUEST_START = re.compile(r"(?:qm|pct) start |pvenode startall |ha-manager set \S+ --state started")
 
 
@@ -147,7 +146,6 @@ def list_repair_steps(repairs: Sequence[Repair]) -> list[AdvisedStep]:
 def as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
     """Yield all steps of one repair in the form of `steps`."""
     haste = _HASTES.get(repair.stage, "off")
-    has_node_returned = False
     for position, step in enumerate(repair.steps):
         remedy = Remedy(
             step.text.removesuffix("."),
@@ -156,15 +154,5 @@ def as_advised_steps(repair: Repair) -> Iterator[AdvisedStep]:
             caution="" if position else " ".join(repair.cautions),
             node=step.node,
             expect=f"{step.expect} Otherwise: {step.otherwise}".strip() if step.otherwise else step.expect,
-            restores=_what_is_restored(repair, step),
-            follows_return=has_node_returned,
         )
-        has_node_returned |= remedy.restores == "node"
         yield AdvisedStep(remedy, haste, repair.findings, repair.immediate, Purpose.NOW, repair.id)
-
-
-def _what_is_restored(repair: Repair, step: RepairStep) -> str:
-    """Return the value of `Remedy.restores`, which is part of the released Python API."""
-    if starts_guest(step.command or ""):
-        return "guest"
-    return "node" if step.role is StepRole.CHANGE and repair.procedure in _NODE_PROCEDURES else ""

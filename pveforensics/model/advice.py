@@ -41,8 +41,6 @@ class Remedy(Struct, frozen=True, gc=False):
     while_down: bool = False
     follows_check: bool = False
     reaches: str = ""
-    restores: str = ""
-    """`node` or `guest` for a step of a repair that brings one of them back."""
     while_same_boot: bool = False
     """The step is done or moot once the finding's nodes have booted again."""
     while_offline: bool = False
@@ -55,8 +53,6 @@ class Remedy(Struct, frozen=True, gc=False):
     """The step applies only if one of these words is the finding's leading cause, or with `unknown`, if no cause is likely."""
     requires: "Precondition | None" = None
     """What must hold before the step is safe. After `give_advice`, the check that establishes it has this too."""
-    follows_return: bool = False
-    """The step needs a node that an earlier step of its repair brings back."""
     standalone: str = ""
     """The text that replaces `text` on a node that belongs to no cluster."""
     repair: str = ""

@@ -110,11 +110,3 @@ def test_the_flaps_of_each_link_are_counted_and_its_nic_is_named(tmp_path):
     assert first.title.endswith("at least 5 times")
     assert "at least 5 times" in second.title
     assert "eno1" in second.title
-
-
-def test_the_steps_of_a_repair_say_what_they_bring_back():
-    power_on, *later = (step.remedy for step in recording_case("power-loss-and-missing-bridge").steps[:3])
-    assert (power_on.restores, power_on.follows_return) == ("node", False)
-    assert [remedy.follows_return for remedy in later] == [True, True]
-    remedies = [step.remedy for step in recording_case("qemu-process-killed").steps if step.remedy.restores]
-    assert [(remedy.restores, remedy.follows_return) for remedy in remedies] == [("guest", False)]
