@@ -147,9 +147,9 @@ class Instant(Struct, frozen=True, gc=False):
         return _EPOCH + dt.timedelta(microseconds=self.us)
 
     @classmethod
-    def of_datetime(cls, moment: dt.datetime, *, error_us: int = 0, basis: TimeBasis = TimeBasis.STATED) -> Instant:
+    def of_datetime(cls, moment: dt.datetime, *, error_us: int = 0) -> Instant:
         """Return the instant of an aware datetime."""
-        return cls((moment - _EPOCH) // dt.timedelta(microseconds=1), error_us, basis)
+        return cls((moment - _EPOCH) // dt.timedelta(microseconds=1), error_us)
 
 
 def longest_pause_us(first: Instant, last: Instant, count: int) -> int:
