@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from pveforensics.errors import InputError, RulePackError
 from pveforensics.findings.errors.error_series import reads_unrecognized_errors
 from pveforensics.findings.logged_fields import find_logged_fields
-from pveforensics.incidents.unexplained_outages import reads_outages
+from pveforensics.incidents.unexplained_outages import OUTAGE_SUBJECT
 from pveforensics.model import BundleInfo, Case, Check, Event, Evidence, Finding, NotRead, Options, Outcome, Repair
 from pveforensics.pipeline import make_case
 from pveforensics.rulepack import RulePack
@@ -195,7 +195,7 @@ def case_of_example(example: Example, pack: RulePack) -> Case:
     # The search for error keywords takes time, and only the rules for unrecognized errors depend on it.
     needs_keywords = any(example in rule.examples for rule in pack.rules if reads_unrecognized_errors(rule))
     keywords = pack.alarms.all_words if needs_keywords else ()
-    general = tuple(filter(reads_outages, pack.rules))
+    general = pack.rules_about(OUTAGE_SUBJECT)
     if any(example in rule.examples for rule in general):
         pack = pack._replace(rules=general)  # They report only what no other rule does.
     with using_errors(pack.added_errors):

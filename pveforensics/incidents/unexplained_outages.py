@@ -14,15 +14,8 @@ from pveforensics.model.outages import Aspect, Outage
 from pveforensics.outages.depths import depth_of
 from pveforensics.outages.fold import outages_of
 from pveforensics.rulepack import RulePack
-from pveforensics.rulepack.clauses import Rule, StateClause
 
-_SUBJECT = "outage"
-
-
-def reads_outages(rule: Rule) -> bool:
-    """Return whether the first step of a rule is one of the states that this module derives."""
-    clause = rule.find[0].clause
-    return isinstance(clause, StateClause) and any(state.startswith(f"{_SUBJECT}.") for state in clause.states)
+OUTAGE_SUBJECT = "outage"
 
 
 def report_unexplained_outages(verdicts: Verdicts, history: History, facts: Facts, pack: RulePack) -> Verdicts:
@@ -39,7 +32,7 @@ def report_unexplained_outages(verdicts: Verdicts, history: History, facts: Fact
     ]
     if not states:
         return verdicts
-    return add_later_findings(list(filter(reads_outages, pack.rules)), states, verdicts, facts, pack)
+    return add_later_findings(pack.rules_about(OUTAGE_SUBJECT), states, verdicts, facts, pack)
 
 
 def _describe(outage: Outage) -> Iterator[Interval]:
@@ -62,7 +55,7 @@ def _describe(outage: Outage) -> Iterator[Interval]:
     }
     if first.has_unknown_guests:
         fields["unknown_guests"] = "yes"
-    subject = f"{_SUBJECT}:{resource.name}@{outage.node}"
+    subject = f"{OUTAGE_SUBJECT}:{resource.name}@{outage.node}"
     yield Interval(subject, depth.name.lower(), first.at, outage.end, fields, outage.evidence)
 
 

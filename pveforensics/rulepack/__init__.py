@@ -20,6 +20,7 @@ from pveforensics.rulepack.clauses import (
     EventClause,
     Question,
     Rule,
+    StateClause,
     all_clauses,
 )
 from pveforensics.rulepack.error_structure import ErrorStructure
@@ -76,6 +77,15 @@ class RulePack(NamedTuple):
     def entries(self) -> tuple[Rule | Question | BenignRule, ...]:
         """The rules, questions and benign messages."""
         return (*self.rules, *self.questions, *self.benign)
+
+    def rules_about(self, subject: str) -> tuple[Rule, ...]:
+        """Return the rules whose first step is a state of one kind of subject, such as `ticket`."""
+        return tuple(
+            rule
+            for rule in self.rules
+            if isinstance(first := rule.find[0].clause, StateClause)
+            and any(state.startswith(f"{subject}.") for state in first.states)
+        )
 
     def only_from(self, folders: Sequence[str]) -> RulePack:
         """Return the part of the pack that was loaded from these directories, or all of it if none is given."""

@@ -18,7 +18,6 @@ from pveforensics.model.actions import HOOK_SCRIPT
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import LATE_US, Ticket
 from pveforensics.rulepack import RulePack
-from pveforensics.rulepack.clauses import Rule, StateClause
 from pveforensics.timebase import DAY, Instant
 
 _SUBJECT = "ticket"
@@ -26,7 +25,7 @@ _SUBJECT = "ticket"
 
 def word_tickets(index: CaseIndex, matches: Sequence[TicketMatch], facts: Facts, pack: RulePack) -> list[Finding]:
     """Return a finding for each of these tickets, in their order. Raises UsageError if the pack has no rule for that."""
-    rules = list(filter(_reads_tickets, pack.rules))
+    rules = pack.rules_about(_SUBJECT)
     findings: dict[str, Finding] = {}
     for match in matches:
         history = replace(facts.history, intervals=(*facts.history.intervals, _describe(index, match)))
@@ -35,11 +34,6 @@ def word_tickets(index: CaseIndex, matches: Sequence[TicketMatch], facts: Facts,
             raise UsageError("--outage needs the rule reported-outage, which is not in this rule pack.")
         findings |= {finding.id: finding for finding in SharedIds(pack).mark_findings(found)}
     return list(findings.values())
-
-
-def _reads_tickets(rule: Rule) -> bool:
-    clause = rule.find[0].clause
-    return isinstance(clause, StateClause) and any(state.startswith(f"{_SUBJECT}.") for state in clause.states)
 
 
 def _describe(index: CaseIndex, match: TicketMatch) -> Interval:
