@@ -17,13 +17,24 @@ from pveforensics.history.nodes.last_period import CURRENT_US, SAME_TIME_US
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
-from pveforensics.incidents.failures import is_failed_start, is_failure, role_of_requirement
+from pveforensics.incidents.failures import is_failed_start, is_failure, lines_of, role_of_requirement
 from pveforensics.incidents.impact.guest_reports import AttributedOutages
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
 from pveforensics.index.sorted_times import SortedTimes
-from pveforensics.model import Case, Ending, Event, Evidence, Finding, GuestOutage, Incident, Interval, working_things
+from pveforensics.model import (
+    Case,
+    Ending,
+    Event,
+    Evidence,
+    Finding,
+    GuestOutage,
+    Incident,
+    Interval,
+    NodeState,
+    working_things,
+)
 from pveforensics.model.dependencies import Resource
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.outages.fold import outages_of
@@ -422,6 +433,38 @@ class CaseIndex:
     def cited_lines_at(self, moment: Instant, subject: str, state: str) -> tuple[Evidence, ...]:
         """Return the lines that were written at a moment, among those that the intervals of a subject and state cite."""
         return tuple(dict.fromkeys(self.series(subject, state).lines.around(moment, SAME_TIME_US)))
+
+    def lines_of_failures(self, group: Sequence[Finding]) -> list[Evidence]:
+        """Return the lines of findings. If the end of a node is known from its next boot, what shows that end is first."""
+        lines = lines_of(group)
+        if group and group[0].class_ == "quorum_loss":
+            return self.with_lost_quorum_first(lines)
+        nodes = (node for finding in group[:1] if finding.is_node_end for node in finding.nodes)
+        boots = (boot for node in nodes for boot in self.series(f"node:{node}", "running").citing(lines[:1]))
+        ends = (line for boot in boots if boot.start for line in self._ends.get((boot.node, boot.start.us), ()))
+        return [*ends, *lines]
+
+    def with_lost_quorum_first(self, lines: Sequence[Evidence]) -> list[Evidence]:
+        """Return the lines of a loss of quorum. The error with which pmxcfs loses corosync does not state that loss."""
+        at = self.time_of(lines[0]) if lines else None
+        if at is None:
+            return list(lines)
+        errors, losses = (
+            self.event_series(lines[0].node, kind).by_time.around(at, SAME_TIME_US)
+            for kind in ("pmxcfs_corosync_disconnected", "pmxcfs_quorum_lost")
+        )
+        stated = losses[0].evidence[:1] if losses and any(lines[0] in error.evidence for error in errors) else ()
+        return [*stated, *lines]
+
+    @cached_property
+    def _ends(self) -> Mapping[tuple[str, int], Sequence[Evidence]]:
+        """The line that shows each unclean end of a node, by that node and the time of its next boot."""
+        return {
+            (node.name, period.end.us): period.evidence[:1]
+            for node in self.case.nodes
+            for period in node.periods
+            if period.state is NodeState.DOWN and period.end
+        }
 
     def time_of_node_end(self, finding: Finding) -> Instant | None:
         """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""

@@ -94,8 +94,10 @@ def _find_move(index: CaseIndex, ending: JudgedAction) -> JudgedAction | None:
     ):
         return None
     move = replace(_before(start, Verb.MOVE), part=CONFIGURATION, detail=f"from {tasks[-1].node} to {start.node}")
-    lines = (*lines_of_result(index, ending.action)[:1], *tasks[-1].evidence[:1])
-    return JudgedAction(replace(move, evidence=lines), ending.disruption, is_final_change=True)
+    # The first task on the new node dates the move, and only the successful one shows that it helped.
+    result = tuple(lines_of_result(index, ending.action)[:1])
+    lines = (*start.evidence[:1], *result, *tasks[-1].evidence[:1])
+    return JudgedAction(replace(move, evidence=lines, result_lines=result), ending.disruption, is_final_change=True)
 
 
 def _shows_node(task: Action) -> bool:

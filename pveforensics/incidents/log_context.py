@@ -31,6 +31,9 @@ class LogContext(Protocol):
     def lines_at(self, moment: Instant, lines: Iterable[Evidence]) -> tuple[Evidence, ...]:
         """Return those lines that were written at a moment."""
 
+    def lines_of_failures(self, group: Sequence[Finding]) -> list[Evidence]:
+        """Return the lines of findings, beginning with the one that best shows the first."""
+
     def fence_confirmed_at(self, finding: Finding) -> Instant | None:
         """Return when the HA manager confirmed a fence that only it reports."""
 

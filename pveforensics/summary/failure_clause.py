@@ -4,7 +4,6 @@ from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.failure_rows import list_periods_of
-from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -47,7 +46,7 @@ def _select_counted(logs: LogContext, incident: AssessedIncident) -> Sequence[Fi
 def _state(
     logs: LogContext, group: Sequence[Finding], total: SubjectTotal, times: TimePhrases, *, with_duration: bool
 ) -> HeadlinePart:
-    lines = lines_of(group)
+    lines = logs.lines_of_failures(group)
     if total.last.ongoing and (clause := write_clause(group, "perfect" if total.has_onset else "present", logs)):
         sentence = (cited(clause, lines, strong=True), *date_lasting_failure(total, times))
         return HeadlinePart(sentence, stated_by_failures(group))

@@ -10,7 +10,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.steps import key_of_deed
 from pveforensics.model import Evidence, join_names
 from pveforensics.model.action_wording import describe_deed
-from pveforensics.model.actions import Action, Verb
+from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.citations import first_lines
@@ -87,4 +87,5 @@ def _with_pronouns(deed: str, guest: str, parts: Iterable[str]) -> str:
 def _lines_of_deed(action: Action) -> tuple[Evidence, ...]:
     """Return the command with which something was done, or else the result of its task, or else its first line."""
     is_shown_by_result = bool(action.guest and action.has_succeeded) and not (action.command or action.is_inferred)
+    is_shown_by_result |= action.trace is ActionTrace.EFFECT
     return ((action.result_lines if is_shown_by_result else ()) or action.evidence)[:1]

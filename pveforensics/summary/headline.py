@@ -131,7 +131,7 @@ def _after_repair_attempt(logs: LogContext, incident: AssessedIncident, times: T
     since = repaired[0].start if repaired else None
     if since is None or incident.lasting_failures or incident.has_relapsed or doubt_about(view.head):
         return None
-    first = cited(without_parentheses(describe(repaired, logs)), lines_of(repaired), strong=True)
+    first = cited(without_parentheses(describe(repaired, logs)), logs.lines_of_failures(repaired), strong=True)
     second = in_mid_sentence(without_parentheses(describe(view.group, logs)), logs.nodes)
     later = cited(f". During the outage, {second}.", lines_of(view.group), strong=True)
     both = HeadlinePart((first, *times.when(since), later))
@@ -171,7 +171,7 @@ def _with_graver_effect(logs: LogContext, incident: AssessedIncident, forms: Seq
 
 def _state_undated(logs: LogContext, incident: AssessedIncident) -> HeadlinePart:
     group = incident.view.group
-    return HeadlinePart((cited(describe(group, logs), lines_of(group), strong=True),))
+    return HeadlinePart((cited(describe(group, logs), logs.lines_of_failures(group), strong=True),))
 
 
 def _forms_of_failure(

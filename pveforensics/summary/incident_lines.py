@@ -9,6 +9,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.data_lines import lines_of_exposed_disks, lines_of_loss
+from pveforensics.incidents.circumstances.move_lines import lines_of_recoveries
 from pveforensics.incidents.circumstances.state_lines import select_naming
 from pveforensics.incidents.endings.outcome_lines import lines_of_outcome
 from pveforensics.incidents.failures import has_left_data, lines_of
@@ -51,17 +52,21 @@ def add_lines_of_state(index: CaseIndex, incident: AssessedIncident, summary: In
     lines = replace(
         summary.lines,
         outcome=first_lines(lines_of_outcome(index, incident)),
-        hazard=first_lines(_lines_of_failovers(findings)),
+        hazard=first_lines(_lines_of_failovers(index, findings)),
         data_loss=first_lines(losses),
         exposure=first_lines(lines_of_exposed_disks(index, incident)),
     )
     return replace(summary, lines=lines)
 
 
-def _lines_of_failovers(findings: Sequence[Finding]) -> Iterator[Evidence]:
-    """Yield the logged starts of the guests that left data on their old node."""
+def _lines_of_failovers(index: CaseIndex, findings: Sequence[Finding]) -> Iterator[Evidence]:
+    """Yield the recoveries by HA and the logged starts of the guests that left data on their old node."""
     for failover in filter(has_left_data, findings):
         logged = [line for line in lines_of([failover]) if line.at]
-        for recovery in (match.fields for match in matches_of([failover], "back")):
-            on_new_node = (line for line in reversed(logged) if line.node == recovery["node_after"])
-            yield from select_naming(recovery["guest"], (*on_new_node, *logged))
+        for back in matches_of([failover], "back"):
+            guest = back.fields["guest"]
+            for outage in index.downtimes_of(guest).around(back.start) if back.start else ():
+                if outage.down_from and outage.down_to and outage.down_to == back.start:
+                    yield from lines_of_recoveries(index, guest, outage.down_from.us, outage.down_to.us)[-1:]
+            on_new_node = (line for line in reversed(logged) if line.node == back.fields["node_after"])
+            yield from select_naming(guest, (*on_new_node, *logged))

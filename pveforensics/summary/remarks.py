@@ -343,7 +343,7 @@ def _failed_start(logs: LogContext, view: IncidentView) -> Iterator[HeadlinePart
     starts = [task for task in view.problems if task.class_ == "task_failure" and is_failed_start(task)]
     if starts and view.head.class_ == "storage_failure":
         group = [task for task in starts if task.nodes == starts[0].nodes]
-        yield remark(as_sentence(describe(group, logs))).shown_by(lines_of(group))
+        yield remark(as_sentence(describe(group, logs))).shown_by(logs.lines_of_failures(group))
 
 
 def _worst_ha_failures(view: IncidentView) -> list[Finding]:

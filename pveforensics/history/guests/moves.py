@@ -29,7 +29,7 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Replica
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
-_MOVING_STATES = ("migrate", "relocate")
+MOVING_STATES = ("migrate", "relocate")
 _MIGRATION_OUTCOMES = (GuestChangeKind.MOVED, GuestChangeKind.MOVE_ABORTED)
 _STOPPING_STATES = ("request_stop", "stopped")
 _ENDED_BOOTS = (BootManner.CLEAN, BootManner.UNCLEAN)
@@ -118,7 +118,7 @@ class Whereabouts(Struct):
 
     def _take_state(self, word: GuestChange) -> None:
         """Apply a change of the guest's HA state."""
-        if word.to in _MOVING_STATES:
+        if word.to in MOVING_STATES:
             self.migration = "pending"
         elif word.to in _STOPPING_STATES:
             self.is_running = False
@@ -147,7 +147,7 @@ def basis_of_arrival(arrival: GuestChange) -> str:
         return "start_logged"
     if arrival.what == GuestChangeKind.SEEN:
         return "seen_running"
-    return "migrated" if arrival.was in _MOVING_STATES else "handed_to_lrm"
+    return "migrated" if arrival.was in MOVING_STATES else "handed_to_lrm"
 
 
 def find_stays(changes: Sequence[GuestChange]) -> Iterator[Interval]:
@@ -211,7 +211,7 @@ def _kind_of_arrival(change: GuestChange, *, was_migrating: bool = False) -> str
     """Return how a line brings a guest to its node, or an empty string if it only shows the guest there."""
     if change.what is GuestChangeKind.RECOVERED or (change.what is GuestChangeKind.STATE and change.was in DOWN):
         return "recovery"
-    if was_migrating or (change.what is GuestChangeKind.STATE and change.was in _MOVING_STATES):
+    if was_migrating or (change.what is GuestChangeKind.STATE and change.was in MOVING_STATES):
         return "migration"
     return "start" if change.what is GuestChangeKind.STARTED else ""
 
@@ -310,7 +310,7 @@ class GuestMoves:
         if start is None:
             return True
         step = self._last_migration_step(start, end)
-        if step is not None and step.to in ("move", *_MOVING_STATES):
+        if step is not None and step.to in ("move", *MOVING_STATES):
             return True
         if step is not None and step.what is GuestChangeKind.MOVE_ABORTED and step.at > start:
             return False
@@ -346,8 +346,8 @@ class GuestMoves:
     def _last_migration_step(self, start: Instant, end: Instant) -> GuestChange | None:
         """Return the last request or outcome of a migration that can belong to a downtime."""
         for change in reversed(self._changes.between(start.us - ORDER_HOLDS_US["move"], end.us)):
-            is_request = change.to in ("move", *_MOVING_STATES)
-            if is_request or change.what in _MIGRATION_OUTCOMES or change.was in _MOVING_STATES:
+            is_request = change.to in ("move", *MOVING_STATES)
+            if is_request or change.what in _MIGRATION_OUTCOMES or change.was in MOVING_STATES:
                 return change
         return None
 

@@ -624,13 +624,17 @@ def nodes_missed_by_crm(view: TimelineIndex) -> Sequence[NodeDeath]:
 
 
 def _line_of_end(view: TimelineIndex, boot: Boot, end: Instant) -> tuple[Evidence, ...]:
-    """Return the line that best shows an unclean end: the node's own, a peer's report of its loss, or its next boot."""
+    """Return the line that best shows an unclean end: the node's own, a peer's report of its loss, or its last one."""
     own = [line for line in boot.evidence if line.at is not None and abs(line.at.us - end.us) <= 15 * SECOND]
     own = [line for line in own if line.at not in (boot.start, boot.next_start)]
     if own:
         return (own[-1],)
     losses = losses_by_start(view, boot.node).between(end.us, end.us + _BEFORE_RING_US)
-    return losses[0].evidence[:1] if losses else boot.evidence[-1:]
+    if losses:
+        return losses[0].evidence[:1]
+    # In a log without fractions of a second, several lines have the time of the end.
+    last = [line for _, event in view.events_between(boot.node, end.us, end.us) for line in event.evidence[:1]]
+    return tuple(last[-1:]) or _next_own_line(view, boot, end)
 
 
 def _kept_running_while_absent(view: TimelineIndex, gone: Interval, start: Instant) -> bool:

@@ -3,6 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.move_lines import lines_of_recoveries
 from pveforensics.incidents.circumstances.state_lines import lines_of_result, lines_of_start, select_naming
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
@@ -22,7 +23,7 @@ def lines_of_exposed_disks(index: CaseIndex, incident: AssessedIncident) -> Iter
 
 
 def lines_of_loss(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> list[Evidence]:
-    """Return the restore or the start by which a guest came back with older data, or the proof of another loss."""
+    """Return the restore, recovery or start by which a guest came back with older data, or the proof of another loss."""
     if row.lost_by_restore:
         actions = index.actions.on_resource(Resource(ResourceKind.GUEST, row.guest), row.start_us, row.end_us)
         return [line for action in actions if action.verb is Verb.RESTORE for line in lines_of_result(index, action)]
@@ -30,4 +31,5 @@ def lines_of_loss(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding])
         return lines_of(each for each in findings if each.impact.effect == "data_lost" and row.guest in each.guests)
     if row.end is None or not (row.newer_data_on or row.data_age_s):
         return []
-    return [*lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]
+    recoveries = lines_of_recoveries(index, row.guest, row.start_us, row.end_us)[-1:]
+    return [*recoveries, *lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]

@@ -53,9 +53,15 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
 
 
 def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
-    """Return the line that shows a row, or nothing if it only follows from the outage of something else."""
+    """Return the line that shows a row, or nothing if it only follows from the outage of something else.
+
+    A guest that went down with its node logged no stop, so it has two lines: the end of that node, and its own start.
+    """
     lines: Sequence[Evidence] = row.evidence
     if row.kind == "guest":
+        if row.effect == "down" and row.end and (end := _lines_of_end_with_node(index, row)):
+            own = (*lines_of_return(index, row, row.end), *select_naming(row.subject, row.evidence))
+            return tuple(dict.fromkeys((end[0], *own)))[:2]
         lines = _lines_of_guest_row(index, row)
     elif row.kind == "node" and row.effect == "down":
         lines = (*_lines_of_shutdown(index, row), *lines)
@@ -65,6 +71,16 @@ def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
         storage = row.subject.partition(":")[2].partition("@")[0]
         lines = [line for line in lines if storage in line.text and line not in index.signs_of_polls]
     return tuple(lines[:1])
+
+
+def _lines_of_end_with_node(index: CaseIndex, row: OutageRow) -> list[Evidence]:
+    """Return the line in which HA fenced a guest that went down with its node, and then the end of that node."""
+    for outage in index.downtimes_of(row.subject).around(row.start) if row.start else ():
+        down = outage.interval
+        if outage.down_from == row.start and down.fields.get("start_basis") == "node_end":
+            fences = (line for line in select_naming(row.subject, down.evidence) if " to 'fence'" in line.text)
+            return [*fences, *down.evidence[:1]]
+    return []
 
 
 def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
@@ -153,7 +169,7 @@ def lines_without_quorum(index: CaseIndex, node: str, lines: Sequence[Evidence])
     at = index.time_of(lines[0]) if lines else None
     starts = index.event_series(node, "corosync_started").by_time.around(at, SAME_TIME_US) if at else ()
     if at is None or not any(lines[0] in start.evidence for start in starts):
-        return lines
+        return index.with_lost_quorum_first(lines)
     listed = [line for line in lines if not (line.written and line.written in line.text)]
     rings = index.event_series(node, "corosync_members").by_time.touching(at.us, at.us + MINUTE)
     # The first list of members is empty, because it precedes the first membership.

@@ -127,7 +127,7 @@ def _start_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -
     if first.class_ == "quorum_loss" and first.nodes:
         lines = tuple(lines_without_quorum(index, first.nodes[0], lines))
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
-    evidence = tuple(dict.fromkeys((*lines, *lines_of(group)))) if why or not lines else lines
+    evidence = tuple(dict.fromkeys((*lines, *index.lines_of_failures(group)))) if why or not lines else lines
     return _entry(Edge.START, at, group, evidence, weight, why)
 
 

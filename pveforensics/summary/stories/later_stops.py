@@ -4,6 +4,7 @@ from collections.abc import Collection, Iterator, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.later_stops import LaterStop, find_later_stops
+from pveforensics.incidents.circumstances.move_lines import lines_of_migration
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import GuestOutage, NarrativeSentence
 from pveforensics.model.actions import HA
@@ -29,6 +30,8 @@ def tell_later_stops(index: CaseIndex, incident: AssessedIncident) -> Iterator[N
         return
     text = _describe_one(stops[0]) if len(stops) == 1 else _describe_several(stops)
     lines = tuple(line for stop in stops[:_MOST_NAMES] for line in stop.outage.interval.evidence[:1])
+    if len(stops) == 1 and _has_moved(stops[0].outage):
+        lines = (*lines_of_migration(index, stops[0].outage), *lines)
     yield Statement(kinds.LATER_STOP, text, lines, starts_paragraph=True).finish()
 
 

@@ -146,11 +146,11 @@ def test_a_statement_cites_the_event_that_it_is_about(episode, kind, words, line
 @pytest.mark.parametrize(
     ("episode", "subject", "line"),
     [
-        ("06-breaker-takes-two-of-three-nodes", "ct:310", r"Started pve-container@310"),
+        ("06-breaker-takes-two-of-three-nodes", "ct:310", r"Members left: 2 3$"),
         ("26-bridge-port-wrong", "ct:110", r" 01:54:"),
     ],
 )
-def test_a_row_of_a_container_cites_its_first_stop_or_its_completed_start(episode, subject, line):
+def test_a_row_of_a_container_cites_its_first_stop_or_the_end_of_its_node(episode, subject, line):
     report = report_of(FIRST_CUSTOMERS + episode)
     assert re.search(line, first_line(report, next(row for row in report.story.impact if subject in row.subjects)))
 
@@ -254,3 +254,69 @@ def test_a_failed_backup_cites_its_error_instead_of_the_result_of_its_job(tmp_pa
     report = ToldReport(make_document(shared_case(tmp_path)))
     for kind in ("failure", "step"):
         assert first_line(report, find_statement(report, kind, "was disabled")).endswith("'data' is disabled")
+
+
+def all_lines(report, claim):
+    return [report.doc.evidence[key] for key in claim.evidence]
+
+
+@pytest.mark.parametrize("kind", ["failure", "occurrence"])
+def test_an_unclean_shutdown_cites_the_loss_of_the_member_and_then_the_next_boot(kind):
+    report = report_of(FIRST_CUSTOMERS + "07-node-loses-power")
+    loss, boot = all_lines(report, find_statement(report, kind, "went down unexpectedly"))[:2]
+    assert loss.text.endswith("Members left: 3")
+    assert boot.text.startswith("-- Boot ")
+
+
+@pytest.mark.parametrize("kind", ["failure", "occurrence"])
+def test_an_unclean_shutdown_without_a_peer_cites_the_last_second_before_the_next_boot(kind):
+    report = report_of(FIRST_CUSTOMERS + "15-lone-server-loses-power")
+    last, boot = all_lines(report, find_statement(report, kind, "went down unexpectedly"))[:2]
+    assert boot.text.startswith("-- Boot ")
+    assert boot.before[-1].startswith(last.written)
+    assert 0 < boot.line - last.line <= 3
+
+
+def test_guests_that_went_down_with_their_node_cite_its_end_and_then_a_start():
+    report = report_of(FIRST_CUSTOMERS + "07-node-loses-power")
+    row = next(row for row in report.story.impact if "ct:150" in row.subjects)
+    for claim in (row, find_statement(report, "remark", "were down for")):
+        end, start = all_lines(report, claim)[:2]
+        assert end.text.endswith("Members left: 3")
+        assert "Started pve-container@150" in start.text
+
+
+def test_data_at_risk_cites_the_recovery_by_ha_and_then_the_start_on_the_replica():
+    report = report_of(FIRST_CUSTOMERS + "16-failover-to-old-replica")
+    recovery, start = all_lines(report, find_statement(report, "hazard", "from its replica"))[:2]
+    assert recovery.text.endswith("recover service 'vm:122' from fenced node 'bne-pve2' to node 'bne-pve3'")
+    assert re.search(r"bne-pve3 .*VM 122 started", start.text)
+
+
+def test_a_moved_configuration_cites_the_task_that_dates_it_and_as_the_fix_the_one_that_succeeded():
+    report = report_of_recording("ha-local-directory")
+    move = find_statement(report, "step", "VM 2040 was moved from")
+    assert "starting task UPID:blr-n3:00000971:" in first_line(report, move)
+    assert re.search(r":qmstart:2040:\S+ OK$", first_line(report, find_statement(report, "fix", "moved")))
+
+
+def test_a_later_move_cites_the_order_with_its_target_and_then_the_stop():
+    report = report_of_recording("link-flaps-then-stays-down")
+    move = find_statement(report, "event", "In a separate interruption")
+    order, _ = all_lines(report, move)
+    assert re.search(r"to '(migrate|relocate)' .* target = ", order.text)
+
+
+def test_a_loss_of_quorum_cites_its_own_message_instead_of_the_error_beside_it(tmp_path):
+    (tmp_path / "syslog").write_text(
+        "2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)\n"
+        "2026-03-14T02:13:07+00:00 alpha pmxcfs[175]: [quorum] crit: quorum_dispatch failed: CS_ERR_LIBRARY\n"
+        "2026-03-14T02:13:07+00:00 alpha pmxcfs[175]: [status] notice: node lost quorum\n"
+        "2026-03-14T02:14:06+00:00 alpha pvescheduler[2952]: jobs: cfs-lock 'file-jobs_cfg' error: no quorum!\n"
+        "2026-03-14T02:15:00+00:00 alpha corosync[2998]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up\n"
+        "2026-03-14T02:15:02+00:00 alpha pmxcfs[175]: [status] notice: node has quorum\n"
+    )
+    report = ToldReport(make_document(shared_case(tmp_path)))
+    row = next(row for row in report.story.impact if "quorum:alpha" in row.subjects)
+    assert first_line(report, row).endswith("node lost quorum")
+    assert first_line(report, find_statement(report, "occurrence", "Corosync on alpha failed")).endswith("LIBRARY")

@@ -51,13 +51,18 @@ def no_error_shows_a_fix_or_a_recovery(report, story):
 
 
 def a_row_of_guests_cites_one_of_them(report, story):
+    """A guest that went down with its node cites the end of that node first, and its own line second."""
     for row in (row for row in story.impact if row.is_of_guests and row.evidence):
-        line = _first_line(report, row)
-        # The output of `qm status` has its guest only in the name of the file, or in the command above it.
-        command = line.before[-1:] if line.text.startswith("status: ") else ()
-        shown = " ".join((line.path, *command, line.text))
+        cited = row.evidence[: 2 if "down" in row.effect.lower() else 1]
+        shown = " ".join(_with_heading(report.doc.evidence[key]) for key in cited)
         if not any(subject.partition(":")[2] in shown for subject in row.subjects):
-            yield f"{row.what} opens {line.text}"
+            yield f"{row.what} opens {_first_line(report, row).text}"
+
+
+def _with_heading(line):
+    """The output of `qm status` has its guest only in the name of the file, or in the command above it."""
+    command = line.before[-1:] if line.text.startswith("status: ") else ()
+    return " ".join((line.path, *command, line.text))
 
 
 def the_start_of_a_task_shows_no_result(report, story):
