@@ -14,8 +14,8 @@ from pveforensics.incidents.circumstances.final_state import (
     GuestLeftBehind,
     find_all_guests,
     find_guests_left_behind,
+    find_regained_quorum,
     find_unsaved_guests,
-    has_regained_quorum,
     is_in_emergency_mode,
     is_likely_down,
 )
@@ -321,8 +321,8 @@ def _describe_totals(
     if not guests:
         return []
     lines = _lines_of_count(index)
-    if has_regained_quorum(index, at_end, leading):
-        return [cited(f"The cluster has quorum, and {guests}.", lines)]
+    if quorum := find_regained_quorum(index, at_end, leading):
+        return [cited(f"The cluster has quorum, and {guests}.", [*quorum.evidence[:1], *lines])]
     nodes = list(_node_sentences(index, at_end, _GOOD_NODES))
     if len(nodes) == 1:
         return [cited(f"{nodes[0].text.removesuffix('.')}, and {guests}.", lines)]

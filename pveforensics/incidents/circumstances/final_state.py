@@ -10,6 +10,7 @@ from pveforensics.model import (
     AtEnd,
     Finding,
     GuestState,
+    Interval,
     NodeState,
 )
 from pveforensics.model.backups import UNSAVED_STATES
@@ -55,14 +56,15 @@ def is_likely_down(index: CaseIndex, guest: str) -> bool:
     return is_undecided and unstarted is not None and unstarted.fields["down"] == "likely"
 
 
-def has_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> bool:
-    """Return whether quorum was lost, and later command output shows every node of the cluster with quorum."""
+def find_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> Interval | None:
+    """Return one node's output with quorum, if quorum was lost and later output shows every node with it."""
     lost = max((loss.start for loss in leading if loss.class_ == "quorum_loss" and loss.start), default=None)
     online = [node.name for node in at_end.nodes if node.state is NodeState.ONLINE]
     if lost is None or not 1 < len(online) == index.count_nodes():
-        return False
-    outputs = (index.working.get(f"quorum@{name}") for name in online)
-    return all(output and output.start and output.start > lost for output in outputs)
+        return None
+    outputs = [index.working.get(f"quorum@{name}") for name in online]
+    are_all_later = all(output and output.start and output.start > lost for output in outputs)
+    return outputs[0] if are_all_later else None
 
 
 def find_all_guests(index: CaseIndex) -> set[str]:

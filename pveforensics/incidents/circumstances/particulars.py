@@ -7,7 +7,9 @@ from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause
+from pveforensics.incidents.circumstances.state_lines import lines_of_start
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import CauseBasis, Change, Criticality, Evidence, Finding, GoodBackup, GuestOutage
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import DAY, HOUR, MINUTE, Instant, Meaning
@@ -40,6 +42,8 @@ class StorageServer(NamedTuple):
 
     address: str
     storages: tuple[str, ...]
+    evidence: Sequence[Evidence]
+    """The lines that configure it."""
 
 
 class UnmanagedGuest(NamedTuple):
@@ -177,12 +181,16 @@ def _find_server(index: CaseIndex, failure: Finding) -> StorageServer | None:
     if any(match.first.fields.get(name) for match in failure.facts for name in ("lost_server", "hung_backup")):
         return None  # Its finding or its story names the server already.
     dependencies = index.case.history.dependencies
+    storages = [Resource(ResourceKind.STORAGE, name, failure.nodes[0]) for name in failure.storages]
     servers = set()
-    for name in failure.storages:
-        needs = dependencies.needs_of(Resource(ResourceKind.STORAGE, name, failure.nodes[0]), failure.start)
+    for storage in storages:
+        needs = dependencies.needs_of(storage, failure.start)
         servers.add(tuple(need.name for need in needs if need.kind is ResourceKind.SERVER))
     addresses = servers.pop() if len(servers) == 1 else ()
-    return StorageServer(addresses[0], failure.storages) if len(addresses) == 1 else None
+    if len(addresses) != 1:
+        return None
+    requirements = (each for storage in storages for each in dependencies.state_of(storage).requirements)
+    return StorageServer(addresses[0], failure.storages, distinct_lines(*(each.evidence for each in requirements)))
 
 
 def _find_lost_qdevice(index: CaseIndex, holdup: Holdup | None) -> Finding | None:
@@ -207,7 +215,9 @@ def _find_unmanaged(index: CaseIndex, view: IncidentView) -> Iterator[UnmanagedG
         state = next((state for state in states if state.start == down.interval.start), None)
         is_at_home = down.node_after == down.node_before
         if state and is_at_home and any(_has_overtaken(failover, down) for failover in failovers):
-            yield UnmanagedGuest(down.guest, down.node_before, state.evidence)
+            # No line of the HA configuration shows what it lacks, so the late start goes first.
+            late_start = lines_of_start(index, down.guest, down.down_to)[:1] if down.down_to else []
+            yield UnmanagedGuest(down.guest, down.node_before, [*late_start, *state.evidence])
 
 
 def _has_overtaken(failover: GuestOutage, down: GuestOutage) -> bool:

@@ -205,7 +205,8 @@ def _members(view: TimelineIndex) -> Iterator[_OutputReading]:
         for row in rows:
             node = view.resolve(row["nodeid"])
             lines = lines_of_rows(dump, row)
-            yield _OutputReading(Capability(Aspect.QUORUM, node=node), is_quorate, dump.at, lines)
+            of_quorum = (*dump.evidence[:1], *lines)  # The output itself is cited by its line `Quorate:`.
+            yield _OutputReading(Capability(Aspect.QUORUM, node=node), is_quorate, dump.at, of_quorum)
             yield _OutputReading(Capability(Aspect.MEMBER, node=node), is_quorate and len(rows) > 1, dump.at, lines)
 
 

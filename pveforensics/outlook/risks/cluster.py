@@ -192,8 +192,19 @@ def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
     # Counting nodes is valid only for a pair, or if there are as many votes as nodes.
     elif nodes in (2, sum(votes)) and (fault := _risk_of_tie(nodes, two_node=cluster.two_node)):
         risk, facts = fault
-        keys = (_TWO_NODE, _NODE_NAMES) if risk == "two_node_flag" else (r"quorum\.provider", _NODE_NAMES)
-        yield "votes", risk, _conf_lines(view, *keys), {**facts, "qdevice_obstacles": obstacles}
+        if risk == "two_node_flag":
+            lines = _conf_lines(view, _TWO_NODE, _NODE_NAMES)
+        else:
+            lines = (*_flags_without_qdevice(view), *_conf_lines(view, r"quorum\.provider", _NODE_NAMES))
+        yield "votes", risk, lines, {**facts, "qdevice_obstacles": obstacles}
+
+
+def _flags_without_qdevice(view: TimelineIndex) -> tuple[Evidence, ...]:
+    """Return the flags in `pvecm status`, because no single line of corosync.conf shows that it has no QDevice."""
+    for dump in view.dumps("quorum_status"):
+        if "Qdevice" not in dump.fields.get("flags", "Qdevice").split():
+            return line_of_field(dump, "flags")
+    return ()
 
 
 def _faults_of_settings(view: TimelineIndex) -> Iterator[SharedFault]:

@@ -21,9 +21,7 @@ def tell_server(incident: AssessedIncident) -> Iterator[Statement]:
         return
     names = join_names(sort_names(server.storages))
     subject = f"Storage {names} is" if len(server.storages) == 1 else f"Storages {names} are"
-    yield Statement(
-        kinds.SERVER, f"{subject} on the server at {server.address}.", lines_of([incident.cause.finding]), ""
-    )
+    yield Statement(kinds.SERVER, f"{subject} on the server at {server.address}.", server.evidence, "")
 
 
 def tell_suspect_server(incident: AssessedIncident) -> Iterator[Statement]:
