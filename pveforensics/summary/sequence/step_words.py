@@ -96,7 +96,7 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
     if _has_restored_part(steps[0], fix.kind):
         yield _describe_part(steps)
     elif steps[0].result is not ActionResult.ENDED and not is_fix:
-        yield _what_followed(steps, _word_reason(deeds, others)) or _explain_replication_run(steps, others)
+        yield _what_followed(steps, _word_reason(deeds)) or _explain_replication_run(steps, others)
     if deeds.output:
         yield f"The task had logged {quote_message(deeds.output.text)}."
     if key := agreed_fields(matches_of(deeds.failures[:1], "task")).get("detached_as"):
@@ -170,17 +170,7 @@ def _describe_single_failure(step: JudgedAction, reason: str) -> str:
     return "It failed with a different error." if step.has_new_error and not reason else f"It failed{reason}."
 
 
-def _word_reason(deeds: Deeds, others: Sequence[Entry]) -> str:
-    """Return why a task failed, or that an earlier row has its error."""
-    task = deeds.steps[0].action
-    earlier = ((action, other.source) for other in others for action in other.actions if action.at < task.at)
-    alike = (row for action, row in earlier if (action.resource, action.error) == (task.resource, task.error))
-    if task.error and any(isinstance(row, Deeds) and _word_own_reason(row) for row in alike):
-        return " with the same error"
-    return _word_own_reason(deeds)
-
-
-def _word_own_reason(deeds: Deeds) -> str:
+def _word_reason(deeds: Deeds) -> str:
     """Return why a task failed, or else its error. The command of a timeout says nothing about its reason."""
     task = deeds.steps[0].action
     if stated := next((each for each in deeds.failures if each.headline.because), None):

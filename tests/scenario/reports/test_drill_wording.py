@@ -26,7 +26,6 @@ CAUSES = (
     Wording("had left the cluster cleanly", "two-nodes-shut-down"),
     Wording("the whole corosync network failed", "corosync-switch-rebooted"),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
-    Wording("with the same error", "iso-ejected-after-startall", ("damaged-disk-after-power-loss",)),
 )
 EFFECTS = (
     Wording("created no backup", "backup-deadlock-stopped"),

@@ -87,3 +87,10 @@ def test_a_bridge_that_went_down_without_a_restart_gets_that_advice():
 def test_the_check_of_a_daemon_does_not_presuppose_a_hang_that_the_story_omits():
     advice = advice_of(episode("customers-1/31-autostart-dropped"), "daemon-hung")
     assert missing_from(advice, "pvestatd", "again") == ["again"]
+
+
+def test_a_retry_states_its_own_error_after_another_one():
+    rows = whole_story(recording_case("qemu-freezes")).split("tried to ")
+    shutdowns = [row for row in rows if row.startswith("shut down VM 137")]
+    assert len(shutdowns) == 2
+    assert all("VM quit/powerdown failed" in row for row in shutdowns)

@@ -212,7 +212,7 @@ DF = "Filesystem Size Used Avail Use% Mounted on\nudev 8G 0 8G 0% /dev\n/dev/sda
         ({CONF_PATH: corosync_conf(quorum="two_node: 1")}, "flags", ["two_node: 1"]),
         ({CONF_PATH: corosync_conf(quorum="expected_votes: 1")}, "flags", ["expected_votes: 1"]),
         ({CONF_PATH: corosync_conf((1, 3, 1))}, "votes", ["quorum_votes: 3"]),
-        ({CONF_PATH: corosync_conf((1, 1))}, "votes", ["name: alpha", "name: beta"]),
+        ({CONF_PATH: corosync_conf((1, 1))}, "votes", ["provider: corosync_votequorum", "name: alpha", "name: beta"]),
         ({"alpha/pvecm-status.txt": TWO_NODE_STATUS}, "flags", ["Flags:            2Node Quorate"]),
         (SHARED_NETWORK, "network", ["ring0_addr: 10.0.0.1", "server 10.0.0.50", "address 10.0.0.1/24"]),
         (CEPH, "ceph", ["ring0_addr: 10.0.0.1", "public_network = 10.0.0.0/24"]),
