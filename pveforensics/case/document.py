@@ -2,11 +2,11 @@
 
 import json
 import re
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 
 import msgspec
-from msgspec.structs import replace
+from msgspec.structs import asdict, replace
 
 from pveforensics import model
 from pveforensics.case import schema
@@ -24,6 +24,7 @@ from pveforensics.model.known_secrets import secrets_near
 # Cited events are always kept. Of the others, an even sample of at most this size is kept.
 EVENTS_KEPT = 2_000
 INTERVALS_KEPT = 20_000
+_ITEMS_PER_PIECE = 100
 
 
 def case_document(case: model.Case) -> dict[str, Any]:
@@ -131,10 +132,34 @@ def document_json(document: Mapping[str, Any] | msgspec.Struct) -> bytes:
 
     Lone surrogates, which stand for undecodable bytes, become JSON escapes.
     """
+    return _indented(document) + b"\n"
+
+
+def document_pieces(document: schema.Document) -> Iterator[bytes]:
+    """Yield the same JSON in pieces. All at once, it takes almost three times its size in memory."""
+    separator = b"{\n"
+    for key, value in asdict(document).items():
+        parts = _split_into_parts(value)
+        for number, part in enumerate(parts, 1):
+            # The outer braces are dropped, and between two parts also the lines that close and open the value.
+            text = _indented({key: part}).split(b"\n", 1 if number == 1 else 2)[-1]
+            yield separator + text.rsplit(b"\n", 1 if number == len(parts) else 2)[0]
+            separator = b",\n"
+    yield b"\n}\n"
+
+
+def _split_into_parts(value: object) -> Sequence[object]:
+    if not value or not isinstance(value, list | dict):
+        return [value]
+    items = list(value.items()) if isinstance(value, dict) else value
+    return [type(value)(items[at : at + _ITEMS_PER_PIECE]) for at in range(0, len(items), _ITEMS_PER_PIECE)]
+
+
+def _indented(value: Mapping[str, Any] | msgspec.Struct) -> bytes:
     try:
-        return msgspec.json.format(msgspec.json.encode(document), indent=1) + b"\n"
+        return msgspec.json.format(msgspec.json.encode(value), indent=1)
     except UnicodeEncodeError:  # Only the slower `json` module accepts lone surrogates.
-        text = json.dumps(msgspec.to_builtins(document), ensure_ascii=False, indent=1) + "\n"
+        text = json.dumps(msgspec.to_builtins(value), ensure_ascii=False, indent=1)
     # A damaged line may hold both halves of a surrogate pair. JSON readers join them, so they are joined here too.
     joined = text.encode("utf-16", "surrogatepass").decode("utf-16", "surrogatepass")
     return joined.encode("utf-8", "backslashreplace")

@@ -75,7 +75,7 @@ def analyze(
       pveforensics analyze cluster.tgz --since 'yesterday 22:00'
       pveforensics analyze cluster.tgz --outage 105 --at 17:17 --ended 17:22
     """  # noqa: D301 - the backspace character keeps typer from wrapping the examples
-    from pveforensics.case.document import document_json, drop_events
+    from pveforensics.case.document import document_pieces, drop_events
     from pveforensics.common.free_memory import return_free_memory
     from pveforensics.model import Options
     from pveforensics.model.guest_logs import paths_of_guest_logs
@@ -141,7 +141,7 @@ def analyze(
         with redaction.writing(timeline) as files:
             content = ToldReport(document)
             if json:
-                files.write(json, document_json(content.with_stories(document)))
+                files.write(json, document_pieces(content.with_stories(document)))
             return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.
             html = reports.write_reports(files, content, report, texts, is_default=not output)
             accept_notice = accepting.write_accept_file(files, write_accept, case)

@@ -185,6 +185,14 @@ def test_lone_surrogates_survive_as_json_escapes():
     data.decode("utf-8")
 
 
+@pytest.mark.parametrize("items", [1, 2, 100])
+@pytest.mark.parametrize("text", ["a\n ]\n}", "\udcff\udc80"])
+def test_the_pieces_of_a_report_are_its_json(text, items, monkeypatch):
+    monkeypatch.setattr(document, "_ITEMS_PER_PIECE", items)
+    report = document.make_document(cases.hostile(text))
+    assert b"".join(document.document_pieces(report)) == document.document_json(report)
+
+
 def test_the_document_contains_no_local_directory_paths():
     case = cases.case(cases.fenced().nodes, options=Options(rules=("/home/someone/secret-project/my-rules/",)))
     data = document.document_json(document.case_document(case))
