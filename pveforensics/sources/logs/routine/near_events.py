@@ -90,6 +90,7 @@ class NewsOfLog:
         self._port_periods: list[TimeSpan] = []
         self._mail_periods: list[TimeSpan] = []
         self._lock_periods: list[TimeSpan] = []
+        self._boots = boots  # Thousands of task logs have no routine lines, and need no periods around these.
         self._reported = reported
         for record in news:
             if record.stamp is None:
@@ -106,12 +107,10 @@ class NewsOfLog:
                 self._port_periods.append(_stretch_around(times, record, at, NEAR_US))
             if record.kind == "lock.guest_locked" and not record.fields.get("vmid"):
                 self._lock_periods.append(TimeSpan(at - LOCKED_US, at))
-        # Each end of a downtime gets its own period, because the node may have been down for weeks.
-        edges = [at for boot in boots for at in boot]
-        self._action_periods += [TimeSpan(at - BEFORE_US, at + NEAR_US) for at in edges]
-        self._mail_periods += [TimeSpan(at - BEFORE_US, at + MAILED_US) for at in edges]
-        # All tasks that start guests are kept here too. Without its task, a start would pass for a restart from inside.
-        self._boot_periods = [TimeSpan(boot.until, boot.until + AROUND_US) for boot in boots]
+
+    def _around_boots(self, after_us: int) -> list[TimeSpan]:
+        """Return a period for each end of a downtime, because the node may have been down for weeks."""
+        return [TimeSpan(at - BEFORE_US, at + after_us) for boot in self._boots for at in boot]
 
     def near_lines(self, log: RoutineLog, index: SignatureIndex) -> set[int]:
         """Return the positions of the routine log lines that are close enough to an event to matter.
@@ -125,15 +124,18 @@ class NewsOfLog:
         kinds = np.array([signature.kind for signature in index.signatures])
         is_storm = storms_of(index)
         is_action = ~is_storm & ~np.isin(kinds, [*APART, _GUEST_PORT, _MAIL, _MOUNT])
-        actions = np.flatnonzero(is_action[signatures] & _are_within(log, self._action_periods))
+        is_near = _are_within(log, [*self._action_periods, *self._around_boots(NEAR_US)])
+        actions = np.flatnonzero(is_action[signatures] & is_near)
         consoles = {position for position, _ in log.search(_CONSOLE, actions)}
         others = _are_within(log, [*self._lock_periods, *self._reported])
         others |= is_storm[signatures] & _are_within(log, self._cluster_periods)
         others |= (kinds == _GUEST_PORT)[signatures] & _are_within(log, self._port_periods)
         is_mail = (kinds == _MAIL)[signatures]
-        others |= is_mail & _are_within(log, self._mail_periods)
+        others |= is_mail & _are_within(log, [*self._mail_periods, *self._around_boots(MAILED_US)])
         others[self._first_after_events(log, is_mail)] = True
-        units = np.flatnonzero((kinds == "service.started")[signatures] & _are_within(log, self._boot_periods))
+        # All tasks that start guests are kept here too. Without its task, a start would pass for a restart from inside.
+        after_boots = [TimeSpan(boot.until, boot.until + AROUND_US) for boot in self._boots]
+        units = np.flatnonzero((kinds == "service.started")[signatures] & _are_within(log, after_boots))
         others[[position for position, _ in log.search(_CONTAINER, units)]] = True
         return {*actions.tolist()} - consoles | {*np.flatnonzero(others).tolist()}
 
@@ -151,9 +153,8 @@ class NewsOfLog:
     def are_near(self, log: RoutineLog) -> Mask:
         """Return a mask of the lines that are close to any event or in the last minutes of the log."""
         end = log.moments.end or 0
-        return _are_within(
-            log, [*self._action_periods, *self._cluster_periods, *self._reported, TimeSpan(end - BEFORE_US, end)]
-        )
+        periods = [*self._action_periods, *self._around_boots(NEAR_US), *self._cluster_periods, *self._reported]
+        return _are_within(log, [*periods, TimeSpan(end - BEFORE_US, end)])
 
 
 def _are_within(log: RoutineLog, spans: list[TimeSpan]) -> Mask:
