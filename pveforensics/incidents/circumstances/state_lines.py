@@ -15,17 +15,18 @@ from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import MINUTE, Instant
 
+_BARE_WORD = re.compile(r"(?<![\w\[.:])\w*(?![\w\]]|\.\d)")
 _LISTED_AS = {GuestState.RUNNING: "running", GuestState.STOPPED: "stopped", GuestState.DOWN: "stopped"}
 
 
 def select_naming(guest: str, lines: Iterable[Evidence]) -> list[Evidence]:
     """Return the lines that name a guest, or that are from its configuration. Listings have only its number."""
     number = number_of(guest)
-    bare = re.compile(rf"(?<![\w\[.:]){re.escape(number)}(?![\w\]]|\.\d)")
     return [
         line
         for line in lines
-        if bare.search(line.text) or number in numbers_in_text(line.text) or line.path.endswith(f"/{number}.conf")
+        if line.path.endswith(f"/{number}.conf")
+        or (number in line.text and (number in _BARE_WORD.findall(line.text) or number in numbers_in_text(line.text)))
     ]
 
 
