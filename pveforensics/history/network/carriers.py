@@ -129,10 +129,11 @@ class _CarrierReader:
         name = interface_of(event).partition(".")[0]
         if event.kind == OF_PORT and event.fields.get("bond"):
             self._note_port(name, event.fields["bond"])
-        self._from_ended_boot -= {name, self._bond_of(name, at)}
+        bond = self._bond_of(name, at)
+        self._from_ended_boot -= {name, bond}
         if is_return(event):
             self._end(name, at, ClosedBy.UP, event.evidence[:1])
-            self._end(self._bond_of(name, at), at, ClosedBy.UP, event.evidence[:1])
+            self._end(bond, at, ClosedBy.UP, event.evidence[:1])
         elif event.kind == OF_BOND and name not in self._down and self._can_use_other_ports(name, at):
             self._reselections[name].append(CarrierLoss(name, at, event, is_bond=True, end=at, closed_by=ClosedBy.UP))
         elif event.kind == OF_BOND:

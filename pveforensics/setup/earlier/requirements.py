@@ -1,5 +1,6 @@
 """Decides which of the collected requirements of a resource applied at a time."""
 
+from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.dependencies import Requirement, Resource, ResourceKind, ResourceState
 from pveforensics.setup.basis import Basis, Dated, date_by_file
@@ -44,6 +45,7 @@ def earlier_state(view: TimelineIndex, resource: Resource, collected: ResourceSt
     return collected if is_unchanged else ResourceState(dated.or_else(()))
 
 
+@remembered
 def network_written_at(view: TimelineIndex, node: str) -> Instant | None:
     """Return when the network configuration of a node was last saved."""
     lines = (line for file in view.snapshots_of(node, "interfaces") for line in file.evidence[:1])
