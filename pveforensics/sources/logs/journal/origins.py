@@ -30,9 +30,10 @@ _ROOT_SHELL = re.compile(r" *(?P<user>[\w.@\\-]+) : TTY=.* ; COMMAND=\S*/(?:(?:b
 def find_origins(entries: EntryColumns, fields: FieldValues) -> list[MatchedLine]:
     """Return a record for each of the newest processes of a tool that a service ran, or a shell that sudo opened."""
     programs = entries.fields[:, _COLUMNS[0]]
-    distinct = np.unique(programs)
-    wanted = distinct[np.isin(fields.texts(distinct), (*_TOOLS, "sudo"))]
-    rows = np.flatnonzero(np.isin(programs, wanted))[-_NEWEST_LINES:]
+    # Without `return_inverse`, the imports of `unique` would take longer than this function.
+    distinct, choices = np.unique(programs, return_inverse=True)
+    is_wanted = np.array([text in (*_TOOLS, "sudo") for text in fields.texts(distinct)], np.bool_)
+    rows = np.flatnonzero(is_wanted[choices])[-_NEWEST_LINES:]
     values = zip(*(fields.texts(entries.fields[rows, column]) for column in _COLUMNS), strict=True)
     return list(_as_records(entries, zip(rows.tolist(), values, strict=True)))[-_MOST_ORIGINS:]
 
