@@ -1,6 +1,7 @@
 """One of the two JSON reports of a comparison, indexed by what the comparison looks up."""
 
 import functools
+import posixpath
 from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
@@ -51,6 +52,16 @@ class ComparedReport:
         """The files that were read completely."""
         damaged = {entry.path for entry in self.document.not_read if entry.damage}
         return [source for source in self.document.sources if source.path not in damaged]
+
+    @functools.cached_property
+    def intact_files(self) -> set[tuple[str, str]]:
+        """The kind and the name of each of these files."""
+        return {(source.kind, posixpath.basename(source.path)) for source in self.intact_sources}
+
+    @functools.cached_property
+    def nodes_by_intact_kind(self) -> dict[str, list[str]]:
+        """The nodes that have such a file, by its kind."""
+        return group_by_key(sorted({(source.kind, source.node) for source in self.intact_sources}))
 
     @functools.cached_property
     def incident_of(self) -> dict[str, schema.IncidentSummary]:

@@ -269,11 +269,11 @@ def _cited_sources(findings: Sequence[Finding], report: ComparedReport) -> list[
 
 def has_counterpart(source: Source, report: ComparedReport) -> bool:
     """Return whether a report has a complete file with the same role as a file of the other report."""
-    kinds = SYSTEM_LOGS if source.kind in SYSTEM_LOGS else {source.kind}
-    candidates = [each for each in report.intact_sources if each.kind in kinds]
     if source.kind == GUEST_CONFIGURATION:
-        return any(posixpath.basename(each.path) == posixpath.basename(source.path) for each in candidates)
-    return any(is_shared(source) or each.node == source.node for each in candidates)
+        return (source.kind, posixpath.basename(source.path)) in report.intact_files
+    kinds = SYSTEM_LOGS if source.kind in SYSTEM_LOGS else {source.kind}
+    nodes = [node for kind in kinds for node in report.nodes_by_intact_kind.get(kind, ())]
+    return bool(nodes) if is_shared(source) else source.node in nodes
 
 
 def _is_link(finding: Finding) -> bool:
