@@ -553,3 +553,34 @@
           Mar 14 02:12:01 alpha kernel: sd 6:0:0:0: [sdc] tag#4 FAILED Result: hostbyte=DID_ERROR driverbyte=DRIVER_OK cmd_age=0s
           Mar 14 02:12:01 alpha kernel: sd 6:0:0:0: [sdc] tag#4 CDB: Write(10) 2a 00
       expect: {fires: false}
+- id: slow-end-of-user-session
+  event: [service.timeout, service.exited, service.failed]
+  where: {unit: {contains: "user@"}}
+  unless:
+    absence:
+      event: service.timeout
+      where: {unit: "{line.fields.unit}", state: stop-sigterm}
+      on: same
+      between: [line.at - 5s, line.at]
+    coverage: best_effort
+  text: "The systemd instance of a user did not exit in time after a logout, and was killed"
+  why: "It was already stopping, and runs no guest or Proxmox VE service. The next login starts a new one."
+  examples:
+    - name: it timed out while stopping
+      lines:
+        alpha: |
+          Mar 14 02:12:01 alpha systemd[1]: user@0.service: State 'stop-sigterm' timed out. Killing.
+          Mar 14 02:12:01 alpha systemd[1]: user@0.service: Main process exited, code=killed, status=9/KILL
+          Mar 14 02:12:01 alpha systemd[1]: user@0.service: Failed with result 'timeout'.
+      expect: {fires: true}
+    - name: it failed while it was running
+      lines:
+        alpha: |
+          Mar 14 02:12:01 alpha systemd[1]: user@0.service: Main process exited, code=exited, status=1/FAILURE
+          Mar 14 02:12:01 alpha systemd[1]: user@0.service: Failed with result 'exit-code'.
+      expect: {fires: false}
+    - name: another unit timed out
+      lines:
+        alpha: |
+          Mar 14 02:12:01 alpha systemd[1]: nfs-server.service: State 'stop-sigterm' timed out. Killing.
+      expect: {fires: false}
