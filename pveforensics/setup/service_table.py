@@ -113,14 +113,20 @@ def unit_of(unit: str, description: str = "") -> str:
     return name if name in _TRACKED or _INSTANCE_UNIT.match(name) else ""
 
 
+def _unit_field(event: Event) -> str:
+    """Return the unit in a line of systemd. A masked unit has no description, so its name takes that place."""
+    description = event.fields.get("desc", "")
+    return event.fields.get("unit") or (description if description.endswith(".service") else "")
+
+
 def unit_named_by(event: Event) -> str:
     """Return the tracked unit that a line of systemd names, by its name or by its description."""
-    return unit_of(event.fields.get("unit", ""), event.fields.get("desc", ""))
+    return unit_of(_unit_field(event), event.fields.get("desc", ""))
 
 
 def any_unit_named_by(event: Event) -> str:
     """Return the same as `unit_named_by`, or corosync."""
-    is_corosync = event.fields.get("unit", "").removesuffix(".service") == COROSYNC
+    is_corosync = _unit_field(event).removesuffix(".service") == COROSYNC
     return COROSYNC if is_corosync or event.fields.get("desc") == "Corosync Cluster Engine" else unit_named_by(event)
 
 
