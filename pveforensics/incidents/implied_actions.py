@@ -6,6 +6,7 @@ from itertools import chain
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.actions.cluster import HA_ROUND_US
 from pveforensics.history.actions.resources import CONFIGURATION
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.action_index import INTERRUPTIONS
@@ -91,6 +92,7 @@ def _find_move(index: CaseIndex, ending: JudgedAction) -> JudgedAction | None:
         start.at.us < ending.disruption.start_us
         or start.trace is not ActionTrace.TASK
         or tasks[-1].has_succeeded is None
+        or start.node in _find_recovery_targets(index, start, tasks[-1].at)
     ):
         return None
     move = replace(_before(start, Verb.MOVE), part=CONFIGURATION, detail=f"from {tasks[-1].node} to {start.node}")
@@ -98,6 +100,12 @@ def _find_move(index: CaseIndex, ending: JudgedAction) -> JudgedAction | None:
     result = tuple(lines_of_result(index, ending.action)[:1])
     lines = (*start.evidence[:1], *result, *tasks[-1].evidence[:1])
     return JudgedAction(replace(move, evidence=lines, result_lines=result), ending.disruption, is_final_change=True)
+
+
+def _find_recovery_targets(index: CaseIndex, start: Action, since: Instant) -> set[str]:
+    """Return the nodes to which HA recovered a guest before a start. The manager's clock can be a little ahead."""
+    arrivals = index.series(f"guest:{start.guest}", "hosted").starts.touching(since.us, start.at.us + HA_ROUND_US)
+    return {stay.fields["node"] for stay in arrivals if stay.fields["arrived_by"] == "recovery"}
 
 
 def _shows_node(task: Action) -> bool:
