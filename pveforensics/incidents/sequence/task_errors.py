@@ -10,7 +10,7 @@ from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.index.evidence import pid_of_line
-from pveforensics.model import Finding
+from pveforensics.model import Evidence, Finding
 from pveforensics.model.actions import Action, Verb
 
 
@@ -35,7 +35,10 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
 def _find_failures(index: CaseIndex, task: Action) -> list[Finding]:
     during = index.dated_findings.touching(task.at.us, task.last_us + ROUNDING_US)
     own = (each for each in during if task.guest in each.guests and start_us(each) >= task.at.us - ROUNDING_US)
-    return [each for each in own if _reports(each, task)]
+    # While a task hangs, later ones can fail on the same guest for a reason of their own.
+    overlapping = index.actions.on_resource(task.resource, task.at.us + 1, task.last_us)
+    other_results = {line for other in overlapping for line in other.result_lines}
+    return [each for each in own if _reports(each, task, other_results)]
 
 
 def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:
@@ -48,10 +51,12 @@ def _find_output(errors: ErrorMessages, task: Action) -> ErrorMessage | None:
     return next((message for message in own if not message.signature and task.error not in message.text), None)
 
 
-def _reports(finding: Finding, task: Action) -> bool:
+def _reports(finding: Finding, task: Action, other_results: set[Evidence]) -> bool:
     """Return whether a finding from the time of a task is about its failure. HA logs a failed start in its own words."""
     if not {*task.evidence, *task.result_lines}.isdisjoint(finding.evidence):
         return finding.class_ == "task_failure" or is_failed_start(finding)
+    if not other_results.isdisjoint(finding.proof[:1]):
+        return False
     if is_failed_start(finding):
         return task.verb in (Verb.START, Verb.REBOOT)
     return finding.class_ == "task_failure" and task.verb is not Verb.START
