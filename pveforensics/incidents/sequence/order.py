@@ -6,7 +6,7 @@ from enum import IntEnum, auto
 from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.state_entries import order_of
 from pveforensics.model import Event
-from pveforensics.model.actions import SYSTEMD
+from pveforensics.model.actions import HA, SYSTEMD, Verb
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import SECOND
 
@@ -23,7 +23,8 @@ class _Turn(IntEnum):
     PRECONDITION = auto()
     """It is a boot, the link of a NIC or a stage of a fence."""
     EFFECT = auto()
-    RETRY = auto()
+    REACTION = auto()
+    """It is a retry by systemd, or a start by HA, which follows the fence and the recovery."""
 
 
 def in_order(entries: Iterable[Entry]) -> list[Entry]:
@@ -37,7 +38,8 @@ def _turn_of(entry: Entry) -> _Turn:
         return _Turn.EARLIER
     if entry.kind is RowKind.ACTION:
         is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
-        return _Turn.RETRY if is_retry else _Turn.ACTION
+        is_ha_start = any(action.actor == HA and action.verb is Verb.START for action in entry.actions)
+        return _Turn.REACTION if is_retry or is_ha_start else _Turn.ACTION
     is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
     is_precondition = entry.is_boot or isinstance(entry.source, Event) or is_stage_of_node
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
