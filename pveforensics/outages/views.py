@@ -77,7 +77,7 @@ def _recovery_fields(job: Capability, last_failure: Instant, outages: Outages) -
     if run is None:
         return {}
     fields = {"recovered": "yes"}
-    if not run.at.meaning.is_earliest:
+    if run.at.meaning is not Meaning.DETECTED:
         fields["succeeded_at"] = run.at.utc_words()
     if outages.by_capability[job][-1].worked_again is None:
         fields["failed_again"] = "yes"

@@ -60,8 +60,8 @@ def _after_last_failure(
     if job is not None and not states:
         runs += runs_copied_to(configuration, job.target, jobid)
     later = [run for run in runs if run.us > last.us]
-    if not later and not states and _does_silence_show_success(view, absences, failed, job, last):
-        later.append(last.plus(1).meant_as(Meaning.LAST_LINE))
+    if not later and not states and (over := _end_of_successful_retry(view, absences, failed, job, last)):
+        later.append(over.meant_as(Meaning.DETECTED))
     yield from (Observation(capability, run, source=SeenIn.INFERENCE) for run in later)
 
 
@@ -87,21 +87,24 @@ def _known_successes(view: TimelineIndex, node: str, jobid: str, states: Sequenc
     return recorded + logged
 
 
-def _does_silence_show_success(
+def _end_of_successful_retry(
     view: TimelineIndex, outages: Sequence[Interval], failed: Interval, job: ReplicationJob | None, since: Instant
-) -> bool:
-    """Return whether the errors of an enabled job have stopped, which shows a success because a failed run is retried.
+) -> Instant | None:
+    """Return by when an enabled job must have been retried, if it has logged no error since. It may have worked earlier.
 
     There is no retry while the scheduler is stopped, or while either node is outside the quorate partition.
     """
     is_silent = failed.fields.get("closed_by") in (ClosedBy.QUIET, ClosedBy.NOTHING)
     if not is_silent or failed.fields.get("awaits_retry") or job is None or job.disabled:
-        return False
+        return None
     over = end_of_silent_retry(view, failed.node, failed.start or since, since, int(failed.fields.get("count", 1)))
-    if over is None:
-        return False
+    # The job moves with its guest, so it may have failed again on another node.
+    failures = view.events_of_all_with("jobid", job.id, FAILED, *REFUSED)
+    if over is None or any(since < at <= over and event.node != failed.node for at, event in failures):
+        return None
     moments = (over.plus(-RUN_S), over)
-    return not any(_was_unavailable(outages, node, at) for node in (failed.node, job.target) for at in moments)
+    was_held_up = any(_was_unavailable(outages, node, at) for node in (failed.node, job.target) for at in moments)
+    return None if was_held_up else over
 
 
 def _current_states(
