@@ -24,6 +24,7 @@ from pveforensics.timebase import MINUTE, Meaning
 
 _CLASSES_OF_CONNECTIONS = ("network_failure", "node_lost", "quorum_loss")
 _MOST_SINGLE_RESTARTS = 3
+_TOLD_BY_NO_OTHER_ROW = (ComebackKind.ONE_INSTANCE, ComebackKind.QDEVICE)
 
 
 def condense_restarts(entries: Sequence[Entry]) -> list[Entry]:
@@ -57,7 +58,7 @@ def _find_covered_returns(ends: Sequence[Entry]) -> Iterator[Entry]:
         simultaneous = others.around(end.at, TOGETHER_US if back.missing_port else STEP_PAUSE_US)
         if back.missing_port:
             yield from (other for other in simultaneous if _stage_of_return(other))
-        elif back.kind is ComebackKind.SERVICES or (simultaneous and back.kind is not ComebackKind.ONE_INSTANCE):
+        elif back.kind is ComebackKind.SERVICES or (simultaneous and back.kind not in _TOLD_BY_NO_OTHER_ROW):
             yield end
 
 

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 from enum import IntEnum, auto
 
-from pveforensics.incidents.sequence.entries import Entry, Weight
+from pveforensics.incidents.sequence.entries import Comebacks, Entry, Weight
 from pveforensics.incidents.sequence.state_entries import order_of
 from pveforensics.model import Event
 from pveforensics.model.actions import HA, SYSTEMD, Verb
@@ -21,7 +21,7 @@ class _Turn(IntEnum):
     """It was only noticed then, or is the login from which something was done."""
     ACTION = auto()
     PRECONDITION = auto()
-    """It is a boot, the link of a NIC or a stage of a fence."""
+    """It is a boot, the link of a NIC, a stage of a fence, or a return that only its effect dates."""
     EFFECT = auto()
     REACTION = auto()
     """It is a retry by systemd, or a start by HA, which follows the fence and the recovery."""
@@ -41,7 +41,8 @@ def _turn_of(entry: Entry) -> _Turn:
         is_ha_start = any(action.actor == HA and action.verb is Verb.START for action in entry.actions)
         return _Turn.REACTION if is_retry or is_ha_start else _Turn.ACTION
     is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
-    is_precondition = entry.is_boot or isinstance(entry.source, Event) or is_stage_of_node
+    is_implied_return = isinstance(entry.source, Comebacks) and entry.at.meaning.is_latest
+    is_precondition = entry.is_boot or isinstance(entry.source, Event) or is_stage_of_node or is_implied_return
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
 
 

@@ -7,6 +7,7 @@ from support.checks.case_facts import (
     headline_gives_cause,
     headline_rules,
     leading_incident,
+    listed_rows,
     missing_from,
 )
 from support.simulations.cluster_simulation import Simulation, write_tree
@@ -238,6 +239,8 @@ def test_the_qdevice_restored_a_quorum_that_preceded_the_join(report, errors_unt
     simulation.join(("alpha", "beta"), FAULT + 230, joined={"alpha": ("beta",), "beta": ("alpha",)}, gained=("alpha",))
     gained = "This node is within the primary component and will provide service."
     simulation.corosync("beta", FAULT + quorum_at, "QUORUM", gained)
-    endings = [step for step in leading_incident(report(simulation)).response if step.result == "ended"]
+    case = report(simulation)
+    endings = [step for step in leading_incident(case).response if step.result == "ended"]
     assert endings
     assert any(step.basis == "inferred" and step.node == "beta" for step in endings) is is_by_qdevice
+    assert bool(listed_rows(case, "reached the QDevice")) is is_by_qdevice
