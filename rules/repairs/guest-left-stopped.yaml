@@ -16,6 +16,13 @@ steps:
     expect: The guest should be running.
     otherwise: Leave it stopped, and skip to {next_step}.
     skip_past: start
+  - role: check
+    text: Check the schedule of the cron job that stopped {every_guest}, because its next run can undo the start.
+    when: [was_stopped_by_cron, node]
+    on: "{node}"
+    command: grep -rv '^#' /etc/crontab /etc/cron.d /var/spool/cron/crontabs
+    expect: The job is not due while the guest should be running.
+    otherwise: Comment out or correct its line, and then continue.
   - include: start-guest-if-safe
     name: start
 examples:

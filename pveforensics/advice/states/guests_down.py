@@ -13,7 +13,7 @@ from pveforensics.incidents.failures import is_current_failed_start, is_failed_s
 from pveforensics.incidents.impact.downtime_rows import find_guests_left_stopped
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.model import Course, Finding, GuestState, Status
-from pveforensics.model.actions import AUTOMATIC_ACTORS, START_AT_BOOT
+from pveforensics.model.actions import AUTOMATIC_ACTORS, CRON_JOB, START_AT_BOOT
 from pveforensics.model.outages import Aspect, Capability, Health
 from pveforensics.setup.dependencies.listings import sections_of
 from pveforensics.setup.dependencies.mounts import find_boot_mount
@@ -181,6 +181,7 @@ def _facts(context: StateContext, guest: str) -> dict[str, Fact]:
         facts["stays_down"] = outage.stays_down
         can_be_asked = outage.stays_down == "stopped_on_request" and outage.actor not in AUTOMATIC_ACTORS
         facts["actor"] = (outage.actor or "") if can_be_asked else ""
+        facts["was_stopped_by_cron"] = outage.actor == CRON_JOB
     if facts["is_ha"] and still_disarmed(context.view):
         # A request to disarmed HA starts nothing. Only in the mode `ignore` can the guest be started directly.
         is_ignored = resource_mode(context.view) == "ignore"
