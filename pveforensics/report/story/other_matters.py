@@ -93,7 +93,7 @@ def _tell_nearby(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySt
 
 
 def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
-    """Yield the most recent outage that began after the leading one was over, so that it is not taken for part of it."""
+    """Yield the most recent outage that began after the leading one was over. The two may still share a cause."""
     report, end = view.report, view.incident.end
     if not (view.is_lead and view.has_proof and end):
         return
@@ -102,7 +102,7 @@ def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySta
     later = [other for other in (*outages, *lesser) if (other.start or "") > end and not other.long_standing]
     if latest := max(later, key=lambda other: other.start or "", default=None):
         line = _describe_later(report, clock, latest)
-        yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later, separate outage: {line}")
+        yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later outage: {line}")
 
 
 def _describe_later(report: ReportContent, clock: ReportClock, incident: schema.IncidentSummary) -> str:

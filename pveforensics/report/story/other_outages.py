@@ -108,7 +108,7 @@ def _tell_stop(view: Viewpoint, clock: ReportClock, rows: Sequence[OutageRow]) -
         # The title of a stop already says that its guests went down.
         extent = f"for {length}" if report.may_be_mistake(work.incident) else f"{down} for {length}"
         text = describe_incident(clock, work, extent)
-        return _line(f"A separate requested stop: {text}", view.proof_of([work.head]), work.incident)
+        return _line(f"The logs also show a requested stop: {text}", view.proof_of([work.head]), work.incident)
     return _tell_loose_stop(view, rows, shown, f"{down} for {length}", length)
 
 
@@ -123,4 +123,4 @@ def _tell_loose_stop(
         text = f"{name_subjects('node', nodes)} went down ({timestamp(start)}, {downtime})."
     else:
         text = f"{list_guests(row.subject for row in shown)} went down ({timestamp(start)}, for {length})."
-    return _line(f"A separate requested stop: {text}", [key for row in stored for key in row.evidence[:1]])
+    return _line(f"The logs also show a requested stop: {text}", [key for row in stored for key in row.evidence[:1]])

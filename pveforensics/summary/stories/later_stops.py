@@ -41,9 +41,9 @@ def _has_moved(outage: GuestOutage) -> bool:
 
 
 def _describe_one(stop: LaterStop) -> str:
-    """Return a sentence that sets the stop apart, so that it reads neither as a relapse nor as part of the outage."""
+    """Return a sentence that sets the stop apart in time. Nothing shows whether it was related to the outage."""
     outage = stop.outage
-    opening = f"In a separate interruption {sentence_time(stop.start)}"
+    opening = f"In a later interruption {sentence_time(stop.start)}"
     guest = list_guests([outage.guest])
     length = describe_downtime(stop.row)
     if stop.outage.restore:
@@ -78,7 +78,7 @@ def _describe_several(stops: Sequence[LaterStop]) -> str:
     restored = {stop.outage.guest for stop in stops if stop.outage.restore}
     deed = "moved between nodes" if all(_has_moved(stop.outage) for stop in stops) else "stopped deliberately"
     count = count_words(len(stops), "stop")
-    statement = f"In separate interruptions starting {sentence_time(stops[0].start)}, {_name_with_verb(guests)} {deed}, with {count} in all"
+    statement = f"In later interruptions starting {sentence_time(stops[0].start)}, {_name_with_verb(guests)} {deed}, with {count} in all"
     if not restored:
         return f"{statement}."
     return f"{statement}, and {_name_with_verb(restored)} restored from a backup."

@@ -141,5 +141,5 @@ def test_a_requested_stop_has_a_line_if_it_was_longer_than_the_outage(nodes, sec
 def test_an_earlier_requested_stop_is_set_apart_from_the_outage(nodes):
     stop(nodes, 1000, 600)
     case = fail_to_start(nodes, 6000, 101).analyze()
-    assert ["separate" in line for line in other_lines(case)] == [True]
+    assert ["requested stop" in line for line in other_lines(case)] == [True]
     assert [row.subjects for row in story_of(case).impact] == [["vm:101"]]

@@ -302,7 +302,7 @@ def test_a_moved_configuration_cites_the_task_that_dates_it_and_as_the_fix_the_o
 
 def test_a_later_move_cites_the_order_with_its_target_and_then_the_stop():
     report = report_of_recording("link-flaps-then-stays-down")
-    move = find_statement(report, "event", "In a separate interruption")
+    move = find_statement(report, "event", "In a later interruption")
     order, _ = all_lines(report, move)
     assert re.search(r"to '(migrate|relocate)' .* target = ", order.text)
 

@@ -166,8 +166,8 @@ def test_a_later_outage_has_a_line_if_somebody_can_have_noticed_it(subject, is_n
     document = replace(report.doc, outages=rows, summary=replace(report.doc.summary, incidents=incidents))
     top, _ = top_and_appendix(document)
     lines = re.findall(r'<p class="other"[^>]*><span class="words">(.*?):.*?href="#([^"]+)"', top)
-    assert lines == [("A later, separate outage", later.incident)] * is_named
-    assert ("A later, separate outage" in brief_html(document)) == is_named
+    assert lines == [("A later outage", later.incident)] * is_named
+    assert ("A later outage" in brief_html(document)) == is_named
 
 
 @pytest.mark.parametrize("is_damaged", [True, False])
