@@ -3,6 +3,7 @@
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key, only_name
@@ -31,9 +32,11 @@ from pveforensics.index.by_node import (
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import LAPSED_AT, Boot, BootManner, ClosedBy, Event, Evidence, Interval, join_names
+from pveforensics.model.actions import NETWORKING
 from pveforensics.resources import read_table
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.management import interfaces_with_gateway
+from pveforensics.setup.service_table import unit_named_by
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, HOUR, MINUTE, SECOND, Instant
 
@@ -258,11 +261,13 @@ def explain_lost_link(view: TimelineIndex, node: str, event: Event) -> str:
         return ""
     if is_due_to_shutdown(view, node, at) or _ends_at_restarted_node(view, node, interface_of(event), at):
         return "planned_stop"
-    if not any(begin <= at.us <= end for begin, end in _reloads(view, node)):
+    is_reload = any(begin <= at.us <= end for begin, end in _reloads(view, node))
+    restarts = _restarts(view, node) if event.kind == "bridge_port_down" else ()
+    if not is_reload and not any(begin <= at.us <= end for begin, end in restarts):
         return ""
     # A reload explains a lost carrier only if the link returns within a minute. Otherwise the fault outlasted it.
     has_returned = carriers_of(view, node).down_until_us(interface_of(event), at) <= at.us + MINUTE
-    return "reload" if event.kind != LOST or has_returned else ""
+    return "reload" if (is_reload and event.kind != LOST) or has_returned else ""
 
 
 def _is_loss_of_startup(view: TimelineIndex, node: str, event: Event) -> bool:
@@ -378,6 +383,19 @@ def _reloads(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
     # A typed command has no time, but the log that is printed next ends with its effects.
     typed = ((log.end.us - MINUTE, log.end.us) for log in view.coverage_of(node) if log.follows_network_restart)
     return (*logged, *typed)
+
+
+@remembered
+def _restarts(view: TimelineIndex, node: str) -> tuple[tuple[int, int], ...]:
+    """Return the spans in which networking.service deleted or created the bridges, which disables their ports."""
+    changes = view.dated_events(node, "service.stopped", "service.started")
+    own = [(at.us, event.kind) for at, event in changes if unit_named_by(event) == NETWORKING]
+    # Both the beginning and the end of a stop are logged. A restart that takes longer has left the network down.
+    return tuple(
+        (since, until + SETUP_TAKES_US)
+        for (since, kind), (until, _) in pairwise(own)
+        if kind == "service.stopped" and until - since <= _PORT_SETUP_US
+    )
 
 
 def _cards_losing_ports_together(view: TimelineIndex, node: str) -> Iterator[Interval]:
