@@ -309,7 +309,7 @@ states:
     short: {fields: killed count closed_by has_zfs}
 
   bridge:
-    without_port: {fields: bridge port restored_port how renamed_to new_kernel unconfigured successor iface file number unused address guests partly count closed_by}
+    without_port: {fields: bridge port former_port restored_port how renamed_to new_kernel unconfigured successor iface file number unused address guests partly count closed_by}
     not_created: {fields: bridge address closed_by enabled_since}
     lost_guest: {fields: bridge guest restarted closed_by}
     silent: {fields: needs_ticket bridge network control guest guests direction usual remaining closed_by, shown_by: metrics}

@@ -31,7 +31,7 @@ steps:
     text: Find the current name of the NIC.
     on: "{node}"
     command: ip -br link
-    expect: a NIC that /etc/network/interfaces does not list.
+    expect: a NIC that /etc/network/interfaces does not list, or one that was the port before {loss.fields.port} was entered there[[ ({loss.fields.former_port})]].
     otherwise: Stop. Check with `lspci -k` that the NIC is present, has a driver and is not passed through to a guest.
   - role: change
     when: loss.fields.how=absent

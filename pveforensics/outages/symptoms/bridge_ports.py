@@ -22,7 +22,7 @@ from pveforensics.setup.dated import setup_of
 from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.listings import listing_of
 from pveforensics.setup.dependencies.network_users import is_spare_bridge
-from pveforensics.setup.dependencies.node_defects import locate_option
+from pveforensics.setup.dependencies.node_defects import is_in_this_boot, locate_option
 from pveforensics.setup.management import infer_management_network, management_address_on, uplink_to
 from pveforensics.setup.service_table import unit_named_by
 from pveforensics.setup.versions.file_times import modification_times
@@ -378,7 +378,7 @@ def _logins_after_edit(view: TimelineIndex, node: str, bridge: str, error_us: in
 
 
 def _listed_losses(view: TimelineIndex, node: str) -> Iterator[Interval]:
-    """Yield an undated loss for each running bridge whose ports are missing or not attached."""
+    """Yield a loss for each running bridge whose ports are missing or not attached."""
     network = network_of(view, node)
     for bridge in sorted(network.live.keys() & network.bridges):
         # A bridge on top of another one shares its fault, which is reported once.
@@ -395,7 +395,25 @@ def _listed_losses(view: TimelineIndex, node: str) -> Iterator[Interval]:
             **_correction(network, unmet),
         }
         lines = distinct_lines(network.live[bridge].evidence, *unmet.evidence)
-        yield Interval(f"bridge:{bridge}@{node}", _STATE, None, None, fields, lines)
+        yield _date_by_removal(view, Interval(f"bridge:{bridge}@{node}", _STATE, None, None, fields, lines), network)
+
+
+def _date_by_removal(view: TimelineIndex, loss: Interval, network: NodeNetwork) -> Interval:
+    """Return a listed loss from when its bridge disabled its last uplink, if that still exists outside of any bridge."""
+    node, bridge = loss.node, loss.fields["bridge"]
+    changes = view.dated_events(node, "bridge_port_down", "bridge_port_state")
+    own = (pair for pair in reversed(list(changes)) if pair[1].fields["bridge"] == bridge)
+    of_uplinks = (pair for pair in own if pair[1].kind == "bridge_port_down" or is_uplink_forwarding(pair[1]))
+    at, last = next(of_uplinks, (None, None))
+    if at is None or last is None or is_uplink_forwarding(last) or not is_in_this_boot(view, node, at):
+        return loss
+    former = network.live.get(last.fields["ifname"])
+    if former is None or former.master:
+        return loss
+    is_replaced = loss.fields["how"] == "absent" and loss.fields["port"] in network.configured_ports(bridge)
+    fields = {**loss.fields, "former_port": former.name if is_replaced else ""}
+    lines = distinct_lines(*loss.evidence[:1], *last.evidence[:1], *loss.evidence[1:])
+    return replace(loss, start=at, fields=fields, evidence=lines)
 
 
 def _correction(network: NodeNetwork, unmet: UnmetRequirement) -> dict[str, str]:
