@@ -284,7 +284,7 @@ def _find_troubles(view: TimelineIndex, node: str) -> list[Interval]:
     _note_measured_storages(view, node, episodes)
     troubles = [end_stall(view, trouble) for trouble in without_false_silence(view, episodes.close())]
     troubles = _resolve_multipath_sessions(view, node, troubles)
-    return [_start_with_first_storage(each, troubles) for each in troubles]
+    return [_start_with_first_storage(view, each, troubles) for each in troubles]
 
 
 def _continues(trouble: Episode | None, at: Instant | None) -> bool:
@@ -430,7 +430,7 @@ def _note_measured_storages(view: TimelineIndex, node: str, episodes: NodeEpisod
                 episode.note_lapse()
 
 
-def _start_with_first_storage(outage: Interval, troubles: list[Interval]) -> Interval:
+def _start_with_first_storage(view: TimelineIndex, outage: Interval, troubles: list[Interval]) -> Interval:
     """Return the outage of a server with several storages, moved back to when the first of them went offline.
 
     pvestatd reports a storage as offline before the kernel reports its server. Such an outage in `troubles` counts if
@@ -444,13 +444,29 @@ def _start_with_first_storage(outage: Interval, troubles: list[Interval]) -> Int
     first, first_us = outage, noticed_us
     for trouble in troubles:
         is_on_server = trouble.state == "offline" and trouble.fields["storage"] in ids
-        has_lasted = trouble.end is None or trouble.end.us >= noticed_us
-        if is_on_server and has_lasted and trouble.start and noticed_us - QUIET_US <= trouble.start.us < first_us:
-            first, first_us = trouble, trouble.start.us
+        began_us = trouble.start.us if trouble.start else FOREVER_US
+        is_earlier = is_on_server and noticed_us - QUIET_US <= began_us < first_us
+        if is_earlier and _has_lasted_until(view, trouble, outage.start, outage.fields["kind"]):
+            first, first_us = trouble, began_us
     if first is outage:
         return outage
     lines = distinct_lines(*first.evidence[:1], *outage.evidence[:3], *outage.evidence[-1:])
     return replace(outage, start=first.start, evidence=lines)
+
+
+def _has_lasted_until(view: TimelineIndex, trouble: Interval, noticed: Instant, kind: str) -> bool:
+    """Return whether a storage was still offline when the kernel reported its server.
+
+    For NFS, that takes minutes, in which pvestatd can hang on the share and log nothing. Only a sign of work ends it.
+    """
+    if trouble.end is None or trouble.end.us >= noticed.us:
+        return True
+    if kind != "nfs" or trouble.fields["closed_by"] not in (ClosedBy.QUIET, ClosedBy.LAST_MESSAGE):
+        return False
+    share = MetricSubject("storage", trouble.fields["storage"], trouble.node)
+    has_responded = view.events_between(trouble.node, trouble.end.us, noticed.us, "storage.nfs_up")
+    samples = view.timeline.metric_store.samples(share, trouble.end, noticed)
+    return not has_responded and not any(sample.values and sample.start >= trouble.end for sample in samples)
 
 
 def _resolve_multipath_sessions(view: TimelineIndex, node: str, troubles: list[Interval]) -> list[Interval]:
@@ -486,13 +502,15 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign, at: Ins
     # A fault in a layer below the storage, such as a path or a RAID volume, keeps the kind of that layer.
     is_below_storage = sign.kind == "multipath" or sign.by in ("session", "volume")
     missing_part = "vg" if sign.by == "vg" else ""
+    is_server = sign.by == "server" and sign.name not in (*_PLACEHOLDERS["server"], WINDOWS_SHARE)
+    named_by = "server" if is_server else missing_part
     return {
         "storage": ids[0] if len(ids) == 1 else sign.name,
         "kind": known[0].type if known and not is_below_storage else sign.kind,
         "source": sign.source,
         "pool": _name_of_pool(sign, storages.get(sign.name)),
         **_describe_name(sign, ids),
-        "named_by": missing_part if len(ids) != 1 else "",
+        "named_by": named_by if len(ids) != 1 else "",
         "lacks": missing_part,
         "ids": " ".join(ids),
         "also": ", ".join(ids) if len(ids) > 1 else "",

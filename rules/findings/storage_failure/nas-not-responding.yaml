@@ -1,10 +1,10 @@
 id: nas-not-responding
 class: storage_failure
-title: "Storage {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
-summary: "Storage {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ {store.fields.dated_by}]][[ {store.fields.closed_by}]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
+title: "Storage[[ {store.fields.named_by}]] {store.fields.storage}[[ ({store.fields.also})]] did not respond[[ to {node}]]"
+summary: "Storage[[ {store.fields.named_by}]] {store.fields.storage} ({store.fields.kind}) was unavailable on {node}.[[ {store.fields.dated_by}]][[ {store.fields.closed_by}]][[ The logs also show delays or failures of {store.fields.blocked}.]][[ A backup of {store.fields.backing_up} was running when the failure was first logged.]][[ Guests with disks on this storage: {store.fields.lying}.]][[ The storage holds {store.fields.serves}.]][[ Its server is {store.fields.server} on {store.fields.host}, which was down at that time.]]"
 course: outage
 headline:
-  subject: "Storage {store.fields.storage}"
+  subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
   says: "stopped responding"
   since: "has been unresponsive"
   now: "is unresponsive"
@@ -12,7 +12,7 @@ headline:
   nodes_after: on
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
   consequence: "[[{store.fields.hung_backup}]]"
-  reason: "storage {store.fields.storage} stopped responding"
+  reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} stopped responding"
 phrases:
   store.fields.hung_backup:
     "": "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
