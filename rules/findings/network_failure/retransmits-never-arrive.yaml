@@ -16,7 +16,6 @@ headline:
   says: "kept losing the same messages"
   since: "has been losing the same messages"
   now: "keeps losing the same messages"
-  recovered: "could send large packets again"
   consequence: "The network likely dropped large packets (MTU)[[ at {trouble.fields.suspect}]]."
   reason: "corosync kept losing messages (typical of an MTU problem[[ at {trouble.fields.suspect}]])"
 criticality: high
