@@ -147,7 +147,8 @@ class ActionSelection:
             return True
         if head.start is None or action.at.us > head.start.us + MINUTE:
             return False
-        if action.has_succeeded and not set(head.evidence[:1]).isdisjoint(action.evidence):
+        own_lines = (*action.evidence, *action.result_lines)
+        if action.has_succeeded and not set(head.evidence[:1]).isdisjoint(own_lines):
             return not runs_twice(head)
         if action.verb is Verb.SHUT_DOWN and not action.guest:
             causes = self._view.look_up(self._view.causes_of.get(head.id, ()))

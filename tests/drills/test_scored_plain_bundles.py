@@ -18,8 +18,6 @@ NAMES = names_with_check("score")
 UNMET_CHECKS = {
     # The journal has no line about the packet filter.
     "bridged-traffic-filtered": {"lead"},
-    # The outage is over, and the only repair, that of an old backup job, belongs to no incident.
-    "hook-blocks-restart-after-backup": {"background"},
     # The shutdown was orderly, so its guests have rows of requested stops, and their starts are no steps.
     "ups-self-test-shuts-down": {"guests", "response"},
     # A plain bundle shows no successful replication and no web request.

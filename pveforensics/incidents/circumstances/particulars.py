@@ -189,8 +189,12 @@ def _find_server(index: CaseIndex, failure: Finding) -> StorageServer | None:
     addresses = servers.pop() if len(servers) == 1 else ()
     if len(addresses) != 1:
         return None
-    requirements = (each for storage in storages for each in dependencies.state_of(storage).requirements)
-    return StorageServer(addresses[0], failure.storages, distinct_lines(*(each.evidence for each in requirements)))
+    return StorageServer(addresses[0], failure.storages, _lines_of_settings(index, storages))
+
+
+def _lines_of_settings(index: CaseIndex, storages: Sequence[Resource]) -> tuple[Evidence, ...]:
+    states = map(index.case.history.dependencies.state_of, storages)
+    return distinct_lines(*(requirement.evidence for state in states for requirement in state.requirements))
 
 
 def _find_lost_qdevice(index: CaseIndex, holdup: Holdup | None) -> Finding | None:

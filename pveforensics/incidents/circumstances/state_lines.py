@@ -94,7 +94,10 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     if row.effect != "down":
         # Such a guest is named only by what came later, such as the reboot that brought it back.
         follows_other_outage = row.basis == "inferred" and own[:1] != list(row.evidence[:1])
-        return [] if follows_other_outage else own
+        if follows_other_outage:
+            return []
+        tasks = _tasks_at(index, row.subject, row.start) if row.start else ()
+        return [*(line for task in tasks if task.evidence[:1] == tuple(own[:1]) for line in task.result_lines), *own]
     if row.ongoing:
         return _lines_of_lasting_downtime(index, row, own)
     return _lines_of_past_downtime(index, row, row.end, own) if row.end else own
@@ -110,7 +113,8 @@ def _lines_of_past_downtime(index: CaseIndex, row: OutageRow, end: Instant, own:
 
 def _lines_of_lasting_downtime(index: CaseIndex, row: OutageRow, own: Sequence[Evidence]) -> list[Evidence]:
     state = find_state_of_guest(index, row.subject)
-    lines = [*(lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else ()), *own]
+    of_state = lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else []
+    lines = [*select_naming(row.subject, of_state), *own, *of_state]  # `qm status` does not name its guest.
     # An inferred downtime also cites what shows that its guest had been running.
     return [line for line in lines if row.basis != "inferred" or not _precedes(index, line, row)]
 
@@ -122,10 +126,20 @@ def _precedes(index: CaseIndex, line: Evidence, row: OutageRow) -> bool:
 
 def lines_of_return(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
     """Return what shows that a guest was back at the end of its row."""
-    starts = lines_of_start(index, row.subject, end) if row.effect in ("down", "paused") else []
+    if row.effect in ("down", "paused"):
+        starts = lines_of_start(index, row.subject, end)
+    else:
+        starts = [line for task in _tasks_at(index, row.subject, end) for line in task.result_lines]
     own = [*starts, *select_naming(row.subject, reversed(row.evidence[1:]))]
     # The kernel's line about the port of a container dates its start, but only the task says what happened.
     return sorted((*index.lines_at(end, own), *starts), key=lambda line: " kernel: " in line.text)
+
+
+def _tasks_at(index: CaseIndex, guest: str, moment: Instant) -> list[Action]:
+    """Return the successful tasks of a guest that were running at a moment."""
+    resource = Resource(ResourceKind.GUEST, guest)
+    begun = index.actions.on_resource(resource, moment.us - MINUTE, moment.us + SAME_TIME_US)
+    return [task for task in begun if task.has_succeeded and task.last_us >= moment.us - SAME_TIME_US]
 
 
 def lines_of_start(index: CaseIndex, guest: str, started: Instant) -> list[Evidence]:

@@ -120,7 +120,7 @@ def test_the_data_of_a_failing_disk_is_copied_first():
 
 def test_the_backup_of_a_guest_that_does_not_exist_is_not_repeated():
     (only,) = follow_ups(recording_case("ordinary-night-plain"))
-    assert only.startswith("Remove guest 943")
+    assert only == "Correct the job that refers to guest 943, which does not exist."
 
 
 def test_the_check_of_a_job_answers_no_other_job():

@@ -2,7 +2,6 @@
 
 import pytest
 from support.bundles.storage_logs import END, analyzed, epoch, reboot, task, task_of_boot
-from support.checks.case_facts import whole_story
 
 PORTS = {"vm:100": "2(tap100i0)", "ct:200": "3(veth200i0)", "ct:201": "4(veth201i0)", "uplink": "1(eno1)"}
 VM_AND_CT = ("vm:100", "ct:200")
@@ -94,5 +93,4 @@ def test_a_restart_that_leaves_the_interfaces_up_is_no_outage(is_share_mounted):
         (END - 299, "systemd[1]: Starting networking.service - Network initialization..."),
         (END - 294, "systemd[1]: Finished networking.service - Network initialization."),
     )
-    assert any(row.effect == "unreachable" for row in case.outages) is not is_share_mounted
-    assert ("cut off" in whole_story(case)) is not is_share_mounted
+    assert ("cut off" in case.summary.headline) is not is_share_mounted

@@ -72,7 +72,7 @@ def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
         ("idmap-not-delegated-during", ["newgidmap failed", "startup for container '201' failed"]),
         ("config-db-duplicate-during", ["duplicate name '100.conf'", "repeated too quickly"]),
         ("share-hangs-until-reset", ["unable to activate storage 'synology'"]),
-        ("vm-killed", ["Starting cleanup for 7003", "VM 7003 started"]),
+        ("vm-killed", ["7003.scope: Deactivated", "VM 7003 started"]),
         ("second-address-in-migration-network", ["-get_migration_ip' failed"]),
         ("power-cut-one-node-returns", ["19:38:05 2026 - crash", "19:38:06 2026 - crash", "vzstart:162"]),
         ("corosync-nic-renamed", ["nic1: interface not recognized"]),

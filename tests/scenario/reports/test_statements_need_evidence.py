@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, failed_start
-from support.checks.case_facts import leading_incident, time_of_day
+from support.checks.case_facts import leading_incident, list_text, time_of_day
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -98,7 +98,6 @@ def test_a_stalled_zfs_pool_is_checked():
 @pytest.mark.parametrize(
     ("name", "fact"),
     [
-        ("nic-renamed", "not attached"),
         ("root-full-of-backups", "disabled"),
         ("qdevice-dead-corosync-restarted", "5403"),
     ],
@@ -119,3 +118,7 @@ def test_a_counter_of_the_oom_report_is_no_lead():
 def test_the_brief_shows_the_management_address_of_a_node_but_no_other():
     anonymizer = Anonymizer(ToldReport(make_document(recording_case("wrong-bridge-port-reset"))))
     assert anonymizer.log_line("172.22.4.11 and 172.22.4.90") == "172.22.4.11 and [address]"
+
+
+def test_the_list_says_why_guests_stayed_cut_off_after_the_uplink_returned():
+    assert "ports were detached" in list_text(recording_case("nic-renamed"))

@@ -160,7 +160,7 @@ FAULTS = {
             path: text.replace("veth200i0: <BROADCAST,UP,LOWER_UP>", "veth200i0: <BROADCAST>")
             for path, text in network(links=("nic0 master vmbr0", "veth200i0 ", "vmbr0 ")).items()
         },
-        "ports are not attached",
+        "ports were detached",
         ["pct reboot 200"],
     ),
     "bridge removed under a running guest": (
@@ -623,7 +623,7 @@ def restarted_network(*lines, links):
 )
 def test_a_restart_of_the_network_is_blamed_only_for_the_ports_that_it_detached(tmp_path, lines, is_blamed):
     headline = report_on(tmp_path, restarted_network(*lines, links=("veth200i0 ", "vmbr0 "))).summary.headline
-    assert "not attached" in headline
+    assert "ports were detached" in headline
     assert ("restart of networking.service" in headline) == is_blamed
     assert ("since 10:10" in headline) == is_blamed
 
@@ -819,5 +819,5 @@ def test_a_time_server_that_lost_its_route_dates_a_bridge_that_was_created_again
     lines = logged(f"10:10:00 chronyd[701]: Source 10.0.0.1 {state}")
     links = ("nic0 master vmbr0", "veth200i0 ", "vmbr0 ")
     headline = report_on(tmp_path, lines | network(stanza, links=links)).summary.headline
-    assert "not attached" in headline
+    assert "ports were detached" in headline
     assert ("since at least 10:10" in headline) == is_dated
