@@ -202,7 +202,8 @@ def _faults_of_votes(view: TimelineIndex) -> Iterator[SharedFault]:
 def _flags_without_qdevice(view: TimelineIndex) -> tuple[Evidence, ...]:
     """Return the flags in `pvecm status`, because no single line of corosync.conf shows that it has no QDevice."""
     for dump in view.dumps("quorum_status"):
-        if "Qdevice" not in dump.fields.get("flags", "Qdevice").split():
+        flags = dump.fields.get("flags", "").split()
+        if flags and "Qdevice" not in flags:
             return line_of_field(dump, "flags")
     return ()
 

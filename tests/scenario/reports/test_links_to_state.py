@@ -23,7 +23,6 @@ def first_line(case, words):
     [
         ("09-ring-cable-of-ha-node-fails", "The cluster has quorum", r"^Quorate: +Yes"),
         ("09-ring-cable-of-ha-node-fails", "HA did not manage VM 123", r"VM 123 started"),
-        ("40-one-of-two-nodes-off", "has no QDevice", r"^Flags:"),
     ],
 )
 def test_the_first_line_is_about_the_statement(episode, words, line):

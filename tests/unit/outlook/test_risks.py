@@ -256,3 +256,14 @@ def test_auto_tie_breaker_is_a_tie_breaker(votes):
 def test_only_one_of_two_nodes_with_unequal_votes_is_needed():
     risk = risks({CONF_PATH: corosync_conf((1, 2))}, "votes")[0]
     assert (risk.fields["what"], risk.fields["decisive"]) == ("two_nodes_one_decides", "beta")
+
+
+@pytest.mark.parametrize(
+    ("flags", "first"), [("Quorate", "Flags:"), ("", "provider:"), ("Quorate Qdevice", "provider:")]
+)
+def test_a_missing_qdevice_is_shown_by_the_flags_that_lack_it(flags, first):
+    files = {
+        CONF_PATH: corosync_conf((1, 1)),
+        "alpha/pvecm-status.txt": TWO_NODE_STATUS.replace("2Node Quorate", flags),
+    }
+    assert risks(files, "votes")[0].evidence[0].text.startswith(first)
