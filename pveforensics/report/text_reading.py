@@ -130,9 +130,13 @@ class TextReading(TeamReading):
         return self._joined([self.stated_fix], STATEMENTS[FIX]) if self.stated_fix else []
 
     def dated_rows(self, most: int) -> list[tuple[str, StoryPassage]]:
-        """Return up to `most` rows of the list after their times. The failure and the marked ones are left out last."""
+        """Return up to `most` rows of the list after their times. The failure and its beginning are left out last."""
         failure = self._find_row_of_title()
-        shown = sorted(self.sequence, key=lambda row: (row != failure, not (row.label or is_credited(row))))[:most]
+
+        def importance(row: schema.StoryStatement) -> tuple[bool, ...]:
+            return row == failure, bool(row.label), row == self.sequence[0], is_credited(row)
+
+        shown = sorted(self.sequence, key=importance, reverse=True)[:most]
         return [
             (
                 plain_prose(timestamp(row.at), self.sequence_clock),

@@ -39,9 +39,10 @@ def test_a_recorded_outage_fits_on_one_screen():
 
 def test_a_short_list_keeps_the_failure_that_the_headline_names():
     reading = TextReading(tell_report(make_document(recording_case("fenced-after-ifdown"))))
-    fence, *starts = (row.plain for _, row in reading.dated_rows(3))
+    beginning, fence, start = (row.plain for _, row in reading.dated_rows(3))
+    assert beginning == reading.dated_rows(15)[0][1].plain
     assert "humle was reset by its watchdog" in fence
-    assert ["started" in start for start in starts] == [True, True]
+    assert "started" in start
 
 
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
