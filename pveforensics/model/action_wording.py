@@ -11,6 +11,7 @@ from pveforensics.model.changes import Change
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
+from pveforensics.timebase import SECOND
 
 _IRREGULAR_PARTICIPLES: dict[str, str] = {
     Verb.BACK_UP: "backed up",
@@ -199,7 +200,9 @@ def _by_whom(action: Action) -> str:
 
 def _circumstance(action: Action) -> str:
     if action.login:
-        return f" while {describe_login(action.login)}"
+        # HA logs a request up to a round later, when the session that made it can be over.
+        has_ended = action.login.end.us + SECOND < action.at.us
+        return "" if has_ended else f" while {describe_login(action.login)}"
     return " automatically at boot" if action.actor == START_AT_BOOT else ""
 
 
