@@ -1,4 +1,4 @@
-"""Measures what the first screen says about a recorded fault once the analysis no longer knows that fault.
+"""Measures what the terminal summary says about a recorded fault once the analysis no longer knows that fault.
 
 `unknown_faults.toml` lists the recordings, the knowledge that is left out for each, and the words of its true cause.
 """
@@ -23,7 +23,7 @@ from pveforensics.stages.observe import Observed, observe
 from pveforensics.stages.reconstruct import Reconstruction
 
 RECORDINGS = Path(__file__).parents[1] / "tests/fixtures/recordings"
-ADVICE = re.compile(r"^WHAT TO DO\n.*?\n\n", re.MULTILINE | re.DOTALL)
+ADVICE = re.compile(r"^(?:WHAT TO DO|FOLLOW-UP)\n.*?\n\n", re.MULTILINE | re.DOTALL)
 
 
 class Fault(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -65,7 +65,7 @@ def main() -> None:
     """Print the result for each recording, and the totals."""
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("names", nargs="*", default=[""], help="parts of the names of recordings (default: all)")
-    parser.add_argument("--verbose", action="store_true", help="print each first screen")
+    parser.add_argument("--verbose", action="store_true", help="print each summary")
     arguments = parser.parse_args()
     table = msgspec.toml.decode(Path(__file__).with_suffix(".toml").read_bytes(), type=dict[str, list[Fault]])
     faults = [fault for fault in table["fault"] if any(name in fault.recording for name in arguments.names)]
@@ -74,14 +74,14 @@ def main() -> None:
     for fault in faults:
         case = analyze_without(fault, pack)
         # A general step may name the cause by chance.
-        screen = ADVICE.sub("", terminal_answer(make_document(case), width=100))
-        is_shown = re.search(fault.cause, " ".join(screen.split())) is not None
+        summary = ADVICE.sub("", terminal_answer(make_document(case), width=100))
+        is_shown = re.search(fault.cause, " ".join(summary.split())) is not None
         shown += is_shown
         all_clears += case.summary.status is Status.NO_FAILURE
         print(f"{'shown' if is_shown else 'missed':7}{case.summary.status:11}{fault.recording}", flush=True)
         if arguments.verbose:
-            print(screen, end="\n\n")
-    print(f"Cause on the first screen: {shown} of {len(faults)}. All-clears: {all_clears}.")
+            print(summary, end="\n\n")
+    print(f"Cause in the summary: {shown} of {len(faults)}. All-clears: {all_clears}.")
 
 
 if __name__ == "__main__":
