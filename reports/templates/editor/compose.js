@@ -2,22 +2,22 @@
 
 // Another incident gets the header of the report, and its headings move up.
 const promote = story => {
-  const opening = story.querySelector(".opening"), about = SOURCE.querySelector(".about").cloneNode(true);
-  for (const part of [".day", ".zone"]) about.querySelector(part).replaceWith(opening.querySelector(part));
+  const opening = first(story, ".opening"), about = first(SOURCE, ".about").cloneNode(true);
+  for (const part of [".day", ".zone"]) first(about, part).replaceWith(first(opening, part));
   for (const button of all(about, "[data-prepare]")) button.dataset.prepare = story.dataset.story;
-  const headline = make("h1", {}, itemOf(opening, "title"));
+  const headline = make("h1", itemOf(opening, "title"));
   removeAll(story, ".buttons, .headline, .analysis");
-  opening.replaceWith(make("header", { className: "top" }, about, headline, ...opening.childNodes));
-  for (const heading of all(story, "h4")) heading.replaceWith(make("h2", {}, ...heading.childNodes));
-  const pane = story.querySelector(".pane");
-  if (pane) story.appendChild(make("section", {}, pane)).dataset.key = "logs";
+  opening.replaceWith(make("header.top", about, headline, ...opening.childNodes));
+  for (const heading of all(story, "h4")) heading.replaceWith(make("h2", ...heading.childNodes));
+  const pane = first(story, ".pane");
+  if (pane) story.appendChild(make("section", pane)).dataset.key = "logs";
 };
 
 // Only the leading story warns about the data of other incidents, and no choice of outage may hide that.
 const carryHazards = (page, leading, outage) => {
   for (const hazard of all(leading, "header > [data-kind=hazard], header > [data-warning][data-about]")) {
     if (hazard.dataset.about === outage) continue;
-    const copy = page.querySelector("header").appendChild(hazard.cloneNode(true));
+    const copy = first(page, "header").appendChild(hazard.cloneNode(true));
     copy.dataset.key = `leading-${hazard.dataset.key}`;
   }
 };
@@ -32,7 +32,7 @@ const originalStory = outage => {
 };
 
 const originalBrief = outage => {
-  const brief = make("main", {}, BRIEFS.get(outage).cloneNode(true));
+  const brief = make("main", BRIEFS.get(outage).cloneNode(true));
   if (outage !== LEADING) carryHazards(brief, BRIEFS.get(LEADING), outage);
   return brief;
 };
@@ -41,8 +41,8 @@ const targetsOf = root => all(root, "a[href^='#']").map(link => link.getAttribut
 const hasTarget = (root, targets) => all(root, "[id]").some(element => targets.includes(element.id));
 const copyOf = selector => all(SOURCE, selector).map(element => element.cloneNode(true));
 const makeFold = (title, contents, children) => {
-  const summary = make("summary", {}, make("b", {}, title), " ", make("span", {}, contents));
-  return make("details", {}, summary, make("div", {}, ...children));
+  const summary = make("summary", make("b", title), " ", make("span", contents));
+  return make("details", summary, make("div", ...children));
 };
 
 // The title of a repair repeats the follow-up that leads to it, so both go together.
@@ -55,7 +55,7 @@ const keptRepairs = (story, withdrawn) => {
   for (const repair of further.flatMap(part => all(part, ".repair"))) {
     if (!isWarning(repair) && hasTarget(repair, orphaned)) repair.remove();
   }
-  return [...ofLeading, ...further.filter(part => part.querySelector(".repair"))];
+  return [...ofLeading, ...further.filter(part => first(part, ".repair"))];
 };
 
 // The findings and the other incidents would repeat what the administrator has corrected. The evidence stays.
@@ -67,13 +67,13 @@ const makeAppendix = (story, edits, withdrawn) => {
   const copyMissing = (selector, isNeeded) => all(SOURCE, selector)
     .filter(part => !own.has(part.id) && isNeeded(part)).map(part => part.cloneNode(true));
   const guests = edits.isOwnOutage ? [] : copyOf(`[data-guests="${story.dataset.story}"]`);
-  const panes = copyMissing(".pane", pane => hasTarget(pane, linked)).map(pane => make("section", {}, pane));
+  const panes = copyMissing(".pane", pane => hasTarget(pane, linked)).map(pane => make("section", pane));
   const lines = copyMissing(".log[id]", () => true);
   const quoted = lines.length ? [makeFold("Quoted log lines", `${lines.length} in total.`, lines)] : [];
-  const sources = make("section", {}, make("h2", {}, "Evidence"), ...quoted, ...copyOf("#sources, #redaction"));
+  const sources = make("section", make("h2", "Evidence"), ...quoted, ...copyOf("#sources, #redaction"));
   const contents = repairs.length ? "Repairs, evidence and sources." : "Evidence and sources.";
   const day = nameLoggedDay(story), parts = [...guests, ...repairs, ...panes, sources];
-  if (day) parts.unshift(make("p", { className: "m" }, day));
+  if (day) parts.unshift(make("p.m", day));
   return Object.assign(makeFold("Appendix", contents, parts), { id: "appendix" });
 };
 
@@ -91,9 +91,9 @@ const compose = (outage, edits) => {
   for (const key of Object.keys(edits.texts)) removeAll(story, `.follow-up [data-key="${key}"] > a`);
   // Nor does the evidence of the original headline prove another.
   if ("title" in edits.texts) removeAll(story, "h1 .cite");
-  const report = make("main", {}, story, makeAppendix(story, edits, withdrawn), ...copyOf("main > footer"));
+  const report = make("main", story, makeAppendix(story, edits, withdrawn), ...copyOf("main > footer"));
   const echoes = removeEchoes(report, originalStory(outage), edits);
   removeDeadLinks(report);
-  if (hasEdits(edits)) for (const page of [report, brief]) page.querySelector(".edit-legend").hidden = false;
+  if (hasEdits(edits)) for (const page of [report, brief]) first(page, ".edit-legend").hidden = false;
   return { report, brief, echoes };
 };

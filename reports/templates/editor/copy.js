@@ -7,10 +7,10 @@ const MOST_COPIED_LINES = 4;
 // The lines behind the headline and the marked rows, with their node instead of their path.
 const citedLines = page => {
   const links = all(page, "h1 .cite, .sequence li:has(.mark) .cite");
-  const lines = links.map(link => page.querySelector(`[id="${link.getAttribute("href").slice(1)}"]`)).filter(Boolean);
+  const lines = links.map(link => first(page, `[id="${link.getAttribute("href").slice(1)}"]`)).filter(Boolean);
   const write = line => line.matches("tr")
     ? [...line.cells].slice(0, 4).map(cell => cell.textContent).join(" ")
-    : line.querySelector(":scope > pre:not(.near)")?.textContent ?? "";
+    : first(line, ":scope > pre:not(.near)")?.textContent ?? "";
   return [...new Set(lines.map(line => oneLine(write(line))).filter(Boolean))].slice(0, MOST_COPIED_LINES);
 };
 
@@ -18,13 +18,13 @@ const citedLines = page => {
 const simplify = node => {
   if (node.nodeType === Node.TEXT_NODE) return [node.textContent];
   if (node.matches(".cmd")) {
-    const place = all(node, ":scope > span").map(span => make("p", {}, `Run ${span.textContent}:`));
-    return [...place, make("pre", {}, node.querySelector("code").textContent)];
+    const place = all(node, ":scope > span").map(span => make("p", `Run ${span.textContent}:`));
+    return [...place, make("pre", first(node, "code").textContent)];
   }
-  if (node.matches("details")) return [make("p", {}, ...simplify(node.querySelector("summary")))];
+  if (node.matches("details")) return [make("p", ...simplify(first(node, "summary")))];
   const children = [...node.childNodes].flatMap(simplify);
-  if (node.matches(".mark")) return ["[", make("b", {}, ...children), "]"];
-  if (node.matches(".timed")) return [make("ul", {}, ...children)];
+  if (node.matches(".mark")) return ["[", make("b", ...children), "]"];
+  if (node.matches(".timed")) return [make("ul", ...children)];
   if (!COPIED_TAGS.has(node.tagName)) return children;
   const tag = { H1: "h2", H2: "h3", H3: "h4" }[node.tagName] ?? node.tagName;
   return [make(tag, node.start > 1 ? { start: node.start } : {}, ...children)];
@@ -33,18 +33,18 @@ const simplify = node => {
 const summarize = page => {
   const lines = citedLines(page), copy = page.cloneNode(true);
   removeAll(copy, NOT_COPIED);
-  const about = copy.querySelector(".about"), footer = copy.querySelector("footer");
+  const about = first(copy, ".about"), footer = first(copy, "footer");
   about.textContent = [...about.children].map(part => `${oneLine(part.textContent)}.`).join(" ");
-  copy.querySelector("header").append(about);
-  if (page.querySelector("[data-story]")) {
-    const hasSteps = Boolean(copy.querySelector("details.repair, .follow-up a, [data-warning] a"));
+  first(copy, "header").append(about);
+  if (first(page, "[data-story]")) {
+    const hasSteps = Boolean(first(copy, "details.repair, .follow-up a, [data-warning] a"));
     const notes = [hasSteps && "The report has the steps of each repair, with their cautions.",
-      footer.querySelector(".edit-legend")?.textContent].filter(Boolean);
-    const evidence = lines.length ? [make("h2", {}, "Evidence"), make("pre", {}, lines.join("\n"))] : [];
-    footer.replaceChildren(...evidence, ...notes.length ? [make("p", {}, notes.join(" "))] : []);
+      first(footer, ".edit-legend")?.textContent].filter(Boolean);
+    const evidence = lines.length ? [make("h2", "Evidence"), make("pre", lines.join("\n"))] : [];
+    footer.replaceChildren(...evidence, ...notes.length ? [make("p", notes.join(" "))] : []);
   }
   removeAll(copy, "a[href^='#']");
-  return make("div", {}, ...simplify(copy));
+  return make("div", ...simplify(copy));
 };
 
 const writeTable = table => {
@@ -65,8 +65,8 @@ const writeBlock = block => {
     const marker = block.matches("ol") ? `${block.start + position}. ` : "- ";
     const blocks = all(item, ":scope > :is(p, pre)");
     const own = [...item.childNodes].filter(node => !blocks.includes(node)).map(node => node.textContent).join("");
-    const [first, ...rest] = [oneLine(own), ...blocks.flatMap(writeBlock)].filter(Boolean);
-    return [marker + first, ...indent(rest, " ".repeat(marker.length))];
+    const [opening, ...rest] = [oneLine(own), ...blocks.flatMap(writeBlock)].filter(Boolean);
+    return [marker + opening, ...indent(rest, " ".repeat(marker.length))];
   });
 };
 

@@ -3,13 +3,12 @@ const labeled = (label, field, className = "") => make("label", { className }, l
 const textField = (value, properties) => make("textarea", { value, rows: 3, maxLength: 2000, ...properties });
 const lineField = (value, properties) => make("input", { value, maxLength: 200, autocomplete: "off", ...properties });
 const selectField = (choices, value) =>
-  make("select", {}, ...choices.map(([key, label]) => new Option(label, key, false, key === value)));
+  make("select", ...choices.map(([key, label]) => new Option(label, key, false, key === value)));
 const checkbox = (label, value, checked) =>
-  make("label", { className: "choice" }, make("input", { type: "checkbox", value, checked }), label);
+  make("label.choice", make("input", { type: "checkbox", value, checked }), label);
 const checkboxGroup = (legend, boxes) =>
-  make("fieldset", { hidden: !boxes.length }, make("legend", {}, legend), ...boxes);
-const checkedIn = root => all(root, ":checked").map(input => input.value);
-const hint = text => make("p", { className: "hint" }, text);
+  make("fieldset", { hidden: !boxes.length }, make("legend", legend), ...boxes);
+const hint = text => make("p.hint", text);
 
 // Control characters could reverse or hide the text around them.
 const typedText = field => field.value.replace(/[^\P{Cc}\n\t]|[\u202a-\u202e\u2066-\u2069]/gu, "").trim();
@@ -34,7 +33,7 @@ const timeFields = (clock, label, at, required = false) => {
       };
       for (const { element } of [start, this]) element.addEventListener("input", check);
     },
-    element: make("div", {}, labeled(`${label} (${clock.zone})`, time, "short"), labeled("Date", day, "short")),
+    element: make("div", labeled(`${label} (${clock.zone})`, time, "short"), labeled("Date", day, "short")),
     get at() {
       const isComplete = time.value && time.validity.valid && day.value && !day.validity.rangeOverflow;
       return isComplete ? typedTime(clock, day.value, time.value) : null;
@@ -44,23 +43,20 @@ const timeFields = (clock, label, at, required = false) => {
 
 // `answers` maps the label of each button to what it does with the edits. The first one needs valid fields.
 const openDialog = (title, fields, answers, onClose) => {
-  const dialog = make("dialog", { ariaLabel: title }, make("h2", {}, title), ...fields);
+  const dialog = make("dialog", { ariaLabel: title }, make("h2", title), ...fields);
   const close = () => {
     dialog.close();
     dialog.remove();
     onClose();
   };
-  const buttons = Object.entries({ ...answers, Cancel: () => {} }).map(([label, change], position) => {
-    const button = make("button", { type: "button", className: position ? "" : "primary" }, label);
-    button.addEventListener("click", () => {
-      const inputs = all(dialog, "input, textarea, select").filter(field => !field.closest("[hidden]"));
-      if (!position && !inputs.every(field => field.reportValidity())) return;
-      session.edit(change);
-      close();
-    });
-    return button;
+  const makeAnswer = ([label, change], position) => makeButton(label, position ? "" : "primary", () => {
+    const inputs = all(dialog, "input, textarea, select").filter(field => !field.closest("[hidden]"));
+    if (!position && !inputs.every(field => field.reportValidity())) return;
+    session.edit(change);
+    close();
   });
-  dialog.append(make("p", { className: "answers" }, ...buttons));
+  const buttons = Object.entries({ ...answers, Cancel: () => {} }).map(makeAnswer);
+  dialog.append(make("p.answers", ...buttons));
   dialog.addEventListener("cancel", close);
   dialog.addEventListener("keydown", event => {
     const isInField = event.target.matches("input, textarea");

@@ -1,5 +1,6 @@
 // Applies the edits to a copy of a story, for the report and for the brief. Whatever they withdraw is deleted from it.
-const OF_REPAIR = "[data-key=repair], [data-kind=next_step], [data-in-repair]"; // The brief has only its goals.
+// The brief has only its goals.
+const OF_REPAIR = "[data-key=repair], [data-kind=next_step], [data-in-repair]";
 const KEPT_FOR_OWN_OUTAGE = "[data-stated], [data-kind=state], [data-kind=unread], [data-key=subject]";
 const END_OF_LOGS = "the end of the logs";
 
@@ -8,14 +9,14 @@ const isPast = status => status === "recovered" || status === "no_failure";
 // Returns what the edits state in place of the analysis. It is decided once, so that both versions agree.
 const statementsIn = (story, edits) => {
   const found = story.dataset.status, stated = edits.status?.name;
-  const isOver = isPast(stated), hasOutage = !("noOutage" in story.dataset);
+  const isOver = isPast(stated);
   const isRepeated = STATUSES[stated] === story.dataset.outcome || (stated === "recovered" && found === stated);
   return {
     answered: ["cause", "fix"].filter(key => edits.texts[key]?.Text),
     // What is left to do after a logged recovery is still due.
-    endsRepair: isOver && hasOutage && found !== "recovered" && !edits.shown.repair,
-    contradictsStatus: Boolean(stated) && hasOutage && found !== "unknown" && (found === "recovered") !== isOver,
-    outcome: edits.isOwnOutage || !hasOutage || isRepeated ? "" : story.dataset.outcome,
+    endsRepair: isOver && hasOutage(story) && found !== "recovered" && !edits.shown.repair,
+    contradictsStatus: stated && hasOutage(story) && found !== "unknown" && (found === "recovered") !== isOver,
+    outcome: edits.isOwnOutage || !hasOutage(story) || isRepeated ? "" : story.dataset.outcome,
     clock: clockOf(story),
     end: story.dataset.end,
   };
@@ -26,9 +27,9 @@ const isWithdrawn = (item, edits, stated) => {
   if (isWarning(item) || isRow(item) || item.matches("[data-key=title], [data-key=status]")) return false;
   if (choice !== undefined) return !choice;
   // A sentence that the administrator has reworded no longer says what the analysis found.
-  if (item.dataset.key in edits.texts || item.querySelector(".edited")) return false;
+  if (item.dataset.key in edits.texts || first(item, ".edited")) return false;
   // A caution can outlast the outage, so `dateRepair` only folds the steps of its repair.
-  const isEnded = stated.endsRepair && !item.querySelector(".dont");
+  const isEnded = stated.endsRepair && !first(item, ".dont");
   return (edits.isOwnOutage && !item.matches(KEPT_FOR_OWN_OUTAGE))
     || stated.answered.includes(item.dataset.replacedBy)
     || ((edits.shown.repair === false || isEnded) && item.matches(OF_REPAIR))
@@ -53,11 +54,11 @@ const reword = (item, texts, note, clock) => {
   (marked.length === 1 ? marked : wordsOf(item))[0].after(mark);
 };
 
-const endOf = item => item.matches("div, section") ? item.querySelector("p") ?? item : item;
+const endOf = item => item.matches("div, section") ? first(item, "p") ?? item : item;
 
 const addComment = (warning, text) => {
   removeAll(warning, ".comment");
-  const comment = make("span", { className: "comment" }, " ", make("span", {}, text), sourceNote(SETTINGS.stated));
+  const comment = make("span.comment", " ", make("span", text), sourceNote(SETTINGS.stated));
   if (text) endOf(warning).append(comment);
 };
 
@@ -69,25 +70,25 @@ const drawStatus = (page, { name, at }, { outcome, clock, end }) => {
   Object.assign(status.dataset, { name, at: at ?? "" });
   status.replaceChildren(STATUSES[name], ...at ? [" at ", timeWithZone(clock, at)] : [], ".");
   removeAll(box, ":scope > .cite, .logged");
-  const logged = make("span", { className: "logged" }, sourceNote(SETTINGS.stated));
-  const hasState = outcome || box.querySelector("[data-kind]");
+  const logged = make("span.logged", sourceNote(SETTINGS.stated));
+  const hasState = outcome || first(box, "[data-kind]");
   if (hasState) logged.append(" ", make("br"), ...atEnd("At"), outcome ? ` ${outcome}.` : "");
   status.after(logged);
   if (!isPast(name)) return;
   for (const alert of all(page, ".alert[data-kind=still_affected]")) {
     alert.className = "other";
-    alert.querySelector("b").replaceChildren(...atEnd("Affected at"));
+    first(alert, "b").replaceChildren(...atEnd("Affected at"));
   }
   for (const cell of all(page, "[data-key] td.bad")) {
     cell.className = "";
-    if (!cell.querySelector("[data-changed]")) wordsOf(cell)[0].append(` at ${END_OF_LOGS}`);
+    if (!first(cell, "[data-changed]")) wordsOf(cell)[0].append(` at ${END_OF_LOGS}`);
   }
 };
 
 // The steps were advised for a state that is over. Only those that protect data stay open and in their place.
 const dateRepair = (story, { clock, end }) => {
   const repair = itemOf(story, "repair");
-  if (!repair || repair.querySelector(".dated")) return;
+  if (!repair || first(repair, ".dated")) return;
   const content = repair.lastElementChild, when = end ? [" (", timeWithZone(clock, end), ")"] : [];
   if (!isWarning(repair)) {
     const cautions = all(repair, ".dont").filter(caution => !caution.closest("details"));
@@ -96,14 +97,14 @@ const dateRepair = (story, { clock, end }) => {
     all(story, ".part").at(-1).after(repair);
   }
   const note = [`This was advised for the state at ${END_OF_LOGS}`, ...when, "."];
-  content.prepend(make("p", { className: "m dated" }, ...note));
+  content.prepend(make("p.m.dated", ...note));
 };
 
 // A chart must not show what the table or the list no longer says.
 const followInChart = (page, changedRows) => {
   for (const key of changedRows) removeAll(page, `[data-of="${key}"], [data-key=chart]`);
-  for (const chart of all(page, ".chart")) if (!chart.querySelector(".lane")) chart.remove();
-  if (!page.querySelector(".chart, [data-key=chart]")) removeAll(page, ".sequence .number");
+  for (const chart of all(page, ".chart")) if (!first(chart, ".lane")) chart.remove();
+  if (!first(page, ".chart, [data-key=chart]")) removeAll(page, ".sequence .number");
   const numbers = all(page, ".sequence .number"), steps = numbers.map(number => number.dataset.step);
   for (const shape of all(page, "[data-of^=step]")) if (!steps.includes(shape.dataset.of)) shape.remove();
   numbers.forEach((number, position) => {
@@ -148,17 +149,17 @@ const drawItems = (page, edits, stated, mask) => {
     }
   }
   if (stated.answered.includes("cause")) {
-    page.querySelector("h1").after(Object.assign(itemOf(page, "cause"), { className: "lead" }));
+    first(page, "h1").after(Object.assign(itemOf(page, "cause"), { className: "lead" }));
   }
   if (edits.status) drawStatus(page, edits.status, stated);
-  if (edits.isOwnOutage) page.querySelector(".events > h2").textContent = "What happened";
+  if (edits.isOwnOutage) first(page, ".events > h2").textContent = "What happened";
   return withdrawn;
 };
 
 const tidy = (page, edits, withdrawn) => {
   const changed = withdrawn.filter(item => item.matches("tr:not([data-stated])") && contradictsChart(item, edits));
   followInChart(page, edits.shown.chart ? [] : changed.map(row => row.dataset.key));
-  for (const group of all(page, "[data-group]")) group.hidden = !group.querySelector("[data-key]:not([hidden])");
+  for (const group of all(page, "[data-group]")) group.hidden = !first(group, "[data-key]:not([hidden])");
 };
 
 const drawReport = (story, edits) => {
@@ -194,7 +195,7 @@ const drawBrief = (brief, drawnStory, edits, stated) => {
   const withdrawn = drawItems(brief, edits, stated, maskNames);
   listInBrief(brief, drawnStory, edits, maskNames);
   tidy(brief, edits, withdrawn);
-  if (drawnStory.dataset.loggedDay) brief.querySelector(".day").textContent = writeDay(stated.clock.day);
+  if (drawnStory.dataset.loggedDay) first(brief, ".day").textContent = writeDay(stated.clock.day);
   dateKeptTimes(brief, drawnStory);
   for (const time of all(brief, "[data-utc]")) delete time.dataset.utc;
 };

@@ -1,5 +1,6 @@
 // The chart and the notes in the logs repeat words of the story. Those go when the story no longer has them.
-const SHORTEST_TERM = 4; // Shorter words, such as "was", occur everywhere.
+// Shorter words, such as "was", occur everywhere.
+const SHORTEST_TERM = 4;
 const CHARTED_COLUMNS = ["What", "Effect", "From", "Until"];
 
 const termsOf = text => text.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
@@ -45,7 +46,7 @@ const labelsOf = chart => {
 
 const cropLabels = chart => {
   const [, , width, height] = chart.getAttribute("viewBox").split(" ");
-  const top = chart.querySelector(".grid")?.getAttribute("y1") ?? 0;
+  const top = first(chart, ".grid")?.getAttribute("y1") ?? 0;
   chart.setAttribute("viewBox", `0 ${top} ${width} ${height - top}`);
 };
 
@@ -61,7 +62,7 @@ const removeEchoes = (report, original, edits) => {
       for (const shape of shapes) shape.remove();
       if (!losses.has(key)) losses.set(key, { keys: [key], name: `Label in the chart: ${text}` });
     });
-    if (!chart.querySelector("[data-of=labels]")) cropLabels(chart);
+    if (!first(chart, "[data-of=labels]")) cropLabels(chart);
   }
   const notes = new Set();
   for (const note of all(report, ".pane tr[data-l] > :nth-child(5):not(:empty), .lead-up .reading")) {

@@ -1,27 +1,27 @@
 // Opens and closes the editor, shows the drawn page with its controls, and runs what they ask for.
 (() => {
   const editor = document.getElementById("editor").content.firstElementChild.cloneNode(true);
-  const [versionField, outageField] = all(editor, "select"), message = editor.querySelector("[role=status]");
-  const button = name => editor.querySelector(`[data-do=${name}]`);
+  const [versionField, outageField] = all(editor, "select"), message = first(editor, "[role=status]");
+  const button = name => first(editor, `[data-do=${name}]`);
   const unedited = document.querySelector("main"), reportStyle = document.styleSheets[0];
   const currentPage = () => document.querySelector("main");
-  let view = null, savedState = session.state, opener = null, earlierLosses = [], lastTask = "";
+  let view = null, savedState = session.state, opener = null, earlierLosses = [], listsAll = false;
 
   const makeControl = (task, label, item) => {
-    const control = make("button", { type: "button", className: "control" }, label);
+    const control = makeButton(label, "control");
     control.dataset.do = task;
     control.ariaLabel = `${label}: ${nameItem(item).slice(0, 80)}`;
     return control;
   };
 
   const addControl = item => {
-    const [words] = wordsOf(item), place = words?.parentElement ?? item.querySelector("h2") ?? item;
+    const [words] = wordsOf(item), place = words?.parentElement ?? first(item, "h2") ?? item;
     if (item.closest(".activity")) place.append(makeControl("include", "Include", item));
     else if (words || item.dataset.key === "status") {
       place.append(makeControl("edit", isWarning(item) ? "Comment" : "Edit", item));
     } else if (!isWarning(item)) place.append(makeControl("remove", "Remove", item));
     if (item.matches("[data-story] .sequence li:not([data-outside])")) {
-      place.append(make("span", { className: "hint screen-only" }, "Not in the brief"));
+      place.append(make("span.hint.screen-only", "Not in the brief"));
     }
   };
 
@@ -35,15 +35,15 @@
 
   // A printout has the title in its page header, and that of the report can name an account.
   const show = page => {
-    const before = currentPage(), fold = before.querySelector(":scope > div > .activity > details");
+    const before = currentPage(), fold = first(before, ":scope > div > .activity > details");
     before.replaceWith(page);
     document.title = titleOf(page);
-    if (page === unedited || !page.querySelector("[data-story]")) return;
+    if (page === unedited || !first(page, "[data-story]")) return;
     dispatchEvent(new Event("drawn"));
     if (!fold?.open) return;
-    page.querySelector(".activity > details").open = true;
+    first(page, ".activity > details").open = true;
     for (const select of all(page, ".activity select")) {
-      select.value = fold.querySelector(`[name=${select.name}]`)?.value ?? "";
+      select.value = first(fold, `[name=${select.name}]`)?.value ?? "";
       select.selectedIndex = Math.max(select.selectedIndex, 0);
       select.dispatchEvent(new Event("input", { bubbles: true }));
     }
@@ -52,29 +52,26 @@
   // Whatever an edit takes with it is named, and can be restored at once.
   const listLosses = () => {
     const isNews = ({ name, isRequested }) => !isRequested && !earlierLosses.includes(name);
-    // A stated outage is meant to replace the whole story.
-    const losses = lastTask === "stateOutage" ? [] : lossesIn(view).filter(isNews);
-    const items = losses.map(loss => {
-      const control = make("button", { type: "button", ariaLabel: `Restore: ${loss.name.slice(0, 80)}` }, "Restore");
-      control.addEventListener("click", () => {
-        session.edit(edits => restoreLoss(edits, loss));
+    const items = lossesIn(view).filter(loss => listsAll || isNews(loss)).map(({ name, keys }) => {
+      const control = makeButton("Restore", "", () => {
+        session.edit(edits => keys.forEach(key => { edits.shown[key] = true; }));
         redrawAround(control);
       });
-      return make("li", {}, control, " ", loss.name);
+      control.ariaLabel = `Restore: ${name.slice(0, 80)}`;
+      return make("li", control, " ", name);
     });
-    const list = editor.querySelector(".losses");
+    const list = first(editor, ".losses");
     list.replaceChildren(...items);
     list.hidden = !items.length;
-    if (items.length) message.textContent = "This edit also removed:";
+    if (items.length) message.textContent = listsAll ? "Removed or replaced:" : "This edit also removed:";
   };
 
   const updateTools = () => {
-    const hasOutage = !("noOutage" in view.story.dataset);
     outageField.value = session.outage;
     button("undo").disabled = session.states.length === 1;
     button("restore").hidden = !lossesIn(view).length;
-    button("addImpact").hidden = button("stateCause").hidden = !hasOutage;
-    button("stateOutage").textContent = hasOutage ? "State another outage" : "State the outage";
+    button("addImpact").hidden = button("stateCause").hidden = !hasOutage(view.story);
+    button("stateOutage").textContent = hasOutage(view.story) ? "State another outage" : "State the outage";
     for (const note of all(editor, ".hint")) note.hidden = note.dataset.version !== versionField.value;
     message.textContent = `Editing the ${versionField.value}`;
     listLosses();
@@ -138,6 +135,10 @@
   const COMMANDS = {
     close,
     print: () => print(),
+    restore() {
+      listLosses();
+      first(editor, ".losses button").focus();
+    },
     save() {
       saveFile(versionField.value);
       savedState = session.state;
@@ -169,20 +170,19 @@
   const run = control => {
     const name = control.dataset.do, item = control.closest("[data-key]");
     earlierLosses = lossesIn(view).map(loss => loss.name);
-    lastTask = name;
+    listsAll = name === "restore";
     if (name in COMMANDS) COMMANDS[name](control, item);
     else openDialog(...TASKS[name](view, item), () => redrawAround(control));
   };
 
   // The analysis that the finished page leaves out stays one click away.
   const addSwitch = (page, label, getOther) => {
-    const control = make("button", { type: "button", className: "switch" }, label);
-    control.addEventListener("click", () => {
+    const control = makeButton(label, "switch", () => {
       show(getOther());
       currentPage().querySelector(".switch").focus();
     });
     removeAll(page, ".switch");
-    if (session.isChanged) page.querySelector(".tools").append(control);
+    if (session.isChanged) first(page, ".tools").append(control);
   };
 
   addEventListener("drawn", () => {
@@ -190,14 +190,13 @@
     for (const each of all(page, "[data-prepare]")) each.hidden = false;
     addSwitch(page, "Show the original", () => unedited);
     addSwitch(unedited, "Show your version", () => compose(session.outage, session.edits).report);
-    const isSaved = SOURCE.querySelector(`meta[name=pveforensics-format][content="${SETTINGS.format}"]`);
-    if (isSaved || session.isChanged || !page.querySelector(":scope > [data-no-outage]")) return;
-    const offer = make("button", { type: "button", className: "prepare" }, "State the outage");
-    offer.addEventListener("click", () => {
+    const isSaved = first(SOURCE, `meta[name=pveforensics-format][content="${SETTINGS.format}"]`);
+    if (isSaved || session.isChanged || !first(page, ":scope > [data-no-outage]")) return;
+    const offer = makeButton("State the outage", "prepare", () => {
       open(LEADING, "report");
       run(button("stateOutage"));
     });
-    page.querySelector(".status").after(make("p", { className: "offer screen-only" }, "Was something out? ", offer));
+    first(page, ".status").after(make("p.offer.screen-only", "Was something out? ", offer));
   });
 
   addEventListener("click", ({ target }) => {

@@ -1,13 +1,21 @@
 // The edits as data, with their history. All keys are those of items.
 const noEdits = () => ({
-  texts: {}, // The new text of an item, by the name of its words.
-  comments: {}, // What was added to a warning.
-  shown: {}, // False for a removed item, and true for an included row.
-  marks: {}, // The label of a row, or "" for none.
-  times: {}, // The time of an added row.
-  status: null, // { name, at }
-  outageStart: null, // When the outage began that the administrator stated.
-  isOwnOutage: false, // Whether the page is about an outage that the administrator stated.
+  // The new text of an item, by the name of its words.
+  texts: {},
+  // What was added to a warning.
+  comments: {},
+  // False for a removed item, and true for an included row.
+  shown: {},
+  // The label of a row, or "" for none.
+  marks: {},
+  // The time of an added row.
+  times: {},
+  // { name, at }
+  status: null,
+  // When the outage began that the administrator stated.
+  outageStart: null,
+  // Whether the page is about an outage that the administrator stated.
+  isOwnOutage: false,
 });
 
 const session = {

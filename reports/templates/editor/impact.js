@@ -17,27 +17,27 @@ const periodCells = (clock, start, end, isOngoing) => {
 // A page without a logged impact has no table yet, and perhaps no section for it.
 const impactTable = page => {
   const isReport = "story" in page.dataset;
-  if (!page.querySelector(".impact")) {
-    const section = make("section", { className: isReport ? "part impact" : "impact" }, make("h2", {}, "Impact"));
+  if (!first(page, ".impact")) {
+    const section = make("section", { className: isReport ? "part impact" : "impact" }, make("h2", "Impact"));
     if (isReport) section.append(make("div"));
     section.dataset.group = "";
-    page.querySelector(".events").before(section);
+    first(page, ".events").before(section);
   }
-  if (!page.querySelector(".impact table")) {
-    const table = make("table", {}, make("thead", {}, make("tr")), make("tbody"));
+  if (!first(page, ".impact table")) {
+    const table = make("table", make("thead", make("tr")), make("tbody"));
     table.dataset.group = "";
     if (isReport) table.className = "guests unavailable";
-    if (isReport) page.querySelector(".impact > div").prepend(table);
-    else page.querySelector(".impact > h2").after(table);
+    if (isReport) first(page, ".impact > div").prepend(table);
+    else first(page, ".impact > h2").after(table);
   }
-  return page.querySelector(".impact table");
+  return first(page, ".impact table");
 };
 
 const makeCell = name => {
-  const words = make("span", { className: "words" });
+  const words = make("span.words");
   words.dataset.name = name;
   if (name === "What") return make("th", { scope: "row" }, words);
-  const cell = make("td", {}, words);
+  const cell = make("td", words);
   if (name === "Effect") cell.className = "effect";
   else cell.dataset.label = name;
   return cell;
@@ -53,7 +53,7 @@ const addImpactRows = (page, edits, clock) => {
       head.append(make("th", { scope: "col" }, name));
       for (const row of body.rows) row.append(makeCell(name));
     }
-    const row = body.appendChild(make("tr", {}, ...columns().map(makeCell)));
+    const row = body.appendChild(make("tr", ...columns().map(makeCell)));
     Object.assign(row.dataset, { key, stated: "" });
     const note = row.cells[0].appendChild(sourceNote(SETTINGS.stated));
     note.dataset.utc = ` (${SETTINGS.stated}, times in ${clock.zone})`;

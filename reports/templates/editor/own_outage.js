@@ -1,6 +1,8 @@
 // The outage that the administrator states. One dialog gives its headline, status, impact, cause, fix and rows.
-const LEAD_UP_MS = 10 * 60e3; // People notice an outage some minutes after the change that caused it.
-const AFTERMATH_MS = 2 * 60e3; // They also round its end.
+// People notice an outage some minutes after the change that caused it.
+const LEAD_UP_MS = 10 * 60e3;
+// They also round its end.
+const AFTERMATH_MS = 2 * 60e3;
 const ANY_SUBJECT = "*";
 
 // A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
@@ -59,7 +61,7 @@ const outageTask = ({ story, page }) => {
   const [answers, storeAnswers] = statedFields(page, QUESTIONS), activity = activityField(story, rows);
   const cells = () => ({ What: typedLine(what), Effect: typedLine(effect) });
   const status = () => ({ name: name.value, at: name.value === "recovered" ? end.at : null });
-  const fields = make("div", {}, labeled("What was out", subject), labeled("Name", what, "short"));
+  const fields = make("div", labeled("What was out", subject), labeled("Name", what, "short"));
   fields.append(labeled("Effect", effect, "short"), start.element, labeled("Status", name), end.element);
   end.follow(start);
   let proposed = "";
@@ -72,11 +74,11 @@ const outageTask = ({ story, page }) => {
   });
   const store = edits => {
     if (!typedLine(headline)) return;
-    const included = checkedIn(activity.element);
+    const included = all(activity.element, ":checked").map(input => input.value);
     for (const row of rows) {
       edits.shown[row.dataset.key] = included.includes(row.dataset.key);
       // The analysis marked the trigger and the fix of another outage.
-      if (row.querySelector(".what > .mark")) edits.marks[row.dataset.key] = "";
+      if (first(row, ".what > .mark")) edits.marks[row.dataset.key] = "";
     }
     Object.assign(edits, { isOwnOutage: true, outageStart: start.at, status: status() });
     const own = { ...clock, day: dayOfOwnOutage(edits) ?? clock.day };
@@ -96,7 +98,7 @@ const moveToDay = (story, day) => {
   if (!day || dayOf(day) === dayOf(clockOf(story).day)) return;
   story.dataset.loggedDay ??= clockOf(story).day;
   story.dataset.day = day;
-  story.querySelector(".day").replaceChildren(inBothZones(writeDay(day), writeDay(inUtc(day))));
+  first(story, ".day").replaceChildren(inBothZones(writeDay(day), writeDay(inUtc(day))));
   for (const list of all(story, ".timed")) dateRows(clockOf(story), [...list.children]);
 };
 
@@ -110,5 +112,5 @@ const dateKeptTimes = (page, story) => {
   const note = nameLoggedDay(story);
   removeAll(page, ".logged-day");
   const kept = all(page, ".status > [data-kind], [data-warning]").filter(item => /\d:\d\d/.test(item.textContent));
-  for (const item of note ? kept : []) endOf(item).append(make("i", { className: "source logged-day" }, ` ${note}`));
+  for (const item of note ? kept : []) endOf(item).append(make("i.source.logged-day", ` ${note}`));
 };

@@ -1,9 +1,9 @@
 // Moves rows between the list and the other activity, and gives the brief the same list without accounts.
-const sourceNote = text => make("i", { className: "source" }, ` (${text})`);
+const sourceNote = text => make("i.source", ` (${text})`);
 
 const makeRow = (key, text) => {
-  const what = make("span", { className: "what" }, make("span", { className: "words" }, text));
-  const row = make("li", {}, make("span", { className: "when" }), " ", what);
+  const what = make("span.what", make("span.words", text));
+  const row = make("li", make("span.when"), " ", what);
   row.dataset.key = key;
   return row;
 };
@@ -15,8 +15,8 @@ const insertRow = (list, row) => {
 };
 
 const placeRows = (story, edits) => {
-  const list = story.querySelector(".sequence"), fold = story.querySelector(".activity"), clock = clockOf(story);
-  const others = fold.querySelector("ol");
+  const list = first(story, ".sequence"), fold = first(story, ".activity"), clock = clockOf(story);
+  const others = first(fold, "ol");
   let hasMoved = false;
   for (const [key, at] of Object.entries(edits.times)) {
     const row = itemOf(story, key) ?? makeRow(key, "");
@@ -37,7 +37,7 @@ const placeRows = (story, edits) => {
   dateRows(clock, [...list.children]);
   dateRows(clock, [...others.children]);
   const count = others.children.length;
-  fold.querySelector("summary > span").textContent = `${count} ${count === 1 ? "event" : "events"}.`;
+  first(fold, "summary > span").textContent = `${count} ${count === 1 ? "event" : "events"}.`;
 };
 
 const markRows = (story, edits) => {
@@ -46,20 +46,20 @@ const markRows = (story, edits) => {
     if (label !== undefined) removeAll(row, ".mark, .marked");
     if (!label) continue;
     const source = "added" in row.dataset ? "" : sourceNote("marked by the administrator");
-    const mark = make("span", { className: "marked" }, " ", make("b", { className: "mark" }, label), source);
-    row.querySelector(".what").append(mark);
+    const mark = make("span.marked", " ", make("b.mark", label), source);
+    first(row, ".what").append(mark);
   }
 };
 
 // A row takes its words from the brief or from `data-outside`, which were both anonymized when the report was made.
 const listInBrief = (brief, story, edits, mask) => {
-  const list = brief.querySelector(".sequence");
+  const list = first(brief, ".sequence");
   const rows = all(story, ".sequence li[data-outside]").map(row => {
     const { key, outside } = row.dataset;
     const known = key in edits.texts ? null : itemOf(list, key);
     const copy = makeRow(key, outside || mask(textOf(row)));
     if (known) wordsOf(copy)[0].replaceWith(...wordsOf(known));
-    copy.firstChild.textContent = row.querySelector(".when").textContent;
+    copy.firstChild.textContent = first(row, ".when").textContent;
     for (const note of all(row, ".what > :is(.source, .mark, .marked)")) {
       copy.lastChild.append(note.matches(".mark") ? " " : "", note.cloneNode(true));
     }

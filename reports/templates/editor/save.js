@@ -3,7 +3,7 @@ const [FRAME_START, FRAME_MIDDLE, FRAME_END] = SETTINGS.frame.split(/<title><\/t
 
 const makeHead = page => [
   make("meta", { name: "pveforensics-format", content: SETTINGS.format }),
-  make("title", {}, titleOf(page)),
+  make("title", titleOf(page)),
 ];
 
 const briefFile = ({ brief }) => {
@@ -15,10 +15,10 @@ const briefFile = ({ brief }) => {
 
 // The script and the style sheet stay as they are, so their hashes in the Content-Security-Policy still hold.
 const reportFile = ({ report, brief }) => {
-  const file = SOURCE.cloneNode(true), editor = file.querySelector("#editor");
+  const file = SOURCE.cloneNode(true), editor = first(file, "#editor");
   removeAll(file, "meta[name^=pveforensics-], template[data-brief]");
-  file.querySelector("head > title").replaceWith(...makeHead(report));
-  file.querySelector("main").replaceWith(report);
+  first(file, "head > title").replaceWith(...makeHead(report));
+  first(file, "main").replaceWith(report);
   const draft = make("template");
   draft.dataset.brief = report.firstChild.dataset.story;
   draft.content.append(...brief.childNodes);

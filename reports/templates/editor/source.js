@@ -7,14 +7,20 @@ const SUBJECTS = JSON.parse(SETTINGS.subjects);
 const STATUSES = JSON.parse(SETTINGS.statuses);
 const STAND_INS = new Map(Object.entries(JSON.parse(SETTINGS.standIns)));
 
+const first = (root, selector) => root.querySelector(selector);
 const all = (root, selector) => [...root.querySelectorAll(selector)];
 const removeAll = (root, selector) => all(root, selector).forEach(element => element.remove());
 const oneLine = text => text.replace(/\s+/g, " ").trim();
-const make = (tag, properties = {}, ...children) => {
-  const element = Object.assign(document.createElement(tag), properties);
+
+// `name` is a tag with its classes, as in "p.hint". An object before the children has the properties of the element.
+const make = (name, ...children) => {
+  const [tag, ...classes] = name.split("."), element = document.createElement(tag);
+  if (classes.length) element.classList.add(...classes);
+  if (children[0]?.constructor === Object) Object.assign(element, children.shift());
   element.append(...children);
   return element;
 };
+const makeButton = (label, className, onclick) => make("button", { type: "button", className, onclick }, label);
 
 // Gives the rows of the other activity the marks of all other rows. `pack_activity` in editable.py has the format.
 for (const list of all(SOURCE, "[data-packed]")) {
@@ -22,9 +28,9 @@ for (const list of all(SOURCE, "[data-packed]")) {
   let time = "";
   delete list.dataset.packed;
   [...list.children].forEach((row, position) => {
-    const change = entries[position].replace("*", ""), what = row.querySelector(".what");
+    const change = entries[position].replace("*", ""), what = first(row, ".what");
     const words = [...what.childNodes].filter(node => !node.matches?.(".cite, .mark"));
-    what.prepend(make("span", { className: "words" }, ...words));
+    what.prepend(make("span.words", ...words));
     row.dataset.key = `a${position + 1}`;
     if (change !== entries[position]) row.dataset.outside ??= "";
     if (change === "?") return;
@@ -37,15 +43,16 @@ const STORIES = new Map(all(SOURCE, "[data-story]").map(story => [story.dataset.
 const BRIEFS = new Map(all(SOURCE, "template[data-brief]").map(brief => [brief.dataset.brief, brief.content]));
 const [LEADING] = STORIES.keys();
 
-const itemOf = (root, key) => root.querySelector(`[data-key="${key}"]`);
+const itemOf = (root, key) => first(root, `[data-key="${key}"]`);
 const wordsOf = item => all(item, ".words");
 const nameOf = words => words.dataset.name ?? "Text";
 const textOf = item => wordsOf(item).map(words => oneLine(words.textContent)).join(" ");
 const subjectsOf = row => row.dataset.about?.split(" ") ?? [];
 const isRow = item => item.matches(".timed li");
 const isWarning = item => item.hasAttribute("data-warning");
+const hasOutage = story => !("noOutage" in story.dataset);
 const titleOf = page => {
-  const headline = page.querySelector("h1").cloneNode(true);
+  const headline = first(page, "h1").cloneNode(true);
   removeAll(headline, "button");
   return oneLine(headline.textContent);
 };

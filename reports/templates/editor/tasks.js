@@ -9,7 +9,7 @@ const TASK_OF_KEY = {
   status: "stateStatus", cause: "stateCause", fix: "stateCause", ticket: "addNote", note: "addNote",
 };
 
-const nameItem = item => textOf(item) || oneLine((item.querySelector("h2") ?? item).textContent);
+const nameItem = item => textOf(item) || oneLine((first(item, "h2") ?? item).textContent);
 
 // Returns the fields for the administrator's own statements, and the function that stores those that were changed.
 const statedFields = (page, fields) => {
@@ -27,7 +27,7 @@ const markField = (story, row) => {
   const before = row?.querySelector(".mark")?.textContent ?? "";
   const field = selectField([...new Map([...MARKS, ...before ? [[before, before]] : []])], before);
   const element = labeled("Mark as", field);
-  element.hidden = "noOutage" in story.dataset;
+  element.hidden = !hasOutage(story);
   return [element, (edits, key) => { if (field.value !== before) edits.marks[key] = field.value; }];
 };
 
@@ -55,7 +55,7 @@ const eventTask = ({ story }, row) => {
 };
 
 const commentTask = warning => {
-  const text = textField(warning.querySelector(".comment > span")?.textContent ?? "");
+  const text = textField(first(warning, ".comment > span")?.textContent ?? "");
   const note = hint("A warning about data cannot be changed or removed. You can add what you found or did.");
   const store = edits => { edits.comments[warning.dataset.key] = typedText(text); };
   return ["Warning about data", [note, labeled("Comment", text)], { OK: store }];
@@ -128,8 +128,7 @@ const TASKS = {
     return ["Ticket and note", fields, { OK: store }];
   },
   stateStatus(view) {
-    const hasOutage = !("noOutage" in view.story.dataset);
-    const names = hasOutage ? [...OUTAGE_STATUSES, "no_failure"] : ["no_failure", "unknown"];
+    const names = hasOutage(view.story) ? [...OUTAGE_STATUSES, "no_failure"] : ["no_failure", "unknown"];
     const clock = clockOf(view.story), current = itemOf(view.story, "status").dataset;
     const name = statusField(names, current.name), time = timeFields(clock, "Time, if known", current.at || null);
     const before = textOf(itemOf(view.page, "title")), headline = textField(before, { required: true, rows: 2 });
@@ -162,11 +161,6 @@ const TASKS = {
     return ["Status", [note, labeled("Status", name), time.element, headlineLabel], answers];
   },
   stateOutage: view => outageTask(view),
-  restore(view) {
-    const losses = lossesIn(view);
-    const list = checkboxGroup("Removed or replaced", losses.map(({ name }, place) => checkbox(name, place, false)));
-    return ["Restore", [list], { OK: edits => checkedIn(list).forEach(place => restoreLoss(edits, losses[place])) }];
-  },
 };
 
 // Returns what the page has lost. A removed row is under the other activity instead.
@@ -185,5 +179,3 @@ const lossesIn = ({ page, original, echoes }) => {
   const hasLostLane = all(page, ".chart .lane").length < all(original, ".chart .lane").length;
   return [...losses, ...hasLostLane ? [{ keys: ["chart"], name: LOST_LANE }] : [], ...echoes];
 };
-
-const restoreLoss = (edits, { keys }) => keys.forEach(key => { edits.shown[key] = true; });

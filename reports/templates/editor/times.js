@@ -38,7 +38,7 @@ const writeTyped = (clock, time) => writeTime({ ...clock, hasSeconds: hasSeconds
 
 // Returns an element that follows the Show UTC button.
 const inBothZones = (local, utc) => {
-  const element = make("span", {}, local);
+  const element = make("span", local);
   if (utc !== local) element.dataset.utc = utc;
   return element;
 };
@@ -60,6 +60,6 @@ const dateRows = (clock, rows) => {
   };
   const local = writeAll(clock, times), utc = writeAll(utcClock(clock), times.map(inUtc));
   dated.forEach((row, position) => {
-    row.querySelector(".when").replaceChildren(inBothZones(local[position], utc[position]));
+    first(row, ".when").replaceChildren(inBothZones(local[position], utc[position]));
   });
 };
