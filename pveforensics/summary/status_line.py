@@ -114,6 +114,12 @@ _NO_RESYNC = (
     "Without it, a failover would lose all changes since the last successful sync."
 )
 _NO_FULL_RECOVERY = "A full recovery could not be confirmed."
+_OPEN_PROBLEM = "It is unknown whether the problem persists."
+_OPEN_CAUSE = "It is unknown whether the cause has been fixed."
+_OPEN_RETRY = "It is unknown whether a later attempt succeeded."
+_OPEN_LAST_RETRY = "It is unknown whether an attempt after the last failure succeeded."
+OPEN_OUTCOMES = frozenset({_NO_RECOVERY, _NO_FULL_RECOVERY, _OPEN_PROBLEM, _OPEN_CAUSE, _OPEN_RETRY, _OPEN_LAST_RETRY})
+"""The sentences that only say that the outcome is unknown. A status that the administrator states answers them."""
 _UNDATED = "The bundle has no system log that dates the state of the nodes."
 _NO_STATE = "The state of the nodes is unknown."
 
@@ -425,11 +431,11 @@ def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, h
     if (job := agreed_fields(matches_of(leading, "job"))).get("admitted_at"):
         return [f"{job['refused_by']} accepted logins from the source again at {job['admitted_at']}."]
     if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
-        return ["It is unknown whether the cause has been fixed."]
+        return [_OPEN_CAUSE]
     if silence_s := seconds_of_silence(index, leading):
         silence = duration_words(silence_s)
         return [_NO_RECOVERY, f"No further such message was logged in the {silence} that followed."]
-    return ["It is unknown whether the problem persists."]
+    return [_OPEN_PROBLEM]
 
 
 def _describe_unknown_retry(index: CaseIndex, leading: Sequence[Finding]) -> list[str]:
@@ -440,8 +446,7 @@ def _describe_unknown_retry(index: CaseIndex, leading: Sequence[Finding]) -> lis
         return ["No later successful backup is logged."]
     # Where the logs show a retry that failed too, only what followed that one is unknown.
     is_repeated = any(finding.intermittent for finding in leading)
-    attempt = "an attempt after the last failure" if is_repeated else "a later attempt"
-    return [f"It is unknown whether {attempt} succeeded."]
+    return [_OPEN_LAST_RETRY if is_repeated else _OPEN_RETRY]
 
 
 def _is_settled_by_listing(index: CaseIndex, finding: Finding) -> bool:

@@ -29,7 +29,7 @@ from editing import (
 from msgspec.structs import replace
 from printout import pdf_text
 from small_cases import several_outages
-from support.bundles.repair_logs import failed_start
+from support.bundles.repair_logs import RepairLog, failed_start
 from support.shared_cases import recording_case
 from support.variations import seeds
 
@@ -290,7 +290,8 @@ def test_one_statement_replaces_the_story_of_another_outage(edit, open_report, s
     assert saved.locator(".sequence .when").all_text_contents() == [at[11:19]]
     shown = saved.locator("main").inner_text()
     assert found_in(shown, [headline, "filled the link", "throttled"]) == ["filled the link", "throttled"]
-    assert saved.locator(f"{STORY} :is(.pane, .proofs, .draw, #repair)").count() == 0
+    assert saved.locator(f"{STORY} :is(.proofs, .draw, #repair)").count() == 0
+    assert saved.locator(f"{STORY} .pane").count() == 0
     assert "Times without a date are on" in saved.locator("#appendix").text_content()
 
 
@@ -321,17 +322,17 @@ def test_the_other_activity_is_filtered_by_guest_and_node(edit, small):
     assert fold.locator(":focus").inner_text() == "Include"
 
 
-def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(edit, fenced):
+def test_the_mark_of_a_cause_removes_nothing_and_what_a_cause_replaces_is_named_and_restored(edit, fenced):
     page = edit(fenced)
     headline, before = words_of(page.locator("h1")), page.evaluate(ALL_WORDS)
     question = words_of(page.locator("[data-kind=question]").first)
-    for position, mark in enumerate(("Cause", "Fix", "Fix")):
+    for position, mark in enumerate(("Cause", "Cause")):
         control(page.locator(".sequence li").nth(position))
         answer(page, Mark=mark)
     press(page, "Status")
     answer(page, Status="recovered", Time="23:58")
     assert page.evaluate(ALL_WORDS) == before
-    assert page.locator(".marked .mark").all_text_contents() == ["Cause", "Fix", "Fix"]
+    assert page.locator(".marked .mark").all_text_contents() == ["Cause", "Cause"]
     assert page.locator(".losses").is_hidden()
     press(page, "Cause and fix")
     answer(page, What_caused="A cable was pulled.", What_fixed="It was plugged in.")
@@ -344,7 +345,8 @@ def test_marks_remove_nothing_and_what_a_cause_replaces_is_named_and_restored(ed
     assert page.title() == headline
     press(page, "Status")
     answer(page, Status="ongoing")
-    assert "because" not in page.title()
+    assert page.title() == f"{page.locator('h1 .words').text_content()} (edited)" != headline
+    assert "because" in page.title()
 
 
 def test_the_chart_loses_only_what_was_changed_and_the_editor_says_so(edit, fenced):
@@ -427,6 +429,162 @@ def test_a_corrected_page_repeats_no_mark_or_status_and_keeps_no_removed_evidenc
     name = pane.get_attribute("id")
     control(pane)
     assert re.findall(f'(?:id="|#){name}\\b', save(page, tmp_path / "saved.html")) == []
+
+
+def report_of(recording):
+    return ReportWithActivity(make_document(recording_case(recording)))
+
+
+def false_alarm():
+    """Return a log with a harmless error on the evening before some routine work."""
+    log = RepairLog()
+    log.say(-4 * 3600, "systemd[1]: backup-agent.service: State 'stop-sigterm' timed out. Killing.")
+    log.update(900, 100, "-cores 2")
+    return log
+
+
+def list_losses(page):
+    return " ".join(page.locator(".losses li:visible").all_text_contents())
+
+
+def test_a_stated_status_answers_the_doubts_about_the_outcome(edit, tmp_path):
+    page = edit(report_of("shell-banner-breaks-replication"))
+    doubts = [words_of(page.locator(f"{STORY} [data-kind={kind}]").first) for kind in ("state", "question")]
+    step, known = "Check whether replication job", words_of(page.locator(f"{STORY} [data-kind=state]").last)
+    press(page, "Cause and fix")
+    answer(page, What_caused="A banner was added.")
+    press(page, "Status")
+    answer(page, Status="unknown")
+    assert found_in(page.locator(STORY).inner_text(), [*doubts, step]) == [*doubts, step]
+    for status in ("ongoing", "recovered"):
+        press(page, "Status")
+        answer(page, Status=status)
+        assert re.search(rf"At the end of the logs \(.+\):\s.*{known}", page.locator(f"{STORY} .status").inner_text())
+        for version in ("brief", "report"):
+            show_version(page, version)
+            source = save(page, tmp_path / "saved.html")
+            assert found_in(source, [*doubts, "Recovery not confirmed"]) == []
+            # This check also names the fix.
+            assert bool(found_in(source, [step])) == (status == "ongoing")
+
+
+def test_an_ongoing_outage_needs_no_step_that_only_checks_for_its_end(edit, tmp_path):
+    page, step = edit(report_of("root-login-disabled")), "Check whether replication job"
+    assert step in page.locator("#repair").inner_text()
+    press(page, "Status")
+    answer(page, Status="ongoing")
+    assert found_in(save(page, tmp_path / "saved.html"), [step]) == []
+
+
+def test_nothing_failed_takes_the_false_alarm_and_its_day_off_the_page(edit, tmp_path):
+    page = edit(ReportWithActivity(make_document(false_alarm().analyze())))
+    headline, day = words_of(page.locator("h1")), page.locator(".about .day").inner_text()
+    alarm, remark = words_of(page.locator("[data-alarm]")), words_of(page.locator(".lead [data-key]").first)
+    others = page.locator(".sequence li:not([data-alarm]) .words").all_text_contents()
+    assert others
+    assert page.locator("#repair").count() == 1
+    press(page, "Status")
+    answer(page, Status="no_failure")
+    assert page.title() == "No outage occurred. (edited)"
+    assert page.locator(".sequence .words").all_text_contents() == others
+    assert alarm in page.locator(".activity").text_content()
+    assert page.locator("#repair").count() == 0
+    assert found_in(list_losses(page), [remark, alarm]) == [remark, alarm]
+    assert (day, page.locator(".about .day").inner_text()) == ("Friday 13 March 2026", "Saturday 14 March 2026")
+    show_version(page, "brief")
+    assert found_in(save(page, tmp_path / "brief.html"), [headline, remark, alarm, day]) == []
+    show_version(page, "report")
+    press(page, "Status")
+    answer(page, "Use the original")
+    assert (page.title(), page.locator(".about .day").inner_text()) == (headline, day)
+
+
+def test_nothing_failed_keeps_a_page_that_found_no_failure(edit, healthy):
+    page = edit(healthy)
+    before = page.evaluate(ALL_WORDS)
+    press(page, "Status")
+    answer(page, Status="no_failure")
+    assert page.evaluate(ALL_WORDS) == before
+
+
+def test_a_stated_cause_can_leave_the_reason_in_the_headline(edit, fenced):
+    page = edit(fenced)
+    headline = page.title()
+    press(page, "Cause and fix")
+    assert "A blank field keeps" in page.locator("dialog").inner_text()
+    page.get_by_label("Keep the reason in the headline").check()
+    answer(page, What_caused="A cable was pulled.")
+    assert page.title() == headline
+    press(page, "Cause and fix")
+    page.get_by_label("Keep the reason in the headline").uncheck()
+    answer(page)
+    assert "because" not in page.title()
+    assert headline in list_losses(page)
+
+
+def test_another_fix_replaces_the_suggested_one_but_a_confirmation_does_not(edit):
+    page = edit(report_of("too-many-vcpus"))
+    sentence, marks = page.locator(f"{STORY} [data-kind=fix]"), page.locator(".sequence .mark")
+    text = words_of(sentence)
+    control(page.locator("[data-fix]"))
+    answer(page, Mark="Fix")
+    assert words_of(sentence) == text
+    press(page, "Undo")
+    control(page.locator(".sequence li").last)
+    answer(page, Mark="Fix")
+    assert (sentence.count(), marks.all_text_contents()) == (0, ["Trigger", "Fix"])
+    assert text in list_losses(page)
+    press(page, "Undo")
+    press(page, "Cause and fix")
+    answer(page, What_fixed="A core was added.")
+    assert (sentence.count(), marks.all_text_contents()) == (0, ["Trigger"])
+    assert words_of(page.locator("header [data-key=fix]")) == "A core was added."
+
+
+def test_a_stated_outage_names_what_it_removes_and_keeps_the_logs_of_its_period(edit, fenced):
+    page = edit(fenced)
+    pane, at = page.locator(f"{STORY} .pane"), page.locator(STORY).get_attribute("data-day")
+    for day, has_logs in ((at[:10], True), ("2020-01-01", False)):
+        press(page, "State another outage")
+        answer(page, What_was_out="*", Name="The shop", Start=at[11:19], Date=day, End="23:59")
+        assert "Timeline chart" in list_losses(page)
+        assert ("Logs of all nodes" in list_losses(page), pane.count()) == (not has_logs, has_logs)
+        if has_logs:
+            assert not re.search(r"\d:\d\d", pane.locator("h2").inner_text())
+        press(page, "Undo")
+
+
+def test_restore_lists_what_earlier_edits_removed(edit, small):
+    page = edit(small)
+    text = remove(page, page.locator(".lead [data-key]").first)
+    assert list_losses(page) == ""
+    press(page, "Restore removed text")
+    assert text in list_losses(page)
+    page.locator(":focus").press("Enter")
+    assert text in page.locator(".lead").first.text_content()
+
+
+def test_the_log_filter_outlasts_a_dialog(edit, fenced):
+    page = edit(fenced)
+    pane = page.locator(f"{STORY} .pane")
+    pane.get_by_label("Filter the log lines").fill("link")
+    pane.locator(".node").first.uncheck()
+    shown = pane.locator(".shown").inner_text()
+    press(page, "Status")
+    page.keyboard.press("Escape")
+    assert page.locator("dialog").count() == 0
+    assert pane.get_by_label("Filter the log lines").input_value() == "link"
+    assert pane.locator(".shown").inner_text() == shown
+
+
+def test_the_proposed_headline_is_a_sentence_for_any_effect(edit, small):
+    page = edit(small)
+    press(page, "State another outage")
+    dialog = page.locator("dialog")
+    dialog.get_by_label("Name").fill("The job")
+    for effect, words in (("Down", "down"), ("Failed", "failing"), ("Packet loss", "affected (Packet loss)")):
+        dialog.get_by_label("Effect").fill(effect)
+        assert dialog.get_by_label("Headline").input_value() == f"The job was {words}."
 
 
 RANDOM_EDIT = """([choices, text]) => {

@@ -254,7 +254,7 @@ def tell_open_end(incident: AssessedIncident) -> Iterator[Statement]:
     """Yield that a failed replication job is neither known to persist nor known to work again."""
     if incident.is_unconfirmed and not (incident.ongoing or incident.is_main_failure_over):
         state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(incident.view.head.nodes)}"
-        yield Statement(kinds.QUESTION, f"Whether the job has recovered. The file {state} would show it.")
+        yield Statement(kinds.OPEN_END, f"Whether the job has recovered. The file {state} would show it.")
 
 
 def tell_open_fix(incident: AssessedIncident) -> Iterator[Statement]:

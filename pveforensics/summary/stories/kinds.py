@@ -62,6 +62,7 @@ OBSERVATION = SentenceKind("observation", Role.EFFECT, Basis.DERIVED, Topic.EXPL
 QUESTION = SentenceKind("question", Role.UNKNOWN, Basis.UNKNOWN)
 NEXT_TEST = SentenceKind("next_test", Role.UNKNOWN, Basis.UNKNOWN, Topic.NEXT_TEST)
 OPEN_FIX = SentenceKind("open_fix", Role.UNKNOWN, Basis.UNKNOWN)
+OPEN_END = SentenceKind("open_end", Role.UNKNOWN, Basis.UNKNOWN)
 
 # What a page adds to the narrative. `report/story/` words these, and places the sentences above as events or causes.
 OF_PAGES: Mapping[str, Basis] = {

@@ -2,7 +2,7 @@
 
 // Another incident gets the header of the report, and its headings move up.
 const promote = story => {
-  const opening = first(story, ".opening"), about = first(SOURCE, ".about").cloneNode(true);
+  const opening = first(story, ".opening"), about = clone(first(SOURCE, ".about"));
   for (const part of [".day", ".zone"]) first(about, part).replaceWith(first(opening, part));
   for (const button of all(about, "[data-prepare]")) button.dataset.prepare = story.dataset.story;
   const headline = make("h1", itemOf(opening, "title"));
@@ -17,13 +17,13 @@ const promote = story => {
 const carryHazards = (page, leading, outage) => {
   for (const hazard of all(leading, "header > [data-kind=hazard], header > [data-warning][data-about]")) {
     if (hazard.dataset.about === outage) continue;
-    const copy = first(page, "header").appendChild(hazard.cloneNode(true));
-    copy.dataset.key = `leading-${hazard.dataset.key}`;
+    const copy = first(page, "header").appendChild(clone(hazard));
+    copy.dataset.key = `leading-${keyOf(hazard)}`;
   }
 };
 
 const originalStory = outage => {
-  const story = STORIES.get(outage).cloneNode(true);
+  const story = clone(STORIES.get(outage));
   if (outage !== LEADING) {
     promote(story);
     carryHazards(story, STORIES.get(LEADING), outage);
@@ -32,25 +32,26 @@ const originalStory = outage => {
 };
 
 const originalBrief = outage => {
-  const brief = make("main", BRIEFS.get(outage).cloneNode(true));
+  const brief = make("main", clone(BRIEFS.get(outage)));
   if (outage !== LEADING) carryHazards(brief, BRIEFS.get(LEADING), outage);
   return brief;
 };
 
-const targetsOf = root => all(root, "a[href^='#']").map(link => link.getAttribute("href").slice(1));
+const targetOf = link => link.getAttribute("href").slice(1);
+const targetsOf = root => all(root, "a[href^='#']").map(targetOf);
 const hasTarget = (root, targets) => all(root, "[id]").some(element => targets.includes(element.id));
-const copyOf = selector => all(SOURCE, selector).map(element => element.cloneNode(true));
-const makeFold = (title, contents, children) => {
+const copyOf = selector => all(SOURCE, selector).map(clone);
+const makeFold = (title, contents, children, properties = {}) => {
   const summary = make("summary", make("b", title), " ", make("span", contents));
-  return make("details", summary, make("div", ...children));
+  return make("details", properties, summary, make("div", ...children));
 };
 
 // The title of a repair repeats the follow-up that leads to it, so both go together.
 const keptRepairs = (story, withdrawn) => {
   const linked = targetsOf(story), orphaned = withdrawn.flatMap(targetsOf).filter(id => !linked.includes(id));
-  const isOwn = STORIES.get(story.dataset.story).querySelector("#repair");
+  const isOwn = first(STORIES.get(story.dataset.story), "#repair");
   const ofLeading = isOwn ? [] : copyOf("#repair").filter(part => isWarning(part) || hasTarget(part, linked));
-  for (const part of ofLeading) delete part.dataset.key;
+  for (const part of ofLeading) delete keyOf(part);
   const further = copyOf("#repairs");
   for (const repair of further.flatMap(part => all(part, ".repair"))) {
     if (!isWarning(repair) && hasTarget(repair, orphaned)) repair.remove();
@@ -64,26 +65,25 @@ const makeAppendix = (story, edits, withdrawn) => {
   // The rows of a stated outage still cite the logs that have left its page.
   const removedPanes = edits.shown.logs === false ? withdrawn.flatMap(item => all(item, ".pane")) : [];
   const own = new Set([...all(story, "[id]"), ...removedPanes].map(element => element.id));
-  const copyMissing = (selector, isNeeded) => all(SOURCE, selector)
-    .filter(part => !own.has(part.id) && isNeeded(part)).map(part => part.cloneNode(true));
+  const missing = selector => all(SOURCE, selector).filter(part => !own.has(part.id));
   const guests = edits.isOwnOutage ? [] : copyOf(`[data-guests="${story.dataset.story}"]`);
-  const panes = copyMissing(".pane", pane => hasTarget(pane, linked)).map(pane => make("section", pane));
-  const lines = copyMissing(".log[id]", () => true);
+  const panes = missing(".pane").filter(pane => hasTarget(pane, linked)).map(pane => make("section", clone(pane)));
+  const lines = missing(".log[id]").map(clone);
   const quoted = lines.length ? [makeFold("Quoted log lines", `${lines.length} in total.`, lines)] : [];
   const sources = make("section", make("h2", "Evidence"), ...quoted, ...copyOf("#sources, #redaction"));
   const contents = repairs.length ? "Repairs, evidence and sources." : "Evidence and sources.";
   const day = nameLoggedDay(story), parts = [...guests, ...repairs, ...panes, sources];
   if (day) parts.unshift(make("p.m", day));
-  return Object.assign(makeFold("Appendix", contents, parts), { id: "appendix" });
+  return makeFold("Appendix", contents, parts, { id: "appendix" });
 };
 
 const removeDeadLinks = report => {
   const ids = new Set(all(report, "[id]").map(element => element.id));
-  for (const link of all(report, "a[href^='#']")) if (!ids.has(link.getAttribute("href").slice(1))) link.remove();
+  for (const link of all(report, "a[href^='#']")) if (!ids.has(targetOf(link))) link.remove();
 };
 
 // Returns the `main` element of both versions, and the echoes that the report has lost.
-const compose = (outage, edits) => {
+const compose = ({ outage, edits }) => {
   const story = originalStory(outage), brief = originalBrief(outage);
   const { stated, withdrawn } = drawReport(story, edits);
   drawBrief(brief, story, edits, stated);

@@ -7,7 +7,7 @@ const MOST_COPIED_LINES = 4;
 // The lines behind the headline and the marked rows, with their node instead of their path.
 const citedLines = page => {
   const links = all(page, "h1 .cite, .sequence li:has(.mark) .cite");
-  const lines = links.map(link => first(page, `[id="${link.getAttribute("href").slice(1)}"]`)).filter(Boolean);
+  const lines = links.map(link => first(page, `[id="${targetOf(link)}"]`)).filter(Boolean);
   const write = line => line.matches("tr")
     ? [...line.cells].slice(0, 4).map(cell => cell.textContent).join(" ")
     : first(line, ":scope > pre:not(.near)")?.textContent ?? "";
@@ -31,10 +31,10 @@ const simplify = node => {
 };
 
 const summarize = page => {
-  const lines = citedLines(page), copy = page.cloneNode(true);
+  const lines = citedLines(page), copy = clone(page);
   removeAll(copy, NOT_COPIED);
   const about = first(copy, ".about"), footer = first(copy, "footer");
-  about.textContent = [...about.children].map(part => `${oneLine(part.textContent)}.`).join(" ");
+  about.textContent = [...about.children].map(part => `${lineOf(part)}.`).join(" ");
   first(copy, "header").append(about);
   if (first(page, "[data-story]")) {
     const hasSteps = Boolean(first(copy, "details.repair, .follow-up a, [data-warning] a"));
@@ -48,25 +48,25 @@ const summarize = page => {
 };
 
 const writeTable = table => {
-  const [names, ...rows] = all(table, "tr").map(row => [...row.children].map(cell => oneLine(cell.textContent)));
+  const [names, ...rows] = all(table, "tr").map(row => [...row.children].map(lineOf));
   const describe = (text, column) => column > 1 ? `${names[column]}: ${text}.` : `${text}${column ? "." : ":"}`;
-  return rows.map(row => `- ${row.map((text, column) => text && describe(text, column)).filter(Boolean).join(" ")}`);
+  return rows.map(row => `- ${joinWords(...row.map((text, column) => text && describe(text, column)))}`);
 };
 
-const indent = (lines, margin) => lines.map(line => margin + line);
+const indent = (lines, width) => lines.map(line => " ".repeat(width) + line);
 
 // Returns the lines of a block.
 const writeBlock = block => {
   if (block.matches("table")) return writeTable(block);
-  if (block.matches("pre")) return indent(block.textContent.split("\n"), "    ");
-  if (block.matches("h3")) return [oneLine(block.textContent).toUpperCase()];
-  if (!block.matches("ul, ol")) return [oneLine(block.textContent)];
+  if (block.matches("pre")) return indent(block.textContent.split("\n"), 4);
+  if (block.matches("h3")) return [lineOf(block).toUpperCase()];
+  if (!block.matches("ul, ol")) return [lineOf(block)];
   return [...block.children].flatMap((item, position) => {
     const marker = block.matches("ol") ? `${block.start + position}. ` : "- ";
     const blocks = all(item, ":scope > :is(p, pre)");
     const own = [...item.childNodes].filter(node => !blocks.includes(node)).map(node => node.textContent).join("");
     const [opening, ...rest] = [oneLine(own), ...blocks.flatMap(writeBlock)].filter(Boolean);
-    return [marker + opening, ...indent(rest, " ".repeat(marker.length))];
+    return [marker + opening, ...indent(rest, marker.length)];
   });
 };
 

@@ -6,8 +6,6 @@ const selectField = (choices, value) =>
   make("select", ...choices.map(([key, label]) => new Option(label, key, false, key === value)));
 const checkbox = (label, value, checked) =>
   make("label.choice", make("input", { type: "checkbox", value, checked }), label);
-const checkboxGroup = (legend, boxes) =>
-  make("fieldset", { hidden: !boxes.length }, make("legend", legend), ...boxes);
 const hint = text => make("p.hint", text);
 
 // Control characters could reverse or hide the text around them.
@@ -21,7 +19,7 @@ const timeFields = (clock, label, at, required = false) => {
   });
   day.required = true;
   let isDayTyped = false;
-  day.addEventListener("input", () => { isDayTyped = true; });
+  day.oninput = () => { isDayTyped = true; };
   return {
     day,
     // Makes this the end of a period, which is on the day of its start unless another day is typed.
@@ -31,7 +29,7 @@ const timeFields = (clock, label, at, required = false) => {
         const isReversed = Date.parse(this.at) < Date.parse(start.at);
         day.setCustomValidity(isReversed ? "The end is before the start. Check the time and the date." : "");
       };
-      for (const { element } of [start, this]) element.addEventListener("input", check);
+      start.element.oninput = this.element.oninput = check;
     },
     element: make("div", labeled(`${label} (${clock.zone})`, time, "short"), labeled("Date", day, "short")),
     get at() {
@@ -57,13 +55,13 @@ const openDialog = (title, fields, answers, onClose) => {
   });
   const buttons = Object.entries({ ...answers, Cancel: () => {} }).map(makeAnswer);
   dialog.append(make("p.answers", ...buttons));
-  dialog.addEventListener("cancel", close);
-  dialog.addEventListener("keydown", event => {
+  dialog.oncancel = close;
+  dialog.onkeydown = event => {
     const isInField = event.target.matches("input, textarea");
     if (event.key !== "Enter" || !isInField || event.shiftKey || event.isComposing) return;
     event.preventDefault();
     buttons[0].click();
-  });
+  };
   document.body.append(dialog);
   dialog.showModal();
 };

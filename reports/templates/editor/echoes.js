@@ -10,7 +10,7 @@ const shownTexts = (story, skipped = ".activity") => all(story, ".words").filter
 
 // A row that was only extended still agrees with its bar.
 const contradictsChart = (row, edits) => {
-  const texts = edits.texts[row.dataset.key];
+  const texts = edits.texts[keyOf(row)];
   const losesTerm = words => termsOf(words.textContent).some(term => !termsOf(texts[nameOf(words)]).includes(term));
   return !texts || wordsOf(row).some(words => CHARTED_COLUMNS.includes(nameOf(words))
     && nameOf(words) in texts && losesTerm(words));

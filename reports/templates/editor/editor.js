@@ -1,10 +1,11 @@
 // Opens and closes the editor, shows the drawn page with its controls, and runs what they ask for.
 (() => {
-  const editor = document.getElementById("editor").content.firstElementChild.cloneNode(true);
-  const [versionField, outageField] = all(editor, "select"), message = first(editor, "[role=status]");
+  const editor = clone(first(document, "#editor").content.firstElementChild);
+  const [versionField, outageField] = all(editor, "select");
+  const say = text => { first(editor, "[role=status]").textContent = text; };
   const button = name => first(editor, `[data-do=${name}]`);
-  const unedited = document.querySelector("main"), reportStyle = document.styleSheets[0];
-  const currentPage = () => document.querySelector("main");
+  const unedited = first(document, "main"), reportStyle = document.styleSheets[0];
+  const currentPage = () => first(document, "main");
   let view = null, savedState = session.state, opener = null, earlierLosses = [], listsAll = false;
 
   const makeControl = (task, label, item) => {
@@ -17,7 +18,7 @@
   const addControl = item => {
     const [words] = wordsOf(item), place = words?.parentElement ?? first(item, "h2") ?? item;
     if (item.closest(".activity")) place.append(makeControl("include", "Include", item));
-    else if (words || item.dataset.key === "status") {
+    else if (words || keyOf(item) === "status") {
       place.append(makeControl("edit", isWarning(item) ? "Comment" : "Edit", item));
     } else if (!isWarning(item)) place.append(makeControl("remove", "Remove", item));
     if (item.matches("[data-story] .sequence li:not([data-outside])")) {
@@ -35,17 +36,22 @@
 
   // A printout has the title in its page header, and that of the report can name an account.
   const show = page => {
-    const before = currentPage(), fold = first(before, ":scope > div > .activity > details");
+    const before = currentPage(), story = first(page, "[data-story]"), earlier = first(before, "[data-story]");
     before.replaceWith(page);
     document.title = titleOf(page);
-    if (page === unedited || !first(page, "[data-story]")) return;
+    if (page === unedited || !story) return;
     dispatchEvent(new Event("drawn"));
-    if (!fold?.open) return;
-    first(page, ".activity > details").open = true;
-    for (const select of all(page, ".activity select")) {
-      select.value = first(fold, `[name=${select.name}]`)?.value ?? "";
-      select.selectedIndex = Math.max(select.selectedIndex, 0);
-      select.dispatchEvent(new Event("input", { bubbles: true }));
+    if (story.dataset.story !== earlier?.dataset.story) return;
+    // The fold and the filters stay as the administrator has set them.
+    first(story, ".activity > details").open = first(earlier, ".activity > details").open;
+    for (const selector of [".filters select", ".controls input"]) {
+      all(earlier, selector).forEach(({ value, checked }, position) => {
+        const field = all(story, selector)[position];
+        if (!field || (field.value === value && field.checked === checked)) return;
+        Object.assign(field, { value, checked });
+        if (field.selectedIndex < 0) field.value = "";
+        field.dispatchEvent(new Event("input", { bubbles: true }));
+      });
     }
   };
 
@@ -53,17 +59,14 @@
   const listLosses = () => {
     const isNews = ({ name, isRequested }) => !isRequested && !earlierLosses.includes(name);
     const items = lossesIn(view).filter(loss => listsAll || isNews(loss)).map(({ name, keys }) => {
-      const control = makeButton("Restore", "", () => {
-        session.edit(edits => keys.forEach(key => { edits.shown[key] = true; }));
-        redrawAround(control);
-      });
+      const control = makeButton("Restore", "", () => bringBack(control, keys));
       control.ariaLabel = `Restore: ${name.slice(0, 80)}`;
       return make("li", control, " ", name);
     });
     const list = first(editor, ".losses");
     list.replaceChildren(...items);
     list.hidden = !items.length;
-    if (items.length) message.textContent = listsAll ? "Removed or replaced:" : "This edit also removed:";
+    if (items.length) say(listsAll ? "Removed or replaced:" : "This edit also removed:");
   };
 
   const updateTools = () => {
@@ -73,13 +76,13 @@
     button("addImpact").hidden = button("stateCause").hidden = !hasOutage(view.story);
     button("stateOutage").textContent = hasOutage(view.story) ? "State another outage" : "State the outage";
     for (const note of all(editor, ".hint")) note.hidden = note.dataset.version !== versionField.value;
-    message.textContent = `Editing the ${versionField.value}`;
+    say(`Editing the ${versionField.value}`);
     listLosses();
   };
 
   const redraw = () => {
-    const version = versionField.value, pages = compose(session.outage, session.edits), { scrollY } = window;
-    const original = version === "brief" ? originalBrief(session.outage) : originalStory(session.outage);
+    const version = versionField.value, pages = compose(session), { scrollY } = window;
+    const original = (version === "brief" ? originalBrief : originalStory)(session.outage);
     view = { page: pages[version], story: pages.report.firstChild, original, echoes: pages.echoes };
     all(view.page, "[data-key]").forEach(addControl);
     view.page.classList.add("editing");
@@ -96,11 +99,16 @@
     const top = control.getBoundingClientRect().top, position = controls().indexOf(control);
     redraw();
     if (!item) return (control.checkVisibility() && !control.disabled ? control : button("save")).focus();
-    const same = itemOf(view.page, item.dataset.key)?.querySelector(".control");
+    const same = itemOf(view.page, keyOf(item))?.querySelector(".control");
     const stays = same?.checkVisibility() && Boolean(same.closest(".activity")) === isInFold;
     const next = stays ? same : controls()[position + Number(isInFold)] ?? controls().at(-1);
     scrollBy(0, next.getBoundingClientRect().top - top);
     return next.focus();
+  };
+
+  const bringBack = (control, keys) => {
+    session.edit(edits => keys.forEach(key => { edits.shown[key] = true; }));
+    redrawAround(control);
   };
 
   const open = (outage, version) => {
@@ -109,7 +117,7 @@
     if (!view) {
       opener = document.activeElement;
       // Times are typed in the local time zone.
-      document.querySelector("#zone.utc")?.click();
+      first(document, "#zone.utc")?.click();
       document.body.prepend(editor);
       // The browser's Back button then closes the editor instead of leaving the page.
       if (history.state !== "editor") {
@@ -128,8 +136,8 @@
     view = null;
     useStyle("");
     removeAll(unedited, ".switch");
-    show(session.isChanged ? compose(session.outage, session.edits).report : unedited);
-    (opener.isConnected ? opener : currentPage().querySelector("[data-prepare]")).focus();
+    show(session.isChanged ? compose(session).report : unedited);
+    (opener.isConnected ? opener : first(currentPage(), "[data-prepare]")).focus();
   };
 
   const COMMANDS = {
@@ -143,12 +151,11 @@
       saveFile(versionField.value);
       savedState = session.state;
       listLosses();
-      message.textContent = `Saved the ${versionField.value}.`;
+      say(`Saved the ${versionField.value}.`);
     },
     copy(control) {
-      const page = compose(session.outage, session.edits)[versionField.value];
       listLosses();
-      message.textContent = copyStory(page) ? "Copied." : "Not copied.";
+      say(copyStory(compose(session)[versionField.value]) ? "Copied." : "Not copied.");
       control.focus();
     },
     undo(control) {
@@ -156,14 +163,13 @@
       redrawAround(control);
     },
     include(control, item) {
-      session.edit(edits => { edits.shown[item.dataset.key] = true; });
-      redrawAround(control);
-      message.textContent = "Included the row.";
+      bringBack(control, [keyOf(item)]);
+      say("Included the row.");
     },
     remove(control, item) {
-      session.edit(edits => removeItem(edits, item.dataset.key));
+      session.edit(edits => removeItem(edits, keyOf(item)));
       redrawAround(control);
-      if (item.dataset.key === "logs") message.textContent = "Removed the log excerpt and the links to its lines.";
+      if (keyOf(item) === "logs") say("Removed the log excerpt and the links to its lines.");
     },
   };
 
@@ -179,7 +185,7 @@
   const addSwitch = (page, label, getOther) => {
     const control = makeButton(label, "switch", () => {
       show(getOther());
-      currentPage().querySelector(".switch").focus();
+      first(currentPage(), ".switch").focus();
     });
     removeAll(page, ".switch");
     if (session.isChanged) first(page, ".tools").append(control);
@@ -189,7 +195,7 @@
     const page = currentPage();
     for (const each of all(page, "[data-prepare]")) each.hidden = false;
     addSwitch(page, "Show the original", () => unedited);
-    addSwitch(unedited, "Show your version", () => compose(session.outage, session.edits).report);
+    addSwitch(unedited, "Show your version", () => compose(session).report);
     const isSaved = first(SOURCE, `meta[name=pveforensics-format][content="${SETTINGS.format}"]`);
     if (isSaved || session.isChanged || !first(page, ":scope > [data-no-outage]")) return;
     const offer = makeButton("State the outage", "prepare", () => {
@@ -203,7 +209,7 @@
     const start = target.closest("[data-prepare]");
     if (start) return open(start.dataset.prepare, start.dataset.version ?? "brief");
     const isOnWords = target.closest(".editing .words") && !target.closest(".activity") && getSelection().isCollapsed;
-    const control = isOnWords ? target.closest("[data-key]").querySelector(".control") : target.closest("[data-do]");
+    const control = isOnWords ? first(target.closest("[data-key]"), ".control") : target.closest("[data-do]");
     return view && control && run(control);
   });
 
@@ -212,11 +218,11 @@
     outageField.add(new Option(`${writeDate(clock, clock.day)}: ${textOf(itemOf(story, "title"))}`, outage));
   }
   outageField.parentElement.hidden = STORIES.size === 1;
-  outageField.addEventListener("change", () => {
+  outageField.onchange = () => {
     session.choose(outageField.value);
     redraw();
-  });
-  versionField.addEventListener("change", redraw);
+  };
+  versionField.onchange = redraw;
   addEventListener("popstate", ({ state }) => { if (view && state === "report") close(); });
   addEventListener("beforeunload", event => {
     const hasWork = Object.values(session.state.editsByOutage).some(hasEdits);

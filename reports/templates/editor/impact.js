@@ -14,20 +14,21 @@ const periodCells = (clock, start, end, isOngoing) => {
   return { From: write(start), Until: isOngoing ? "Ongoing" : write(end), Duration: writeDuration(start, end) };
 };
 
+const makeGroup = (...parts) => {
+  const group = make(...parts);
+  group.dataset.group = "";
+  return group;
+};
+
 // A page without a logged impact has no table yet, and perhaps no section for it.
 const impactTable = page => {
-  const isReport = "story" in page.dataset;
   if (!first(page, ".impact")) {
-    const section = make("section", { className: isReport ? "part impact" : "impact" }, make("h2", "Impact"));
-    if (isReport) section.append(make("div"));
-    section.dataset.group = "";
-    first(page, ".events").before(section);
+    first(page, ".events").before(makeGroup("section.part.impact", make("h2", "Impact"), make("div")));
   }
   if (!first(page, ".impact table")) {
-    const table = make("table", make("thead", make("tr")), make("tbody"));
-    table.dataset.group = "";
-    if (isReport) table.className = "guests unavailable";
-    if (isReport) first(page, ".impact > div").prepend(table);
+    const table = makeGroup("table.guests.unavailable", make("thead", make("tr")), make("tbody"));
+    const content = first(page, ".impact > div");
+    if (content) content.prepend(table);
     else first(page, ".impact > h2").after(table);
   }
   return first(page, ".impact table");
@@ -55,7 +56,7 @@ const addImpactRows = (page, edits, clock) => {
     }
     const row = body.appendChild(make("tr", ...columns().map(makeCell)));
     Object.assign(row.dataset, { key, stated: "" });
-    const note = row.cells[0].appendChild(sourceNote(SETTINGS.stated));
+    const note = row.cells[0].appendChild(sourceNote());
     note.dataset.utc = ` (${SETTINGS.stated}, times in ${clock.zone})`;
   }
 };

@@ -4,6 +4,7 @@ const LEAD_UP_MS = 10 * 60e3;
 // They also round its end.
 const AFTERMATH_MS = 2 * 60e3;
 const ANY_SUBJECT = "*";
+const STATE_WORDS = /^(down|failing|slow|offline|degraded|stopped|un\w+(ble|ive))$/;
 
 // A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
 const namesSubject = (row, subject) => {
@@ -13,28 +14,30 @@ const namesSubject = (row, subject) => {
 
 // As in the analysis, a row belongs because of its object. Its time alone is not enough, and neither is a login.
 const isProposed = (row, subject, start, end) => {
-  const at = Date.parse(row.dataset.at), isListed = Boolean(row.closest(".sequence"));
+  const at = timeOf(row), isListed = Boolean(row.closest(".sequence"));
   if (at < Date.parse(start) - LEAD_UP_MS || at > Date.parse(end) + AFTERMATH_MS) return false;
   if (subject === ANY_SUBJECT) return isListed;
   const isWorkOnGuest = subjectsOf(row).some(each => !each.startsWith("node:"));
   if (subject.startsWith("web:") && isWorkOnGuest) return false;
-  return isListed || (Boolean(start) && "outside" in row.dataset);
+  return isListed || (start && "outside" in row.dataset);
 };
 
 // `propose` follows the subject and the period, but leaves a box alone once the administrator has used it.
 const activityField = (story, rows) => {
   const element = make("div"), chosen = new Map(), clock = { ...clockOf(story), hasSeconds: true };
-  element.addEventListener("input", ({ target }) => chosen.set(target.value, target.checked));
-  const makeBox = (row, isChecked) => {
-    const { key, at } = row.dataset;
-    return checkbox(`${writeTime(clock, at, true)} ${textOf(row)}`, key, chosen.get(key) ?? isChecked);
+  element.oninput = ({ target }) => chosen.set(target.value, target.checked);
+  const makeList = (legend, listed, isChecked) => {
+    const boxes = listed.map(row => {
+      const { key, at } = row.dataset;
+      return checkbox(`${writeTime(clock, at, true)} ${textOf(row)}`, key, chosen.get(key) ?? isChecked);
+    });
+    return make("fieldset", { hidden: !boxes.length }, make("legend", legend), ...boxes);
   };
   const propose = (subject, start, end) => {
     const own = rows.filter(row => namesSubject(row, subject) && isProposed(row, subject, start, end));
-    const others = rows.filter(row => !own.includes(row));
     element.replaceChildren(
-      checkboxGroup("Activity of this subject and period", own.map(row => makeBox(row, true))),
-      checkboxGroup("Other activity to include", others.map(row => makeBox(row, false))),
+      makeList("Activity of this subject and period", own, true),
+      makeList("Other activity to include", rows.filter(row => !own.includes(row)), false),
     );
   };
   return { element, propose };
@@ -42,15 +45,17 @@ const activityField = (story, rows) => {
 
 const proposeHeadline = (clock, { What, Effect }, start, status) => {
   const own = { ...clock, day: start ?? status.at ?? clock.day }, write = at => writeTyped(own, at);
-  const effect = Effect.toLowerCase();
+  // Not every effect can follow "was", as "Packet loss" shows.
+  const word = Effect.toLowerCase().replace(/^failed$/, "failing");
+  const effect = STATE_WORDS.test(word) ? word : `affected (${Effect})`;
   if (status.name === "ongoing") return `${What} has been ${effect}${start ? ` since ${write(start)}` : ""}.`;
   const period = [start && `from ${write(start)}`, status.at && `until ${write(status.at)}`];
-  return `${[What, "was", effect, ...period].filter(Boolean).join(" ")}.`;
+  return `${joinWords(What, "was", effect, ...period)}.`;
 };
 
 const outageTask = ({ story, page }) => {
   const clock = clockOf(story), rows = all(story, ".timed li:not([data-added])");
-  rows.sort((one, other) => Date.parse(one.dataset.at) - Date.parse(other.dataset.at));
+  rows.sort((one, other) => timeOf(one) - timeOf(other));
   // The header can have the day of an old event, and logs are usually collected on the day of the outage.
   const latest = { ...clock, day: story.dataset.end ?? clock.day };
   const choices = [["", "Select a guest or node"], ...Object.entries(SUBJECTS), [ANY_SUBJECT, "Something else"]];
@@ -65,20 +70,20 @@ const outageTask = ({ story, page }) => {
   fields.append(labeled("Effect", effect, "short"), start.element, labeled("Status", name), end.element);
   end.follow(start);
   let proposed = "";
-  fields.addEventListener("input", ({ target }) => {
+  fields.oninput = ({ target }) => {
     if (target === subject) what.value = SUBJECTS[subject.value] ?? "";
     end.element.hidden = name.value !== "recovered";
     if (subject.value) activity.propose(subject.value, start.at, status().at);
     if (headline.value !== proposed || !typedLine(what)) return;
     headline.value = proposed = proposeHeadline(latest, cells(), start.at, status());
-  });
+  };
   const store = edits => {
     if (!typedLine(headline)) return;
     const included = all(activity.element, ":checked").map(input => input.value);
     for (const row of rows) {
-      edits.shown[row.dataset.key] = included.includes(row.dataset.key);
+      edits.shown[keyOf(row)] = included.includes(keyOf(row));
       // The analysis marked the trigger and the fix of another outage.
-      if (first(row, ".what > .mark")) edits.marks[row.dataset.key] = "";
+      if (first(row, ".what > .mark")) edits.marks[keyOf(row)] = "";
     }
     Object.assign(edits, { isOwnOutage: true, outageStart: start.at, status: status() });
     const own = { ...clock, day: dayOfOwnOutage(edits) ?? clock.day };
@@ -92,6 +97,28 @@ const outageTask = ({ story, page }) => {
 };
 
 const dayOfOwnOutage = edits => edits.isOwnOutage ? edits.outageStart ?? edits.status.at : null;
+
+// Without an outage, the header has the day of a row. It follows the list once the story no longer has that day.
+const dayOfActivity = (story, edits) => {
+  const times = all(story, ".sequence [data-at]").map(row => row.dataset.at);
+  const hasDay = times.map(dayOf).includes(dayOf(clockOf(story).day));
+  return !hasOutage(story) && edits.texts.title && !hasDay && (times.at(-1) ?? story.dataset.end);
+};
+
+const coversOwnOutage = (item, edits) => {
+  const start = Date.parse(dayOfOwnOutage(edits)), end = Date.parse(edits.status.at) || start;
+  const periods = first(item, ".pane")?.dataset.periods.split(" ") ?? [];
+  return periods.map(period => period.split("/")).some(([from, until]) => from <= end && start <= until);
+};
+
+// The logs were centered on another event. They now open at the first line that the list cites.
+const refocusLogs = story => {
+  const pane = first(story, ".pane");
+  if (!pane) return;
+  first(pane, "h2").textContent = "Logs";
+  first(pane, ".first")?.classList.remove("first");
+  pane.dataset.focus = targetsOf(first(story, ".sequence")).find(id => hasTarget(pane, [id])) ?? "";
+};
 
 // The header takes the day of the stated outage. The analysis wrote its own times for the day that it had.
 const moveToDay = (story, day) => {
@@ -111,6 +138,7 @@ const nameLoggedDay = ({ dataset: { loggedDay, day } }) => {
 const dateKeptTimes = (page, story) => {
   const note = nameLoggedDay(story);
   removeAll(page, ".logged-day");
-  const kept = all(page, ".status > [data-kind], [data-warning]").filter(item => /\d:\d\d/.test(item.textContent));
-  for (const item of note ? kept : []) endOf(item).append(make("i.source.logged-day", ` ${note}`));
+  const kept = all(page, ":is(.lead, .status) > [data-kind], [data-warning], :is(.pane, .draw) > h2")
+    .filter(item => item.matches("h2") || /\d:\d\d/.test(item.textContent));
+  for (const item of note ? kept : []) endOf(item).append(make("i.source.logged-day", " ", note));
 };

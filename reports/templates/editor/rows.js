@@ -1,5 +1,5 @@
 // Moves rows between the list and the other activity, and gives the brief the same list without accounts.
-const sourceNote = text => make("i.source", ` (${text})`);
+const sourceNote = (text = SETTINGS.stated) => make("i.source", ` (${text})`);
 
 const makeRow = (key, text) => {
   const what = make("span.what", make("span.words", text));
@@ -10,7 +10,7 @@ const makeRow = (key, text) => {
 
 // The other rows keep their order, which within one second is that of cause and effect.
 const insertRow = (list, row) => {
-  const isLater = other => other !== row && Date.parse(other.dataset.at) > Date.parse(row.dataset.at);
+  const isLater = other => other !== row && timeOf(other) > timeOf(row);
   list.insertBefore(row, [...list.children].find(isLater) ?? null);
 };
 
@@ -20,14 +20,15 @@ const placeRows = (story, edits) => {
   let hasMoved = false;
   for (const [key, at] of Object.entries(edits.times)) {
     const row = itemOf(story, key) ?? makeRow(key, "");
-    if (!row.dataset.at) row.lastChild.append(sourceNote(SETTINGS.stated));
+    if (!row.dataset.at) row.lastChild.append(sourceNote());
     Object.assign(row.dataset, { at, added: "", stated: "", outside: "" });
     insertRow(list, row);
     hasMoved = true;
   }
   for (const row of all(story, ".timed li")) {
-    const isListed = edits.shown[row.dataset.key];
-    if (isListed === undefined || isListed === list.contains(row)) continue;
+    const isDenied = "alarm" in row.dataset && isFalseAlarm(story, edits), wasListed = list.contains(row);
+    const isListed = edits.shown[keyOf(row)] ?? (wasListed && !isDenied);
+    if (isListed === wasListed) continue;
     removeAll(row, ".mark, .marked, .number");
     if ("added" in row.dataset) row.remove();
     else insertRow(isListed ? list : others, row);
@@ -42,7 +43,7 @@ const placeRows = (story, edits) => {
 
 const markRows = (story, edits) => {
   for (const row of all(story, ".sequence li")) {
-    const label = edits.marks[row.dataset.key];
+    const label = edits.marks[keyOf(row)];
     if (label !== undefined) removeAll(row, ".mark, .marked");
     if (!label) continue;
     const source = "added" in row.dataset ? "" : sourceNote("marked by the administrator");
@@ -61,7 +62,7 @@ const listInBrief = (brief, story, edits, mask) => {
     if (known) wordsOf(copy)[0].replaceWith(...wordsOf(known));
     copy.firstChild.textContent = first(row, ".when").textContent;
     for (const note of all(row, ".what > :is(.source, .mark, .marked)")) {
-      copy.lastChild.append(note.matches(".mark") ? " " : "", note.cloneNode(true));
+      copy.lastChild.append(note.matches(".mark") ? " " : "", clone(note));
     }
     const number = itemOf(list, key)?.querySelector(".number");
     if (number) copy.append(" ", number);

@@ -15,7 +15,7 @@ const briefFile = ({ brief }) => {
 
 // The script and the style sheet stay as they are, so their hashes in the Content-Security-Policy still hold.
 const reportFile = ({ report, brief }) => {
-  const file = SOURCE.cloneNode(true), editor = first(file, "#editor");
+  const file = clone(SOURCE), editor = first(file, "#editor");
   removeAll(file, "meta[name^=pveforensics-], template[data-brief]");
   first(file, "head > title").replaceWith(...makeHead(report));
   first(file, "main").replaceWith(report);
@@ -29,7 +29,7 @@ const reportFile = ({ report, brief }) => {
 };
 
 const saveFile = version => {
-  const pages = compose(session.outage, session.edits), page = pages[version];
+  const pages = compose(session), page = pages[version];
   const ticket = textOf(itemOf(page, "ticket")).match(/[\w-]+/g);
   const origin = SETTINGS.origin.match(/[\w-]+/g) ?? [];
   const name = [...origin, "incident", version, ...ticket ?? [dayOf(clockOf(pages.report.firstChild).day)]].join("-");

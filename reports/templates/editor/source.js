@@ -11,6 +11,9 @@ const first = (root, selector) => root.querySelector(selector);
 const all = (root, selector) => [...root.querySelectorAll(selector)];
 const removeAll = (root, selector) => all(root, selector).forEach(element => element.remove());
 const oneLine = text => text.replace(/\s+/g, " ").trim();
+const lineOf = node => oneLine(node.textContent);
+const joinWords = (...words) => words.filter(Boolean).join(" ");
+const clone = node => node.cloneNode(true);
 
 // `name` is a tag with its classes, as in "p.hint". An object before the children has the properties of the element.
 const make = (name, ...children) => {
@@ -44,15 +47,16 @@ const BRIEFS = new Map(all(SOURCE, "template[data-brief]").map(brief => [brief.d
 const [LEADING] = STORIES.keys();
 
 const itemOf = (root, key) => first(root, `[data-key="${key}"]`);
+const keyOf = item => item.dataset.key;
 const wordsOf = item => all(item, ".words");
 const nameOf = words => words.dataset.name ?? "Text";
-const textOf = item => wordsOf(item).map(words => oneLine(words.textContent)).join(" ");
+const textOf = item => wordsOf(item).map(lineOf).join(" ");
 const subjectsOf = row => row.dataset.about?.split(" ") ?? [];
 const isRow = item => item.matches(".timed li");
-const isWarning = item => item.hasAttribute("data-warning");
+const isWarning = item => "warning" in item.dataset;
 const hasOutage = story => !("noOutage" in story.dataset);
 const titleOf = page => {
-  const headline = first(page, "h1").cloneNode(true);
+  const headline = clone(first(page, "h1"));
   removeAll(headline, "button");
-  return oneLine(headline.textContent);
+  return lineOf(headline);
 };

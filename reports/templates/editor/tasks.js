@@ -2,14 +2,13 @@
 // `view` has the drawn `page`, the drawn `story` of the report, and the `original` of the page.
 const MARKS = [["", "Nothing"], ["Cause", "Cause"], ["Fix", "Fix"]];
 const OUTAGE_STATUSES = ["recovered", "ongoing", "unknown"];
-const LOST_CHART = "The Timeline chart, which shows the impact as it was logged";
-const LOST_LANE = "The bar of a changed Impact row in the chart";
+const LOST_CHART = "The Timeline chart, which shows the logged impact";
 const QUESTIONS = [["cause", "What caused it?", textField], ["fix", "What fixed it?", textField]];
 const TASK_OF_KEY = {
   status: "stateStatus", cause: "stateCause", fix: "stateCause", ticket: "addNote", note: "addNote",
 };
 
-const nameItem = item => textOf(item) || oneLine((first(item, "h2") ?? item).textContent);
+const nameItem = item => textOf(item) || lineOf(first(item, "h2") ?? item);
 
 // Returns the fields for the administrator's own statements, and the function that stores those that were changed.
 const statedFields = (page, fields) => {
@@ -33,7 +32,7 @@ const markField = (story, row) => {
 
 // Returns a further answer for the dialog of a row that is not the first.
 const removeEarlier = (story, key) => {
-  const keys = all(story, ".sequence li").map(row => row.dataset.key), position = keys.indexOf(key);
+  const keys = all(story, ".sequence li").map(keyOf), position = keys.indexOf(key);
   const remove = edits => keys.slice(0, position + 1).forEach(each => removeItem(edits, each));
   return position > 0 && { "Remove this and all earlier rows": remove };
 };
@@ -50,21 +49,21 @@ const eventTask = ({ story }, row) => {
   };
   const fields = [time.element, labeled("What happened", text), mark];
   if (!row) return ["Add an event", fields, { OK: store }];
-  const { key } = row.dataset;
+  const key = keyOf(row);
   return ["Your event", fields, { OK: store, Remove: edits => removeItem(edits, key), ...removeEarlier(story, key) }];
 };
 
 const commentTask = warning => {
   const text = textField(first(warning, ".comment > span")?.textContent ?? "");
   const note = hint("A warning about data cannot be changed or removed. You can add what you found or did.");
-  const store = edits => { edits.comments[warning.dataset.key] = typedText(text); };
+  const store = edits => { edits.comments[keyOf(warning)] = typedText(text); };
   return ["Warning about data", [note, labeled("Comment", text)], { OK: store }];
 };
 
 const rewordTask = ({ story, original }, item) => {
-  const { key } = item.dataset, isTitle = key === "title", isCells = item.matches("tr");
+  const key = keyOf(item), isTitle = key === "title", isCells = item.matches("tr");
   const inputs = wordsOf(item).map(words => {
-    const before = oneLine(words.textContent);
+    const before = lineOf(words);
     const field = isCells ? lineField(before) : textField(before, { required: isTitle });
     return { name: nameOf(words), before, field };
   });
@@ -94,7 +93,7 @@ const rewordTask = ({ story, original }, item) => {
 const statusField = (names, chosen) => selectField(names.map(name => [name, STATUSES[name]]), chosen);
 
 const TASKS = {
-  addEvent: view => eventTask(view),
+  addEvent: eventTask,
   addImpact({ story }) {
     const clock = clockOf(story), start = timeFields(clock, "Start"), end = timeFields(clock, "End");
     const what = lineField("", { required: true }), effect = lineField("Down", { required: true });
@@ -113,69 +112,77 @@ const TASKS = {
     return ["Add an impact", [...fields, start.element, end.element, ongoing], { OK: store }];
   },
   edit(view, item) {
-    const { key } = item.dataset, row = isRow(item) && itemOf(view.story, key);
+    const key = keyOf(item), row = isRow(item) && itemOf(view.story, key);
     if (isWarning(item)) return commentTask(item);
     if (row && "added" in row.dataset) return eventTask(view, row);
     return key in TASK_OF_KEY ? TASKS[TASK_OF_KEY[key]](view) : rewordTask(view, item);
   },
-  stateCause({ page }) {
-    const [fields, store] = statedFields(page, QUESTIONS);
-    const note = hint("Your answers replace those that the logs suggest, and close the search for them.");
+  stateCause({ page, original }) {
+    const [fields, storeAnswers] = statedFields(page, QUESTIONS), title = itemOf(original, "title");
+    const note = hint("An answer replaces the one that the logs suggest. A blank field keeps that one.");
+    const keep = checkbox(`Keep the reason in the headline: ${textOf(title)}`, "", session.edits.shown.title);
+    if (title.dataset.withoutCause && !session.edits.texts.title) fields.splice(1, 0, keep);
+    const store = edits => {
+      storeAnswers(edits);
+      edits.shown.title = keep.firstChild.checked || undefined;
+    };
     return ["Cause and fix", [note, ...fields], { OK: store }];
   },
   addNote({ page }) {
     const [fields, store] = statedFields(page, [["ticket", "Ticket number", lineField], ["note", "Note", textField]]);
     return ["Ticket and note", fields, { OK: store }];
   },
-  stateStatus(view) {
-    const names = hasOutage(view.story) ? [...OUTAGE_STATUSES, "no_failure"] : ["no_failure", "unknown"];
-    const clock = clockOf(view.story), current = itemOf(view.story, "status").dataset;
+  stateStatus({ story, page, original }) {
+    const names = hasOutage(story) ? [...OUTAGE_STATUSES, "no_failure"] : ["no_failure", "unknown"];
+    const clock = clockOf(story), current = itemOf(story, "status").dataset;
     const name = statusField(names, current.name), time = timeFields(clock, "Time, if known", current.at || null);
-    const before = textOf(itemOf(view.page, "title")), headline = textField(before, { required: true, rows: 2 });
-    const headlineLabel = labeled("Headline", headline);
+    const before = textOf(itemOf(page, "title"));
     // A headline about a failure would contradict "Nothing failed", and one that was typed can have any status.
-    const isTyped = "title" in session.edits.texts || Boolean(view.original.querySelector("h1 .edited"));
+    const isTyped = "title" in session.edits.texts || first(original, "h1 .edited");
+    const proposed = isTyped || story.dataset.status === "no_failure" ? before : "No outage occurred.";
+    const headline = textField(proposed, { required: true, rows: 2 }), headlineLabel = labeled("Headline", headline);
     const adapt = () => {
       time.element.hidden = name.value === "no_failure";
       headlineLabel.hidden = !time.element.hidden && !isTyped;
     };
-    name.addEventListener("input", adapt);
+    name.oninput = adapt;
     adapt();
     const canReset = session.edits.status && !session.edits.isOwnOutage;
     const store = edits => {
       edits.status = { name: name.value, at: time.element.hidden ? null : time.at };
-      // A headline that was restored for its reason must still follow a contrary status.
-      if (statementsIn(view.story, edits).contradictsStatus) delete edits.shown.title;
       const title = headlineLabel.hidden ? "" : typedLine(headline);
       if (title && title !== before) setText(edits, "title", title);
-      if (!itemOf(view.story, OUTAGE_IMPACT)) return;
+      if (!itemOf(story, OUTAGE_IMPACT)) return;
       const end = name.value === "recovered" ? time.at : null;
       const { Until, Duration } = periodCells(clock, edits.outageStart, end, name.value === "ongoing");
       edits.texts[OUTAGE_IMPACT] = { ...edits.texts[OUTAGE_IMPACT], Until, Duration };
     };
-    const answers = {
-      OK: store,
-      ...canReset && { "Use the original": edits => { edits.status = null; } },
+    const reset = edits => {
+      if (edits.status.name === "no_failure") delete edits.texts.title;
+      edits.status = null;
     };
+    const answers = { OK: store, ...canReset && { "Use the original": reset } };
     const note = hint("The state at the end of the logs and the steps that protect data stay on the page.");
     return ["Status", [note, labeled("Status", name), time.element, headlineLabel], answers];
   },
   stateOutage: view => outageTask(view),
 };
 
-// Returns what the page has lost. A removed row is under the other activity instead.
+// Returns what the page has lost. A row that the administrator removed is under the other activity instead.
 const lossesIn = ({ page, original, echoes }) => {
   const { texts, shown } = session.edits;
   const isLost = item => {
-    const { key } = item.dataset, drawn = itemOf(page, key);
-    if (key === "title") return !(key in texts) && textOf(drawn) !== textOf(item);
-    return !drawn && !isRow(item);
+    const key = keyOf(item), drawn = itemOf(page, key);
+    if (key === "title") return item.dataset.withoutCause && texts.cause?.Text && !texts.title && !shown.title;
+    return isRow(item) ? "alarm" in item.dataset && !(key in shown) && !drawn?.closest(".sequence") : !drawn;
   };
   const losses = all(original, "[data-key]").filter(isLost).map(item => {
-    const { key } = item.dataset;
-    const name = { title: `Part of the headline: ${nameItem(item)}`, chart: LOST_CHART }[key] ?? nameItem(item);
+    const key = keyOf(item);
+    const name = { title: `The reason in the headline: ${nameItem(item)}`, chart: LOST_CHART }[key] ?? nameItem(item);
     return { keys: [key], name, isRequested: shown[key] === false };
   });
-  const hasLostLane = all(page, ".chart .lane").length < all(original, ".chart .lane").length;
-  return [...losses, ...hasLostLane ? [{ keys: ["chart"], name: LOST_LANE }] : [], ...echoes];
+  if (all(page, ".chart .lane").length < all(original, ".chart .lane").length) {
+    losses.push({ keys: ["chart"], name: "The bar of a changed Impact row in the chart" });
+  }
+  return [...losses, ...echoes];
 };

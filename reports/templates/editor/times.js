@@ -1,6 +1,6 @@
 // Writes the times of the rows that the editor moves or adds. A time is local, as in 2026-03-14T02:16:05+01:00.
-const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 const dayOf = time => time.slice(0, 10);
+const timeOf = row => Date.parse(row.dataset.at);
 const offsetOf = time => time.slice(19);
 const inUtc = time => `${new Date(time).toISOString().slice(0, 19)}+00:00`;
 
@@ -15,21 +15,19 @@ const typedTime = (clock, day, time) => {
   return `${day}T${hours.padStart(2, "0")}:${minutes}:${seconds}${offsetOf(clock.day)}`;
 };
 
-const writeDate = (clock, time) => {
-  const [year, month, day] = dayOf(time).split("-").map(Number);
-  return [day, MONTHS[month - 1], !clock.day.startsWith(year) && year].filter(Boolean).join(" ");
+const partsOfDay = (time, length) => {
+  const format = { weekday: length, month: length, day: "numeric", year: "numeric", timeZone: "UTC" };
+  const [weekday, month, day, year] = new Date(dayOf(time)).toLocaleDateString("en-US", format).split(/,? /);
+  return [weekday, day, month, year];
 };
-
-const writeDay = time => {
-  const [weekday, month] = [{ weekday: "long" }, { month: "long" }]
-    .map(part => new Date(dayOf(time)).toLocaleDateString("en-US", { ...part, timeZone: "UTC" }));
-  return `${weekday} ${Number(time.slice(8, 10))} ${month} ${time.slice(0, 4)}`;
-};
+const writeDay = time => partsOfDay(time, "long").join(" ");
+const writeDate = (clock, time) =>
+  partsOfDay(time, "short").slice(1, clock.day.startsWith(time.slice(0, 4)) ? 3 : 4).join(" ");
 
 const writeTime = (clock, time, hasDate = dayOf(time) !== dayOf(clock.day)) => {
   const date = hasDate && writeDate(clock, time);
   const zone = offsetOf(time) !== offsetOf(clock.day) && `UTC${offsetOf(time)}`;
-  return [date, time.slice(11, clock.hasSeconds ? 19 : 16), zone].filter(Boolean).join(" ");
+  return joinWords(date, time.slice(11, clock.hasSeconds ? 19 : 16), zone);
 };
 
 // A typed time keeps its seconds, so that it agrees with the duration.

@@ -24,7 +24,8 @@ from pveforensics.timebase import SECOND, rfc3339
 
 FORMS = ("data-without-cause", "data-without-status", "data-without-both")
 MARK = re.compile(
-    r' data-(key|at|packed|outside|kind|name|group|stated|warning|replaced-by|without-\w+)\b(="[^"]*")?|<span class="words"'
+    r" data-(key|at|packed|outside|kind|name|group|stated|warning|replaced-by|fix|alarm|periods|without-\w+)\b"
+    r'(="[^"]*")?|<span class="words"'
 )
 FORMER_EDITOR = 14_000
 """The bytes of the editor of 0.11.0, which had only the brief."""
