@@ -20,7 +20,12 @@ from pveforensics.incidents.circumstances.final_state import (
     is_likely_down,
 )
 from pveforensics.incidents.circumstances.last_messages import recurs_until_end, seconds_of_silence
-from pveforensics.incidents.circumstances.state_lines import lines_of_guest_state, lines_of_node_state, prove_row
+from pveforensics.incidents.circumstances.state_lines import (
+    lines_of_guest_state,
+    lines_of_node_state,
+    prove_row,
+    summarize_listings,
+)
 from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
 from pveforensics.incidents.failures import (
     has_left_data,
@@ -336,9 +341,10 @@ def _describe_totals(
 
 
 def _lines_of_count(index: CaseIndex) -> list[Evidence]:
-    """Return the lines of the running guests, or those of all guests if none is running."""
+    """Return the listings, and then the lines of the running guests, or those of all guests if none is running."""
     states = [find_state_of_guest(index, guest) for guest in sort_names(find_all_guests(index))]
-    return _lines_of_states(index, [state for state in states if state.state is GuestState.RUNNING] or states)
+    running = [state for state in states if state.state is GuestState.RUNNING]
+    return [*summarize_listings(index, states), *_lines_of_states(index, running or states)]
 
 
 def _lines_of_states(index: CaseIndex, states: Sequence[GuestAtEnd]) -> list[Evidence]:

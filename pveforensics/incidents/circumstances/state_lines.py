@@ -6,6 +6,7 @@ The evidence of a record has all that it rests on. These functions select what a
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
@@ -32,10 +33,28 @@ def select_naming(guest: str, lines: Iterable[Evidence]) -> list[Evidence]:
 
 def lines_of_guest_state(index: CaseIndex, state: GuestAtEnd) -> list[Evidence]:
     """Return the listings that show a guest in its last state, and then the lines in which it entered that state."""
+    return [*_listed_lines(index, state), *select_naming(state.guest, state.evidence)]
+
+
+def _listed_lines(index: CaseIndex, state: GuestAtEnd) -> list[Evidence]:
     listings = index.record_of(state.guest).listings
     agreeing = (listing for listing in listings if listing.fields.get("status") == _LISTED_AS.get(state.state))
-    listed = [line for listing in agreeing for line in listing.evidence]
-    return [*listed, *select_naming(state.guest, state.evidence)]
+    return [line for listing in agreeing for line in listing.evidence]
+
+
+def summarize_listings(index: CaseIndex, states: Iterable[GuestAtEnd]) -> list[Evidence]:
+    """Return a derived line for each file that lists several guests, the longest first. No single row shows a count."""
+    rows = ((state, line) for state in states for line in _listed_lines(index, state)[:1])
+    by_file = group_by_key((line.path, (state, line)) for state, line in rows)
+    listings = sorted((listed for listed in by_file.values() if len(listed) > 1), key=len, reverse=True)
+    return list(map(_summarize_listing, listings))
+
+
+def _summarize_listing(rows: Sequence[tuple[GuestAtEnd, Evidence]]) -> Evidence:
+    numbers = group_by_key((_LISTED_AS[state.state], number_of(state.guest)) for state, _ in rows)
+    parts = (f"{len(own)} {status}: {', '.join(sorted(own, key=int))}" for status, own in sorted(numbers.items()))
+    _, first = rows[0]
+    return Evidence(first.path, 0, first.node, "; ".join(parts), at=first.at, derived=True)
 
 
 def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:

@@ -9,6 +9,7 @@ import pytest
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
+from pveforensics.report.content import location_of
 from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import ToldReport
 
@@ -38,7 +39,7 @@ def find_statement(report, kind, words):
     [
         ("17-backup-killed", "fix", "unlocked", r"end task \S+:vzstart:111:\S+ OK$"),
         ("17-backup-killed", "trigger", "killed", r"COMMAND=/usr/bin/kill"),
-        ("17-backup-killed", "state", "guests are running", r"^110 +running"),
+        ("17-backup-killed", "state", "guests are running", r"^3 running: 100, 101, 104$"),
         ("21-vm-sized-beyond-host", "cause", "CPU cores", r"update VM 101: -cores 4$"),
         ("21-vm-sized-beyond-host", "fix", "CPU cores", r"update VM 101: -cores 2$"),
         ("14-unreplicated-container-fails-over", "remark", "could not start", r"vzstart:150:.* zfs error"),
@@ -113,7 +114,7 @@ def test_the_page_links_each_statement_to_its_first_line(episode):
     for anchor, line in zip(anchors, lines, strict=True):
         assert page.count(f' id="{anchor}"') == 1
         target = page[page.index(f' id="{anchor}"') :][:1000]
-        assert f"{line.path}, line {line.line}" in target
+        assert location_of(line) in target
 
 
 def test_an_all_clear_says_what_was_not_found_and_in_which_logs():
