@@ -278,7 +278,8 @@ def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:
         if update and not logged.any_between(at.us - _SAME_LINE_US, at.us + _SAME_LINE_US):
             node = view.resolve(row.get("node", ""))
             guest = guest_resource(f"{update['type'].lower()}:{update['vmid']}")
-            cited = tuple(replace(line, text=update[0], derived=True) for line in lines)  # The values may be secret.
+            # The values may be secret.
+            cited = tuple(replace(line, text=update[0], at=at, derived=True) for line in lines)
             edit = Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""))
             # The names of the options decide whether the edit can bear on a failure.
             options = with_options(edit, shown_options(row["msg"][update.end() :].strip())).options

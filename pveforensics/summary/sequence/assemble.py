@@ -57,6 +57,7 @@ def write_sequences(
     lead = opening.incident or opening.planned_work
     sequences = []
     leads = {}
+    lead_up: list[StoryRow] = []
     for incident in incidents:
         if incident.id in sources.narratives and incident.category is not IncidentCategory.RISK:
             narrative = sources.narratives[incident.id]
@@ -64,10 +65,11 @@ def write_sequences(
             fix = incident.response.fix if incident.response else IncidentFix()
             sequences.append(_write_sequence(index, incident.id, listing, fix))
             leads[incident.id] = _select_leads(index, incident, listing, sequences[-1])
+            lead_up += _select_lead_up(incident, sequences[-1])
     if lead is None or lead.long_standing or lead.category is IncidentCategory.RISK:
         stated = list(_entries_of_headline(opening.timeline, loose))
         sequences.append(_write_sequence(index, "", builder.list_latest(stated), IncidentFix()))
-    timeline = [*opening.timeline, *_write_timeline(index, "", loose)]
+    timeline = [*opening.timeline, *lead_up, *_write_timeline(index, "", loose)]
     timeline += (row for incident, own in states.items() for row in _write_timeline(index, incident, own))
     timeline.sort(key=lambda row: row.at.us if row.at else 0)
     return WrittenSequences(tuple(sequences), tuple(timeline), leads)
@@ -79,6 +81,18 @@ def _select_leads(
     rows = dict(zip((*listing.rows, *listing.activity), (*written.rows, *written.activity), strict=True))
     chosen = (rows[entry] for entry in choose_leads(index, incident, list(rows)))
     return tuple(Lead(row.at, row.node, row.text, row.evidence[:1]) for row in chosen)
+
+
+def _select_lead_up(incident: AssessedIncident, written: EventSequence) -> Iterator[StoryRow]:
+    """Yield the listed actions that precede the first sign of a failure. The later ones are its response."""
+    first_sign = incident.response.milestones.first_sign if incident.response else None
+    if first_sign is None:
+        return
+    for row in written.rows:
+        if row.kind is RowKind.ACTION and row.basis == "logged" and row.at and row.at < first_sign:
+            nodes = (row.node,) if row.node else ()
+            evidence = row.evidence[:_LINES_PER_ROW]
+            yield StoryRow(row.at, incident.id, "", row.text, nodes, row.guests, evidence=evidence, key=False)
 
 
 def _find_loose_states(index: CaseIndex, opening: Opening, incidents: Collection[AssessedIncident]) -> list[Entry]:

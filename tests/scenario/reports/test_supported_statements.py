@@ -94,3 +94,8 @@ def test_a_retry_states_its_own_error_after_another_one():
     shutdowns = [row for row in rows if row.startswith("shut down VM 137")]
     assert len(shutdowns) == 2
     assert all("VM quit/powerdown failed" in row for row in shutdowns)
+
+
+def test_the_timeline_of_the_json_report_has_the_trigger_and_leaves_the_fix_to_the_response():
+    timeline = " ".join(row.text for row in episode("customers-3/15-vm-sized-beyond-host").story)
+    assert missing_from(timeline, "CPU cores of VM 101 to 24", "from 24 to 2") == ["from 24 to 2"]
