@@ -145,9 +145,16 @@ def with_compared_options(edit: Action, traces: Sequence[Action]) -> Action:
         return replace(edit, is_routine=True)
     content = by_key[keys[0]]
     if len(keys) > 1:
+        if _needs_several_requests(content.change, keys):
+            return edit
         content = Action(edit.at, edit.node, Verb.CHANGE, edit.resource, edit.trace, part=_name_options(keys))
     origin = {name: getattr(edit, name) for name in _FIELDS_OF_ORIGIN}
     return replace(content, change=by_key[keys[0]].change, options=keys, **origin)
+
+
+def _needs_several_requests(change: Change | None, keys: Sequence[str]) -> bool:
+    """Return whether several differing keys include a guest's firewall rules, which have a request of their own."""
+    return change is not None and _is_of_guest_firewall(change) and "rules" in keys
 
 
 def _lacks_content(traces: Sequence[Action]) -> bool:
