@@ -119,8 +119,16 @@ def _tell_loose_stop(
     report, first = view.report, shown[0]
     start = rfc3339(first.start_us)
     stored = (row for row in report.doc.outages if (row.subject, row.start) == (first.subject, start))
+    proof = [key for row in stored for key in row.evidence[:1]]
     if nodes := [row for row in rows if row.kind == "node"]:
         text = f"{name_subjects('node', nodes)} went down ({timestamp(start)}, {downtime})."
     else:
         text = f"{list_guests(row.subject for row in shown)} went down ({timestamp(start)}, for {length})."
-    return _line(f"The logs also show a requested stop: {text}", [key for row in stored for key in row.evidence[:1]])
+    if not nodes and not _has_requester(view, first.subject, start):
+        return _line(f"The logs also show that {text}", proof)
+    return _line(f"The logs also show a requested stop: {text}", proof)
+
+
+def _has_requester(view: Viewpoint, guest: str, start: str) -> bool:
+    """Return whether the logs name who stopped a guest. One that ends by itself after a job is planned too."""
+    return any(row.actor for row in view.report.doc.downtimes if (row.guest, row.start) == (guest, start))
