@@ -99,7 +99,18 @@ def _name_length(
     if not were_guests_out or report.may_be_mistake(incident.incident):
         return f"for {length}"
     guests = list_guests((guest.first.subject for guest in totals), 1)
-    return _describe_unavailable(incident.title, guests, length)
+    reason = " because of a related failure" if _is_downtime_of_related_failure(report, incident) else ""
+    return _describe_unavailable(incident.title, guests, length) + reason
+
+
+def _is_downtime_of_related_failure(report: ReportContent, incident: schema.IncidentSummary) -> bool:
+    """Return whether the main failure is about other guests, and a merely related one caused each downtime."""
+    head = report.findings.get(incident.head)
+    related = {key for role in incident.roles if role.role == "related" for key in role.findings}
+    if head is None or not head.guests or not related:
+        return False
+    own = [row for row in report.doc.downtimes if row.incident == incident.incident]
+    return bool(own) and all(row.finding in related and row.guest not in head.guests for row in own)
 
 
 def _describe_unavailable(title: str, guests: str, length: str) -> str:

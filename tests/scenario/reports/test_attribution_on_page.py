@@ -1,0 +1,39 @@
+"""A page gives an edit, a stop, an error or a downtime only the origin that the bundle shows."""
+
+from support.checks.report_text import report_text
+from support.shared_cases import recording_case
+
+from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
+from pveforensics.report.story.compose import ToldReport
+
+
+def page_of(name):
+    return report_text(report_html(ToldReport(make_document(recording_case(name)))))
+
+
+def test_two_firewall_requests_are_not_told_as_one_edit():
+    page = page_of("firewall-rules-added")
+    assert "enable and rules options" not in page
+    assert "firewall of guest 104 was set to 1 by this time" in page
+    assert "root@pam added the rule" in page
+
+
+def test_container_that_ends_after_its_job_was_not_requested_to_stop():
+    assert "The logs also show that CT 203 went down" in page_of("scripted-guests")
+
+
+def test_stop_by_a_user_is_requested():
+    assert "a requested stop: CT 1210 went down" in page_of("guest-on-isolated-bridge")
+
+
+def test_warning_of_a_migration_is_not_its_error():
+    page = page_of("wrong-bridge-port-reset")
+    assert "old backup job" not in page
+    assert "'query-machines' failed - got timeout" in page
+
+
+def test_downtime_of_a_failed_migration_is_not_that_of_a_replication_job():
+    page = page_of("seven-outages")
+    assert "CT 200 unavailable for 14 s because of a related failure" in page
+    assert page.count("because of a related failure") == 1
