@@ -171,6 +171,8 @@ class ResourceState(Struct, frozen=True):
     """Whether the resource is shown to work, so that nothing below it can be missing or down."""
     has_space: bool = False
     """Whether it has free space of its own, as a ZFS volume with a reservation has in a full pool."""
+    is_in_fstab: bool = False
+    """Whether the collected fstab has an active entry for this mount point."""
 
     def disproves(self, defect: Defect) -> bool:
         """Return whether the resource is shown to be unaffected by a defect below it."""

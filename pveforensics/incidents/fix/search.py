@@ -24,7 +24,7 @@ from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error, is_made_by
 from pveforensics.model import Change
 from pveforensics.model.actions import Action, ActionTrace, Verb
-from pveforensics.model.dependencies import ResourceKind
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.response import ActionResult
 from pveforensics.timebase import MINUTE, Meaning
@@ -163,8 +163,19 @@ class CreditSearch:
         if change.verb in STOPS or self._undoes_edit(change, subject):
             return EditFit.CLOSE
         if change.resource != subject.resource or not change.guest:
-            return EditFit.OPEN
+            return EditFit.NONE if self._misses_failed_mounts(change) else EditFit.OPEN
         return self._fit_of_guest_edit(change, subject)
+
+    def _misses_failed_mounts(self, change: Action) -> bool:
+        """Return whether only its time shows an edit of fstab, which has no entry for the storages that failed."""
+        fstab = Resource(ResourceKind.FILE, "/etc/fstab", change.node)
+        if change.trace is not ActionTrace.FILE_TIME or change.resource != fstab:
+            return False
+        dependencies = self._index.case.history.dependencies
+        names = {name for failure in self._failures for name in failure.storages}
+        needs = (dependencies.needs_of(Resource(ResourceKind.STORAGE, name, change.node)) for name in names)
+        mounts = [need for below in needs for need in below if need.kind is ResourceKind.MOUNT]
+        return bool(mounts) and not any(dependencies.state_of(mount).is_in_fstab for mount in mounts)
 
     def _fit_of_guest_edit(self, change: Action, subject: Disruption) -> EditFit:
         if _is_move_of_guest(change):

@@ -97,7 +97,15 @@ def describe_mount(view: TimelineIndex, resource: Resource) -> ResourceState:
         is_complete=source is not None and table is not None,
         # A name of the device mapper can look like a logical volume without being one.
         is_working=is_mounted and source is not None and source.name.startswith("mapper/"),
+        is_in_fstab=resource.name in _mounts_in_fstab(view, node),
     )
+
+
+@remembered
+def _mounts_in_fstab(view: TimelineIndex, node: str) -> frozenset[str]:
+    tables = view.snapshots_of(node, "mounts")
+    of_fstab = (table for table in tables if any(line.path.endswith("fstab") for line in table.evidence))
+    return frozenset(mount_point_of(row) for table in of_fstab for row in table.rows)
 
 
 def _commented_entry(view: TimelineIndex, mount: Resource) -> ListedRow | None:

@@ -9,6 +9,7 @@ from support.checks.case_facts import has_undetermined_fix, leading_incident
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
+from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.report.statements import close_repairs
 
 BOOT = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC"
@@ -220,3 +221,14 @@ def test_the_start_of_a_firewall_restores_no_connection(unit, is_fix):
     log.say(885, f"systemd[1]: Started {unit}.service.")
     log.say(900, "pmxcfs[900]: [status] notice: node has quorum")
     assert bool(credited(leading_incident(log.analyze()))) is is_fix
+
+
+def test_an_edit_of_fstab_without_the_failed_mount_is_no_fix():
+    recorded = recording_case("cluster-faults-repaired")
+    assert "fstab" not in leading_incident(recorded).fix
+    assert credited(leading_incident(recorded)) == []
+
+
+def test_a_mount_is_known_to_be_in_fstab():
+    mount = Resource(ResourceKind.MOUNT, "/mnt/ssd", "kauri")
+    assert recording_case("data-disk-not-mounted").history.dependencies.state_of(mount).is_in_fstab
