@@ -9,15 +9,15 @@ from pveforensics.report.impact_table import data_loss_cell, lower_first
 _MOST_NAMED_GUESTS = 6
 
 
-def describe_data_loss(losses: Sequence[schema.ImpactRow]) -> str:
+def describe_data_loss(losses: Sequence[schema.ImpactRow], downtimes: Sequence[schema.DowntimeRow]) -> str:
     """Return a sentence for each guest that lost data, or the number of many guests and the worst loss."""
     if len(losses) <= _MOST_NAMED_GUESTS:
-        return " ".join(map(_describe_loss, losses))
+        return " ".join(_describe_loss(row, downtimes) for row in losses)
     worst = max(losses, key=lambda row: row.data_age_s or 0)
-    return f"{count_words(len({row.guest for row in losses}), 'guest')} lost data. {_describe_loss(worst)}"
+    return f"{count_words(len({row.guest for row in losses}), 'guest')} lost data. {_describe_loss(worst, downtimes)}"
 
 
-def _describe_loss(row: schema.ImpactRow) -> str:
+def _describe_loss(row: schema.ImpactRow, downtimes: Sequence[schema.DowntimeRow]) -> str:
     extent = lower_first(data_loss_cell(row))
     guest = guest_label(row.guest, row.name)
     if row.newer_data_on:
@@ -31,4 +31,9 @@ def _describe_loss(row: schema.ImpactRow) -> str:
         return (
             f"{guest} lacks {missing}. They are lost unless they can still be saved from {row.newer_data_possibly_on}."
         )
+    # The row has only the longest of several losses.
+    own = (down for down in downtimes if (down.guest, down.incident) == (row.guest, row.incident))
+    rollbacks = [down for down in own if down.data_age_s]
+    if len(rollbacks) > 1:
+        return f"{guest} was rolled back {len(rollbacks)} times, and lost {missing} each time."
     return f"{guest} lost {missing}." if row.data_age_s else f"{guest} lost an unknown amount of data."

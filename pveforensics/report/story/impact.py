@@ -122,7 +122,8 @@ def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     # The box about the hazard has the data that may still be on an old node.
     others = view.impact if not view.incident.hazard else [row for row in view.impact if not _has_left_data(row)]
     if losses := list(filter(has_lost_data, others)):
-        yield _alert("Data loss", StatementKind.DATA_LOSS, describe_data_loss(losses), _prove_losses(view, losses))
+        text = describe_data_loss(losses, view.report.doc.downtimes)
+        yield _alert("Data loss", StatementKind.DATA_LOSS, text, _prove_losses(view, losses))
     elif not (lasting or view.incident.hazard):
         yield from _state_critical_rating(view)
 
