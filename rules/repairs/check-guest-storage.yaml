@@ -5,7 +5,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 ceph -s
     expect: No `slow ops`, no inactive placement group and no full OSD.
-    otherwise: Stop until Ceph works. A guest that only waits for its disks then continues by itself.
+    otherwise: Stop until Ceph works. A running guest that waits for its disks then continues, but a stopped one must be started.
     each: failing_storages
     when: item=ceph
   - role: check
@@ -13,7 +13,7 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 zpool list -o name,health
     expect: The pool is listed as `ONLINE` or `DEGRADED`.
-    otherwise: Stop until the pool works. A guest that only waits for its disks then continues by itself.
+    otherwise: Stop until the pool works. A running guest that waits for its disks then continues, but a stopped one must be started.
     each: failing_storages
     when: item=zfs
   - role: check
@@ -21,6 +21,6 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pvesm status
     expect: Each storage with a disk of the guest is `active`.
-    otherwise: Stop until the storage works. A guest that only waits for its disks then continues by itself.
+    otherwise: Repair the storage before you change, stop or start a guest, and repeat this check.
     each: failing_storages
     when: item=other

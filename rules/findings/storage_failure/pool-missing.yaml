@@ -29,6 +29,7 @@ diagnose:
     on: "{node}"
     command: "timeout -k 5 60 zpool import; lsblk"
     expect: "the pool is listed with `state: ONLINE`. Proxmox VE then imports it automatically."
+    while: lasting
 avoid:
   - text: "Do not force the import while another node could be using the pool"
     forbids: ["zpool import -f"]

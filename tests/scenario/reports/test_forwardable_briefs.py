@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.storage_logs import BOOT, CFG, END, NFS, THIN, analyzed, periods, polls
 from support.checks.case_facts import leading_impact, leading_rows
+from support.checks.report_text import report_text
 from support.documents.anonymized import BriefWriter
 from support.shared_cases import recording_case
 
@@ -13,6 +14,7 @@ from pveforensics.model.actions import HA, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Capability
 from pveforensics.report.brief.content import Brief
+from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.timebase import Instant
 
@@ -139,3 +141,23 @@ def test_detached_guests_belong_to_the_incident_of_the_edit_that_cost_their_node
 def test_a_backup_that_failed_with_a_storage_has_a_row_beside_the_guests(name, has_row):
     subjects = (subject for row in brief_of(name).rows for subject in row.subjects)
     assert any(subject.startswith("backup:") for subject in subjects) is has_row
+
+
+def text_of_report(name):
+    return report_text(report_html(ToldReport(make_document(recording_case(name)))))
+
+
+def test_several_rollbacks_are_not_told_as_one_loss():
+    assert "rolled back 3 times, and lost up to 4 min of changes each time" in text_of_report("fenced-three-times")
+    assert "VM 320 (pgsql) lost up to 5 min of changes." in text_of_report("repair-causes-fence")
+
+
+def test_a_stopped_guest_is_not_expected_to_return_with_its_storage():
+    text = text_of_report("nas-export-denied")
+    assert "Otherwise: Repair the storage" in text
+    assert "continues by itself" not in text
+    assert "Stop until" not in text
+
+
+def test_a_pool_that_is_back_is_not_expected_to_be_importable():
+    assert "zpool import" not in text_of_report("pool-missing-after-reboot")
