@@ -111,15 +111,21 @@ def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     if row.effect == "paused" and row.basis == "inferred" and row.end:
         return [*lines_of_start(index, row.subject, row.end), *own]  # Only the resume shows that it was paused.
     if row.effect != "down":
-        # Such a guest is named only by what came later, such as the reboot that brought it back.
-        follows_other_outage = row.basis == "inferred" and own[:1] != list(row.evidence[:1])
-        if follows_other_outage:
-            return []
-        tasks = _tasks_at(index, row.subject, row.start) if row.start else ()
-        return [*(line for task in tasks if task.evidence[:1] == tuple(own[:1]) for line in task.result_lines), *own]
+        return _lines_of_impairment(index, row, own)
     if row.ongoing:
         return _lines_of_lasting_downtime(index, row, own)
     return _lines_of_past_downtime(index, row, row.end, own) if row.end else own
+
+
+def _lines_of_impairment(index: CaseIndex, row: OutageRow, own: Sequence[Evidence]) -> list[Evidence]:
+    """Return what shows that a running guest was out. If a task began that, its result goes before its start."""
+    # Such a guest is named only by what came later, such as the reboot that brought it back.
+    follows_other_outage = row.basis == "inferred" and tuple(own[:1]) != tuple(row.evidence[:1])
+    if follows_other_outage:
+        return []
+    tasks = _tasks_at(index, row.subject, row.start) if row.start else ()
+    cited = (task for task in tasks if task.evidence[:1] == tuple(own[:1]))
+    return [*(line for task in cited for line in task.result_lines), *own]
 
 
 def _lines_of_past_downtime(index: CaseIndex, row: OutageRow, end: Instant, own: Sequence[Evidence]) -> list[Evidence]:

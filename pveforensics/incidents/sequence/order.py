@@ -37,13 +37,17 @@ def _turn_of(entry: Entry) -> _Turn:
     if was_earlier or entry.kind is RowKind.LOGIN:
         return _Turn.EARLIER
     if entry.kind is RowKind.ACTION:
-        is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
-        is_ha_start = any(action.actor == HA and action.verb is Verb.START for action in entry.actions)
-        return _Turn.REACTION if is_retry or is_ha_start else _Turn.ACTION
+        return _turn_of_actions(entry)
     is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
     is_implied_return = isinstance(entry.source, Comebacks) and entry.at.meaning.is_latest
     is_precondition = entry.is_boot or isinstance(entry.source, Event) or is_stage_of_node or is_implied_return
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
+
+
+def _turn_of_actions(entry: Entry) -> _Turn:
+    is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
+    is_ha_start = any(action.actor == HA and action.verb is Verb.START for action in entry.actions)
+    return _Turn.REACTION if is_retry or is_ha_start else _Turn.ACTION
 
 
 def shorten(entries: Sequence[Entry]) -> list[Entry]:
