@@ -10,7 +10,7 @@ phrases:
 headline:
   subject: "{guests}"
   says: "was not running"
-  many: "were not running"
+  many: "were set to start automatically but were not running"
   since: "has not started"
   since_many: "have not started"
   now: "is not running"
