@@ -155,6 +155,8 @@ class Action(Struct, frozen=True):
     """The words for an edit that a sentence has instead of its verb, part and detail."""
     lacked_quorum: bool = False
     """Whether it is a request that was refused, without a logged reason, while its node had no quorum."""
+    has_direct_task: bool = False
+    """Whether it is a command that a task carried out, without HA in between."""
     is_idle_stop: bool = False
     """Whether it is the stop of a guest that was already down. Proxmox VE ends such a task with OK."""
 

@@ -234,6 +234,8 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
         action = replace(action, error=trace.error, result_lines=trace.result_lines)
         action = replace(action, is_routine=action.is_routine or trace.is_routine)
         action = replace(action, is_unconfirmed_reboot=trace.is_unconfirmed_reboot)
+    if action.command and [step.trace for step in chain[:2]] == [ActionTrace.REQUEST, ActionTrace.TASK]:
+        action = replace(action, has_direct_task=True)
     return edits.with_compared_options(action, chain)
 
 

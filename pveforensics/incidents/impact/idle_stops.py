@@ -14,7 +14,8 @@ from pveforensics.model.response import ActionResult
 def mark_idle_stop(index: CaseIndex, step: JudgedAction) -> JudgedAction:
     """Return a step, which is marked if its task found the guest stopped. A request to HA still changes a state."""
     action = step.action
-    is_stop_task = action.verb in STOPS and action.trace is ActionTrace.TASK and action.has_succeeded is True
+    is_task = action.trace is ActionTrace.TASK or action.has_direct_task
+    is_stop_task = action.verb in STOPS and is_task and action.has_succeeded is True
     if not (is_stop_task and action.guest) or step.result is not ActionResult.UNKNOWN:
         return step
     downtimes = index.downtimes_of(action.guest).touching(action.at.us, action.at.us)
