@@ -11,7 +11,7 @@ from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.sequence.entries import Edge, Entry, Milestones, Weight, group_simultaneous
 from pveforensics.incidents.sequence.failure_entries import find_failure_entries
-from pveforensics.model import Course, Ending, Finding
+from pveforensics.model import ClosedBy, Course, Ending, Finding
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import Meaning
 
@@ -25,6 +25,7 @@ def find_state_entries(
     """Return the entries of one incident. One without a line is left out."""
     milestones = list(milestones)
     entries = [entry for entry in find_failure_entries(index, view, root) if not _was_logged_earlier(entry, milestones)]
+    entries = [_with_logged_quorum(index, entry) for entry in entries]
     entries += _milestone_entries(_without_repeated_recoveries(milestones, entries))
     entries = sorted((entry for entry in entries if entry.evidence), key=order_of)
     return list(_merge_repeats(_join_equal(entries)))
@@ -45,6 +46,20 @@ def _was_logged_earlier(entry: Entry, milestones: Iterable[Milestone]) -> bool:
     returns = (milestone for milestone in milestones if milestone.is_return_of_quorum)
     quorate = {milestone.node for milestone in returns if loss.start.us < milestone.at.us <= entry.at.us}
     return bool(quorate) and quorate.issuperset(entry.nodes)
+
+
+def _with_logged_quorum(index: CaseIndex, entry: Entry) -> Entry:
+    """Return an entry with the logged time of a return of quorum, if a restart of corosync left only a later bound."""
+    loss = entry.findings[0]
+    is_bound = entry.edge is Edge.SHOWN_WORKING and entry.at.meaning is Meaning.OUTPUT
+    if not is_bound or loss.class_ != "quorum_loss" or loss.end is None:
+        return entry
+    for node in entry.nodes if len(entry.nodes) == 1 else ():
+        for wait in index.series(f"node:{node}", "inquorate").spans.touching(loss.end.us, entry.at.us):
+            if wait.end and wait.end < entry.at and wait.fields.get("closed_by") == ClosedBy.GAINED:
+                lines = index.lines_at(wait.end, wait.evidence)
+                return replace(entry, at=wait.end, evidence=tuple(lines), why="") if lines else entry
+    return entry
 
 
 def _without_repeated_recoveries(milestones: Iterable[Milestone], entries: Sequence[Entry]) -> Iterator[Milestone]:
