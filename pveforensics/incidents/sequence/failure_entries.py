@@ -128,6 +128,8 @@ def _start_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -
         lines = tuple(lines_without_quorum(index, first.nodes[0], lines))
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
     evidence = tuple(dict.fromkeys((*lines, *index.lines_of_failures(group)))) if why or not lines else lines
+    if first.impact.effect == "hung" and any(each.first.fields.get("state") == "unresponsive" for each in first.facts):
+        at = at.meant_as(Meaning.DETECTED)  # A command times out only after the VM has stopped responding.
     return _entry(Edge.START, at, group, evidence, weight, why)
 
 
