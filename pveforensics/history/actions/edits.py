@@ -27,7 +27,7 @@ from pveforensics.index.web_requests import refused_requests, web_requests
 from pveforensics.model import Change, Event, join_names
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.change_wording import word_edit
-from pveforensics.model.changes import REWRITTEN_FILES, SECTION_KEY
+from pveforensics.model.changes import HOST_KEYS, REWRITTEN_FILES, SECTION_KEY
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase, phrase_of
 from pveforensics.model.wording import guest_label
@@ -284,6 +284,8 @@ def _is_only_trace(change: Change) -> bool:
 
 
 def _with_values(action: Action, change: Change) -> Action:
+    if change.subject == HOST_KEYS:  # The subject stands for several files, and is the name of none.
+        return replace(action, phrase=EditPhrase("create", "a new SSH host key", ""))
     if not change.key:
         return replace(action, part=CONFIGURATION if action.guest else "")
     if change.key == SECTION_KEY and not (change.old and change.new):

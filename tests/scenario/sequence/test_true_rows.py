@@ -154,3 +154,27 @@ def test_a_shutdown_has_only_the_stops_before_the_next_boot(second, is_entailed)
     log.say(500, BOOT)
     log.task(800, "qmstart", 100, "root@pam", program="pve-ha-lrm")
     assert bool(listed_rows(log.analyze(), "The shutdown stopped")) == is_entailed
+
+
+def test_a_count_of_the_guests_that_did_not_start_says_which_it_counts():
+    row = listed_row(recording_case("emergency-mode-during"), "4 guests")
+    assert "set to start automatically" in row.text
+
+
+def test_a_command_stops_no_guest_that_is_already_down():
+    case = recording_case("iso-removed-beside-chores")
+    assert "The guest was already down." in listed_row(case, "qm shutdown 201").text
+    assert "already down" not in listed_row(case, "shut down VM 201").text
+
+
+def test_quorum_returns_at_its_logged_time_after_a_restart_of_corosync():
+    row = listed_row(recording_case("corosync-key-replaced"), "reached quorum")
+    assert (row.at.utc_words(), row.text) == ("2026-12-30 08:50:23 UTC", "lonn reached quorum.")
+
+
+def test_a_timeout_gives_only_the_latest_start_of_a_hang():
+    assert listed_row(recording_case("qemu-freezes"), "stopped responding").text.endswith("by this time.")
+
+
+def test_new_host_keys_are_not_named_as_one_file():
+    assert listed_row(recording_case("host-key-blocks-migration"), "A new SSH host key was created").mark == "trigger"
