@@ -14,6 +14,7 @@ from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.model import Evidence, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import MINUTE, Instant
 
 _BARE_WORD = re.compile(r"(?<![\w\[.:])\w*(?![\w\]]|\.\d)")
@@ -52,7 +53,7 @@ def summarize_listings(index: CaseIndex, states: Iterable[GuestAtEnd]) -> list[E
 
 def _summarize_listing(rows: Sequence[tuple[GuestAtEnd, Evidence]]) -> Evidence:
     numbers = group_by_key((_LISTED_AS[state.state], number_of(state.guest)) for state, _ in rows)
-    parts = (f"{len(own)} {status}: {', '.join(sorted(own, key=int))}" for status, own in sorted(numbers.items()))
+    parts = (f"{len(own)} {status}: {', '.join(sort_names(own))}" for status, own in sorted(numbers.items()))
     _, first = rows[0]
     return Evidence(first.path, 0, first.node, "; ".join(parts), at=first.at, derived=True)
 
