@@ -78,7 +78,9 @@ def _find_exits(view: TimelineIndex, node: str) -> Iterator[_Exit]:
             if _first_forwarding(messages.between(at.us, at.us + _SHORTEST_US - 1)):
                 continue
             guest = name_guest(view, vmid, "pct" if event.fields["ifname"].startswith("veth") else "")
-            last_tasks = requests_between(view, guest, at.us - _SHUTDOWN_US, at.us)[-1:]
+            # The last task of a live migration is the start on its target, which says nothing about this port.
+            tasks = requests_between(view, guest, at.us - _SHUTDOWN_US, at.us)
+            last_tasks = [task for task in tasks if task.node == node][-1:]
             if not any(task.type in STOPPING_TASKS | MOVING_TASKS for task in last_tasks):
                 later = [message for message in messages.between(at.us, FOREVER_US) if message is not event]
                 yield _Exit(at, event, guest, later)
@@ -127,13 +129,14 @@ def _was_deleted(port: _Exit) -> bool:
 
 
 def _has_kept_running(view: TimelineIndex, port: _Exit, records: Mapping[str, GuestRecord]) -> bool:
-    """Return whether a guest was running, and a complete log goes on without its end or that of its node."""
+    """Return whether a guest was running, and a complete log goes on without its end or move, or its node's end."""
     record = records.get(port.guest)
     node, settled = port.event.node, Instant(port.at.us + SAME_END_US)
     if record is None or not record.was_running_at(port.at) or not view.covered(node, port.at, settled):
         return False
     boot_end = boot_end_after(view, node, port.at)
-    has_ended = any(down.start and abs(down.start.us - port.at.us) <= SAME_END_US for down in record.downtimes)
+    departures = (each.start for each in (*record.downtimes, *record.migrations))
+    has_ended = any(at and abs(at.us - port.at.us) <= SAME_END_US for at in departures)
     return not has_ended and (boot_end is None or settled < boot_end)
 
 

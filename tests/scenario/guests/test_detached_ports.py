@@ -1,7 +1,7 @@
 """A running guest whose port left its bridge is cut off until it gets one again. A guest that stops loses its port too."""
 
 import pytest
-from support.bundles.storage_logs import END, analyzed, epoch, reboot, task, task_of_boot
+from support.bundles.storage_logs import END, analyzed, epoch, reboot, stamp, task, task_of_boot
 
 PORTS = {"vm:100": "2(tap100i0)", "ct:200": "3(veth200i0)", "ct:201": "4(veth201i0)", "uplink": "1(eno1)"}
 VM_AND_CT = ("vm:100", "ct:200")
@@ -94,3 +94,26 @@ def test_a_restart_that_leaves_the_interfaces_up_is_no_outage(is_share_mounted):
         (END - 294, "systemd[1]: Finished networking.service - Network initialization."),
     )
     assert ("cut off" in case.summary.headline) is not is_share_mounted
+
+
+@pytest.mark.parametrize("duration_s", [20, 900])
+def test_vms_that_finish_their_live_migrations_together_are_not_cut_off(duration_s):
+    source, target = [], []
+    for vmid in (100, 101):
+        began = 1500 - duration_s
+        (_, start), (_, end) = task(began, "qmigrate", vmid)
+        source += [
+            *task(10, "qmstart", vmid),
+            (11, f"kernel: vmbr0: port {vmid}(tap{vmid}i0) entered forwarding state"),
+        ]
+        source += [
+            (began, start),
+            (1500, f"kernel: vmbr0: port {vmid}(tap{vmid}i0) entered disabled state"),
+            (1501, end),
+        ]
+        target += task(began + 1, "qmstart", vmid)
+    log = "".join(
+        f"{stamp(second).isoformat()} beta {text.replace('alpha', 'beta')}\n" for second, text in sorted(target)
+    )
+    case = analyzed(*source, files={"beta/var/log/syslog": log})
+    assert [row.subject for row in case.outages if row.effect == "unreachable"] == []
