@@ -125,7 +125,9 @@ def estimate_downtimes(incident: AssessedIncident) -> Sequence[SubjectTotal]:
 def describe_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal], most_names: int = 3) -> str:
     """Return the clause on who was out and for how long."""
     qualifier = qualify_downtime(incident.impact, guests, reboot=_name_reboot(incident))
-    return describe_guests(guests, most_names) + qualifier
+    is_count = len(guests) > most_names
+    is_lower_bound = is_count and guests[0].last.ongoing and any(row.undecided for row in incident.impact)
+    return f"{'At least ' if is_lower_bound else ''}{describe_guests(guests, most_names)}{qualifier}"
 
 
 def _forms_of_downtime(incident: AssessedIncident) -> Iterator[str]:

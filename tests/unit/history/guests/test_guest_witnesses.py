@@ -5,6 +5,7 @@ from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 
 from pveforensics.sources.documents.baseline import BaselineFile, write_baseline
+from pveforensics.summary import remarks
 
 START = 1773482400
 CRASH = START + 600
@@ -26,6 +27,10 @@ def task(kind, vmid, at):
 
 @pytest.fixture(scope="module")
 def crash():
+    return analyze_crash()
+
+
+def analyze_crash():
     lines = [(0, CRON), (5, CRON), (10, CRON), (15, BOOT), (30, CRON)]
     states = [{"vmid": vmid, "type": "vm", "node": "alpha", "status": "stopped", "time": END} for vmid in GUESTS]
     runs = [
@@ -71,3 +76,8 @@ def test_the_newest_witness_decides_whether_a_guest_is_down(crash, vmid, expecte
 def test_a_lower_bound_comes_with_the_number_of_undecided_guests(crash):
     assert crash.summary.headline.endswith("At least 4 guests are still down, and 3 more may be.")
     assert "VM 127, VM 128 and VM 129 are stopped, but nothing shows whether" in crash.at_end.brief
+
+
+def test_the_count_stays_a_lower_bound_where_the_headline_has_no_room_for_that_remark(monkeypatch):
+    monkeypatch.setattr(remarks, "_kept_down", lambda incident: ())
+    assert "At least 4 guests have been down" in analyze_crash().summary.headline
