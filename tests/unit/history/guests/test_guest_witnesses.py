@@ -79,5 +79,5 @@ def test_a_lower_bound_comes_with_the_number_of_undecided_guests(crash):
 
 
 def test_the_count_stays_a_lower_bound_where_the_headline_has_no_room_for_that_remark(monkeypatch):
-    monkeypatch.setattr(remarks, "_kept_down", lambda incident: ())
+    monkeypatch.setattr(remarks, "_kept_down", lambda _: ())
     assert "At least 4 guests have been down" in analyze_crash().summary.headline
