@@ -65,7 +65,7 @@ def write_sequences(
             fix = incident.response.fix if incident.response else IncidentFix()
             sequences.append(_write_sequence(index, incident.id, listing, fix))
             leads[incident.id] = _select_leads(index, incident, listing, sequences[-1])
-            lead_up += _select_lead_up(incident, sequences[-1])
+            lead_up += _select_lead_up(index, incident, sequences[-1])
     if lead is None or lead.long_standing or lead.category is IncidentCategory.RISK:
         stated = list(_entries_of_headline(opening.timeline, loose))
         sequences.append(_write_sequence(index, "", builder.list_latest(stated), IncidentFix()))
@@ -83,15 +83,17 @@ def _select_leads(
     return tuple(Lead(row.at, row.node, row.text, row.evidence[:1]) for row in chosen)
 
 
-def _select_lead_up(incident: AssessedIncident, written: EventSequence) -> Iterator[StoryRow]:
+def _select_lead_up(index: CaseIndex, incident: AssessedIncident, written: EventSequence) -> Iterator[StoryRow]:
     """Yield the listed actions that precede the first sign of a failure. The later ones are its response."""
     first_sign = incident.response.milestones.first_sign if incident.response else None
     if first_sign is None:
         return
     for row in written.rows:
-        if row.kind is RowKind.ACTION and row.basis == "logged" and row.at and row.at < first_sign:
+        if row.kind is not RowKind.ACTION or row.basis != "logged" or row.at is None or first_sign <= row.at:
+            continue
+        # A row of the timeline must have a line of its own time. That of a listing is the time of the collection.
+        if evidence := index.lines_at(row.at, row.evidence)[:_LINES_PER_ROW]:
             nodes = (row.node,) if row.node else ()
-            evidence = row.evidence[:_LINES_PER_ROW]
             yield StoryRow(row.at, incident.id, "", row.text, nodes, row.guests, evidence=evidence, key=False)
 
 
