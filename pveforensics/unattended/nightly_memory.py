@@ -3,6 +3,7 @@
 # This module avoids `from __future__ import annotations`, which would make msgspec parse every type again.
 from collections.abc import Sequence
 from pathlib import Path
+from typing import Any
 
 import msgspec
 from msgspec.structs import replace
@@ -10,6 +11,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.common.disk import replace_file
 from pveforensics.compare.reports import ComparedReport
+from pveforensics.migration.older_keys import OlderKeys, without_nulls
 from pveforensics.unattended.journal import log_warning
 from pveforensics.unattended.mail_text import Mail
 
@@ -82,7 +84,7 @@ def load_memory(directory: Path) -> CheckMemory:
     """Return the stored state. One that cannot be read gives an empty state, so that every problem is mailed again."""
     path = directory / MEMORY_FILE
     try:
-        memory = msgspec.json.decode(path.read_bytes(), type=CheckMemory)
+        memory = _decode_memory(path.read_bytes())
     except FileNotFoundError:
         return CheckMemory()
     except (OSError, ValueError) as error:
@@ -92,6 +94,16 @@ def load_memory(directory: Path) -> CheckMemory:
         log_warning(f"{path} is from another version of pveforensics. The check starts over.")
         return CheckMemory(was_damaged=True)
     return memory
+
+
+def _decode_memory(data: bytes) -> CheckMemory:
+    """Return the state in a file. The reports in one of an earlier release have nulls for the parts that they lack."""
+    stored = msgspec.json.decode(data, type=dict[str, Any])
+    problems = []
+    for problem in msgspec.convert(stored.get("problems", []), list[dict[str, Any]]):
+        msgspec.convert(problem.get("report"), OlderKeys)  # This raises an error for a report of another shape.
+        problems.append({**problem, "report": without_nulls(problem["report"])})
+    return msgspec.convert({**stored, "problems": problems}, CheckMemory)
 
 
 def save_memory(directory: Path, memory: CheckMemory) -> None:
