@@ -127,8 +127,8 @@ def failure_time(finding: Finding) -> Instant | None:
 
 def is_refused_by_lock(finding: Finding) -> bool:
     """Return whether every task of a finding failed because its guest was already locked."""
-    reasons = [match.first.fields.get("reason", "") for match in finding.facts]
-    return finding.class_ == "task_failure" and bool(reasons) and all(map(lock_in_error, reasons))
+    reasons = (match.first.fields.get("reason", "") for match in finding.facts)
+    return finding.class_ == "task_failure" and bool(finding.facts) and all(map(lock_in_error, reasons))
 
 
 def quoted_reason(finding: Finding) -> str:

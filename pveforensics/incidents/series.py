@@ -99,6 +99,12 @@ class EventSeries:
         return SpanIndex(self._events, lambda event: span_of_times(event.at))
 
     @cached_property
+    def by_ha_resource(self) -> Mapping[str, SpanIndex[Event]]:
+        """The events by the HA resource that they name, and then by time."""
+        groups = group_by_key((event.fields.get("sid", ""), event) for event in self._events)
+        return {sid: SpanIndex(events, lambda event: span_of_times(event.at)) for sid, events in groups.items()}
+
+    @cached_property
     def last_logged_us(self) -> Mapping[Fields, int]:
         """The time of the last message with each set of fields."""
         last_us: dict[Fields, int] = {}

@@ -21,6 +21,6 @@ steps:
     on: "{node}"
     command: timeout -k 5 20 pvesm status
     expect: Each storage with a disk of the guest is `active`.
-    otherwise: Repair the storage before you change, stop or start a guest, and repeat this check.
+    otherwise: Repair the storage before you do anything with a guest, and repeat this check.
     each: failing_storages
     when: item=other

@@ -23,7 +23,6 @@ def lines_of_migration(index: CaseIndex, stop: GuestOutage) -> list[Evidence]:
 
 def _list_ha_events(index: CaseIndex, kind: str, guest: str, first_us: int, last_us: int) -> list[Event]:
     """Return the events about a guest in order of time. Any node can have been the HA master."""
-    series = (index.event_series(node, kind) for node in index.nodes)
-    events = (event for of_node in series for event in of_node.by_time.touching(first_us, last_us))
-    own = (event for event in events if event.fields.get("sid") == guest)
+    series = (index.event_series(node, kind).by_ha_resource.get(guest) for node in index.nodes)
+    own = (event for of_node in series if of_node is not None for event in of_node.touching(first_us, last_us))
     return sorted(own, key=lambda event: event.at.us if event.at else 0)

@@ -68,10 +68,12 @@ def name_outcome(outcome: schema.IncidentOutcome) -> str:
 
 def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name, and whether the box that has it names anything as down."""
+    if not view.is_lead:
+        return replace(_name_status(view), is_anything_down=False)
     at_end = view.report.doc.at_end
     guests = (guest for guest in at_end.guests if view.guest is None or guest.guest == view.guest.guest)
     states = {*(guest.state for guest in guests), *(node.state for node in at_end.nodes if view.guest is None)}
-    return replace(_name_status(view), is_anything_down=view.is_lead and not states.isdisjoint(_OUT_OF_SERVICE))
+    return replace(_name_status(view), is_anything_down=not states.isdisjoint(_OUT_OF_SERVICE))
 
 
 def _name_status(view: Viewpoint) -> schema.StoryOutcome:

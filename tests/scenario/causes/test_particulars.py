@@ -266,7 +266,8 @@ def test_guests_outside_ha_waited_for_their_node(guests):
     names = [f"VM {vmid}" for vmid in guests]
     [sentence] = explanations(report, "HA", "gamma", *names)
     assert "VM 100" not in sentence.text
-    assert sentence.evidence[0].path.endswith("resources.cfg")
+    late_start, resources, *_ = sentence.evidence
+    assert (late_start.node, resources.path.rpartition("/")[2]) == ("gamma", "resources.cfg")
     assert all(name in prevention(report)[0] for name in names)
 
 

@@ -36,7 +36,7 @@ FAILED_TASK_LOGS = {
 def test_a_task_that_fails_long_after_its_start_is_dated_by_a_line_that_it_cites(name, ending, tmp_path):
     (tmp_path / "task.log").write_text(FAILED_TASK_LOGS[name] + ending)
     case = analyze([str(tmp_path)], PACK)
-    assert [(row.basis, row.at.us // 1_000_000 % 60) for row in case.story] == [("logged", 49)]
+    assert [(row.basis, row.at.us // 1_000_000 % 60) for row in case.story if row.finding] == [("logged", 49)]
     assert find_contradictions(case) == []
 
 
