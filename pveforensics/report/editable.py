@@ -160,7 +160,7 @@ def _is_marked_as_fix(reading: StoryReading, statement: schema.StoryStatement) -
 
 
 def _only_checks_status(report: ToldReport) -> bool:
-    """Return whether all that is to do are the checks that stand in for a repair while the outcome is open."""
+    """Return whether the only steps are checks, which replace a repair while the outcome is open."""
     checks = {step.remedy.command for step in report.doc.steps if step.replaces_repair and not _has_fix(report, step)}
     steps = (each for each in report.story.statements if each.part == StoryPart.REPAIR)
     return not report.story.repairs and all(step.command and step.command.line in checks for step in steps)
