@@ -14,6 +14,7 @@ from pveforensics.incidents.milestones import Milestone
 from pveforensics.model import Event, Evidence, Finding, NarrativeSentence, StoryRow
 from pveforensics.model.actions import Action, Login
 from pveforensics.model.changes import Change
+from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import RowKind, RowMark
 from pveforensics.timebase import SECOND, Instant
 
@@ -74,6 +75,13 @@ class Deeds(NamedTuple):
     aggravation: Aggravation | None = None
     output: ErrorMessage | None = None
     """What a script of a failed task printed."""
+    has_left_guest_down: bool = False
+    """Whether it is a reboot that stopped its guest and then failed to start it."""
+
+    @property
+    def result(self) -> ActionResult:
+        """What came of it. A task that failed halfway was not without effect."""
+        return ActionResult.UNKNOWN if self.has_left_guest_down else self.steps[0].result
 
 
 class Upgrade(NamedTuple):

@@ -24,9 +24,10 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
     proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
     reasons = (line for failure in failures if failure.headline.because for line in failure.proof[:1])
     is_of_incident = any(failure in incident.view.findings for failure in failures)
+    has_left_guest_down = task.verb is Verb.REBOOT and any(map(is_failed_start, failures))
     return replace(
         entry,
-        source=entry.source._replace(failures=failures, output=output),
+        source=entry.source._replace(failures=failures, output=output, has_left_guest_down=has_left_guest_down),
         evidence=tuple(dict.fromkeys((*reasons, *task.result_lines, *proofs, *entry.evidence))),
         weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
     )

@@ -37,7 +37,7 @@ def _write_row(entry: Entry, wording: RowWords) -> SequenceRow:
     text = wording.text + remarks + _word_earlier_login(entry)
     short = wording.short + remarks
     source = entry.source
-    result = source.steps[0].result if isinstance(source, Deeds) else ActionResult.UNKNOWN
+    result = source.result if isinstance(source, Deeds) else ActionResult.UNKNOWN
     return SequenceRow(
         at=entry.at,
         kind=entry.kind,

@@ -95,6 +95,8 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
     is_fix = fix.kind is FixKind.CHANGE and any(steps[0].action == change.action for change in fix.changes)
     if _has_restored_part(steps[0], fix.kind):
         yield _describe_part(steps)
+    elif deeds.has_left_guest_down and len(steps) == 1:
+        yield f"The guest stopped, and its start failed{_word_reason(deeds)}."
     elif steps[0].result is not ActionResult.ENDED and not is_fix:
         yield _what_followed(steps, _word_reason(deeds)) or _explain_replication_run(steps, others)
     if deeds.output:

@@ -178,3 +178,20 @@ def test_a_timeout_gives_only_the_latest_start_of_a_hang():
 
 def test_new_host_keys_are_not_named_as_one_file():
     assert listed_row(recording_case("host-key-blocks-migration"), "A new SSH host key was created").mark == "trigger"
+
+
+def test_a_reboot_that_could_not_start_its_guest_was_not_without_effect():
+    row = listed_row(recording_case("pct-set-after"), "tried to reboot CT 201")
+    assert "The guest stopped, and its start failed because bridge vmbr7" in row.text
+    assert row.result == "unknown"
+
+
+@pytest.mark.parametrize(
+    "error", ["VM is locked (backup)", "VM quit/powerdown failed - got timeout", "VM 100 not running"]
+)
+def test_a_reboot_that_was_refused_has_not_stopped_its_guest(error):
+    log = failed_start()
+    log.task(170, "qmreboot", 100, status=error)
+    row = listed_row(log.analyze(), "tried to reboot VM 100")
+    assert "guest stopped" not in row.text
+    assert row.result == "no_effect"
