@@ -245,7 +245,7 @@ class _Plan:
         return [incident.id for incident in self._context.incidents_of(need)]
 
     def _with_conditions(self, start: Need, before: Mapping[Need, RepairDraft], answered: set[str]) -> Need:
-        """Return the start of a guest with the facts about what still stands in its way after the repairs `before`."""
+        """Return the start of a guest with the facts about what still blocks it after the repairs `before`."""
         guest, facts = start.subject, start.facts
         commands = (f"{facts['tool']} start {facts['vmid']}", f"ha-manager set {guest} --state started")
         obstacles = [failure for failure in find_start_obstacles(self._context, guest) if failure.id not in answered]

@@ -163,7 +163,7 @@ def _closed_ssh_ports(view: TimelineIndex) -> Iterator[ClosedSshPort]:
 
 
 def _unlogged_link_losses(view: TimelineIndex) -> Iterator[UnloggedLinkLoss]:
-    """Yield the losses that only a counter shows. Without a time, they cannot be told from those of a boot or reload."""
+    """Yield the losses that only a counter shows. Without a time, they look like those of a boot or reload."""
     for node in view.nodes:
         for row, lines in newest_rows(view, node, "link_returns"):
             nic = row["iface"]

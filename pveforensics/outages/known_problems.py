@@ -26,7 +26,7 @@ FAR_LONGER = 10
 _ANOTHER_DAY_US = 20 * HOUR
 """Starts that are this far apart are on different days, although a daily schedule can shift."""
 _SETTLING_US = 3 * MINUTE
-"""The daemons of a cluster complain for this long before and after a node is away."""
+"""The daemons of a cluster log errors for this long before and after a node is offline."""
 
 _GRAVE_HARMS = (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN, FailureHarm.OVERWRITES_DATA, FailureHarm.DAMAGES_DATA)
 _WORSE_EACH_TIME = ("hardware_error", "kernel_crash", "resource_exhaustion")

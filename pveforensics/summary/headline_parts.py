@@ -57,7 +57,7 @@ class HeadlinePart(Struct, frozen=True):
     stated: StatedFacts = StatedFacts()
     facts: HeadlineFact = HeadlineFact.NOTHING
     other_failures: frozenset[str] = frozenset()
-    """The IDs of the findings that it tells in addition to the main failure."""
+    """The IDs of the findings that it reports in addition to the main failure."""
     abridged: int = 0
     """How many of its last phrases only abridge a statement that the story has in full, such as its lost data."""
 

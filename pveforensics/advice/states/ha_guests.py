@@ -204,7 +204,7 @@ class _HaGuests:
         return sorted({check.missing for check in failed if check.row == PlacementRow.BRIDGE_MISSING})
 
     def _removal_facts(self, guest: str) -> RepairFacts:
-        """Return whether `ha-manager remove` can be told to keep the guest's HA rules, and may otherwise drop them."""
+        """Return whether `ha-manager remove` has an option to keep the guest's HA rules, and may otherwise drop them."""
         can_keep_rules = (self._manager.version or ()) >= _FIRST_VERSION_WITH_PURGE
         may_have_rules = self._context.major_version(self._context.node_of(guest)) not in VERSIONS_WITH_HA_GROUPS
         return {"purge": "0" if can_keep_rules else "", "may_lose_rules": may_have_rules and not can_keep_rules}

@@ -127,7 +127,7 @@ def _has_lost_first_entries(row: BootRecord, previous: BootRecord | None, logins
 def wtmp_records(view: TimelineIndex, node: str) -> tuple[BootRecord, ...]:
     """Return the boots and their ends from wtmp and the output of `last`, oldest first and without duplicates.
 
-    For a node that has neither these nor a log or a boot list, the task lists stand in.
+    For a node that has neither these nor a log or a boot list, the task lists are used.
     """
     if not view.coverage_of(node) and not view.snapshots_of(node, "last", "wtmp", "boot_list"):
         return tuple(_records_of_tasks(view, node))

@@ -1,4 +1,4 @@
-"""The box about data that a failover left behind. It stands apart from the status, which tells whether the guests work."""
+"""The box about data that a failover left behind. It is separate from the status, which says whether the guests work."""
 
 from collections.abc import Iterator, Sequence
 
