@@ -6,6 +6,7 @@ from enum import Enum, auto
 from msgspec import Struct
 
 from pveforensics.incidents.action_results import JudgedAction, restarts_with_node, tries_again
+from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
@@ -108,8 +109,23 @@ def _kind_without_change(
     has_come_back = bool(endings or comebacks) and status is Status.RECOVERED
     futile = _verbs_of_futile_attempts(steps)
     if any(map(is_failed_start, filter(is_failure, view.problems))) or not futile.isdisjoint(_STARTS):
-        return FixKind.UNSEEN_CORRECTION if has_come_back and not view.head.is_node_end else FixKind.UNKNOWN
+        return _kind_after_refusal(view, steps) if has_come_back else FixKind.UNKNOWN
     return FixKind.RETURN if endings and not futile else FixKind.UNKNOWN
+
+
+def _kind_after_refusal(view: IncidentView, steps: Sequence[JudgedAction]) -> FixKind:
+    """Return that a correction left no trace, unless the return of a node or a listed step can explain the success."""
+    return FixKind.UNKNOWN if view.head.is_node_end or _find_cleared_obstacles(steps) else FixKind.UNSEEN_CORRECTION
+
+
+def _find_cleared_obstacles(steps: Sequence[JudgedAction]) -> list[JudgedAction]:
+    """Return what people mounted or aborted after the last futile step. That can have been all that a start needed."""
+    futile = [step.action for step in steps if step.result is ActionResult.NO_EFFECT]
+    last_us = max((action.at.us for action in futile), default=0)
+    # A mount that had failed before is only another try.
+    verbs = {Verb.MOUNT, Verb.ABORT} - {action.verb for action in futile}
+    direct = (step for step in steps if step.is_by_person and step.bearing is Bearing.DIRECT)
+    return [step for step in direct if step.action.verb in verbs and step.action.at.us > last_us]
 
 
 def _verbs_of_futile_attempts(steps: Sequence[JudgedAction]) -> set[Verb]:
