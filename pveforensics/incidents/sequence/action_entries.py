@@ -34,7 +34,8 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     stops = {judged.action: list(_find_entailed_stops(index, judged.action)) for judged in actions}
     entailed = set(chain.from_iterable(stops.values()))
     own = [judged for judged in actions if judged.action not in entailed]
-    entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, marks)]
+    apart = {*marks, *_find_distinct_shutdowns(stops)}
+    entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, apart)]
     changes = (_entry_of_change(known) for known in decisive if edits[known.change] is None)
     return [*entries, *changes]
 
@@ -90,6 +91,9 @@ def _find_marks(incident: AssessedIncident, causes: Iterable[Action]) -> dict[Ac
     """Return the certain trigger, or else the edits that are the `causes`, and the changes that removed the fault."""
     trigger = incident.trigger
     marks = dict.fromkeys([trigger.action] if trigger and trigger.is_certain else causes, RowMark.TRIGGER)
+    # A repair that went wrong set off only the later failure, and its row says so.
+    harmful = {step.action for step in (incident.response.actions if incident.response else ()) if step.is_harmful}
+    marks = {action: mark for action, mark in marks.items() if action not in harmful}
     fix = incident.response.fix if incident.response else None
     if fix is None or fix.kind is not FixKind.CHANGE:
         return marks
@@ -125,6 +129,12 @@ def _find_entailed_stops(index: CaseIndex, shutdown: Action) -> Iterator[Action]
     boot = index.returns_of(shutdown.node).after(shutdown.at.us)
     stops = (action for action in _follow_on_node(index, shutdown) if action.verb in STOPS)
     yield from (stop for stop in stops if boot is None or stop.at < boot)
+
+
+def _find_distinct_shutdowns(stops: Mapping[Action, Sequence[Action]]) -> list[Action]:
+    """Return the shutdowns that stopped guests, if a like one of their node did not. One row would be false of that."""
+    idle = {(action.resource, action.verb) for action, stopped in stops.items() if not stopped}
+    return [action for action, stopped in stops.items() if stopped and (action.resource, action.verb) in idle]
 
 
 def _find_next_boot(index: CaseIndex, reboot: Action, end_us: int) -> Iterator[Action]:
