@@ -96,6 +96,7 @@ from pveforensics.model import (
     Ending,
     Finding,
     FindingRole,
+    GuestOutage,
     ImpactRow,
     IncidentCategory,
     OutageRow,
@@ -178,9 +179,13 @@ def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence
 def _stops_in(index: CaseIndex, work: AssessedIncident) -> Sequence[ImpactRow]:
     if work.is_undone_stop:
         return work.planned_downtimes
-    stops = list(find_guest_stops_of_round(index, work.view.group))
-    final = [down for of_guest in find_final_stops(index, stops) for down in of_guest if not down.incident]
-    return [row_of_outage(index, down) for down in (*stops, *final)]
+    stops = find_guest_stops_of_round(index, work.view.group)
+    return [row_of_outage(index, down) for down in (*stops, *work.final_stops)]
+
+
+def _final_stops(index: CaseIndex, view: IncidentView) -> list[GuestOutage]:
+    stops = find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else ()
+    return [down for of_guest in find_final_stops(index, stops) for down in of_guest if not down.incident]
 
 
 def _mark_planned(table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
@@ -285,6 +290,7 @@ def assess_incident(
         risks=risks,
         obstacles=_obstacles(index, impact),
         planned_downtimes=_planned_downtimes(index, view, impact),
+        final_stops=_final_stops(index, view),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),

@@ -127,6 +127,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[ImpactRow] = ()
     """The downtimes of the other guests that a planned shutdown in it stopped."""
+    final_stops: Sequence[GuestOutage] = ()
+    """The later stops of the guests that came back from a round of shutdowns, but were soon stopped for good."""
     long_standing: bool = False
     """Whether it is a known problem."""
     is_news: bool = False

@@ -4,6 +4,8 @@ import math
 from collections.abc import Iterator, Sequence
 from itertools import pairwise
 
+from msgspec.structs import replace
+
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
@@ -65,7 +67,17 @@ def state_planned_work(index: CaseIndex, times: TimePhrases, stops: Sequence[Fin
     statement = state_failure(index, last_stops, times).sentence
     verb = "has" if len(last_stops) == 1 else "have"
     since, *_ = times.since(powered_on)
-    return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."))
+    earlier = _state_earlier_shutdown(times, [stop for stop in stops if stop not in last_stops])
+    return (*statement, Phrase(f" and {verb} been up again"), since, Phrase("."), *earlier)
+
+
+def _state_earlier_shutdown(times: TimePhrases, stops: Sequence[Finding]) -> Sentence:
+    """Return a sentence on the first of these stops, because the downtime of a round includes all of them."""
+    first = min(stops, key=start_us, default=None)
+    if first is None or first.start is None:
+        return ()
+    when, *_ = times.when(first.start)
+    return (cited(" An earlier shutdown began", lines_of([first])), replace(when, strong=False), Phrase("."))
 
 
 def _is_rolling_restart(stops: Sequence[Finding]) -> bool:
@@ -109,11 +121,13 @@ def _may_be_power_off(stop: Finding) -> bool:
 
 def describe_downtime_of_work(work: AssessedIncident | None) -> Iterator[Phrase]:
     """Yield a sentence on how long the guests, or else quorum, were out for work that is over, and a shorter one."""
-    rows = work.planned_downtimes if work else ()
+    if work is None or work.final_stops:
+        return
+    rows = work.planned_downtimes
     duration = joint_duration(rows) if all(row.end for row in rows) else ""
-    if work and duration:
+    if duration:
         yield from _word_downtime(work, duration)
-    losses = [row for row in work.rows if row.kind == "quorum"] if work and not rows else []
+    losses = [row for row in work.rows if row.kind == "quorum"] if not rows else []
     if losses and all(row.end for row in losses) and (length := describe_length(sum_by_subject(losses))):
         yield cited(f" Quorum was lost for {length}.", losses[0].proof)
 

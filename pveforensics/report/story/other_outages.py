@@ -86,7 +86,17 @@ def _list_omitted_rows(view: Viewpoint, covered: Collection[str]) -> list[schema
     cited = {key for sentence in later_stops for key in sentence.evidence}
     requested = (row for row in view.report.doc.outages if row.planned and row.incident not in covered)
     omitted = (row for row in requested if view.id not in row.step_of and cited.isdisjoint(row.evidence))
-    return list(omitted)
+    finished_jobs = _find_finished_jobs(view)
+    return [row for row in omitted if (row.subject, row.start) not in finished_jobs]
+
+
+def _find_finished_jobs(view: Viewpoint) -> set[tuple[str, str | None]]:
+    """Return the last stop of each container that ended by itself after a scheduled job, which is no downtime.
+
+    Any other planned stop of a container has a requester, a reason to last, or an end.
+    """
+    lasting = (row for row in view.report.doc.downtimes if row.planned and row.ongoing and row.guest.startswith("ct:"))
+    return {(row.guest, row.start) for row in lasting if not (row.actor or row.stays_down or row.finding)}
 
 
 def _length_of_long_stop_s(view: Viewpoint) -> float:
@@ -107,9 +117,16 @@ def _tell_stop(view: Viewpoint, clock: ReportClock, rows: Sequence[OutageRow]) -
     if work is not None and work.category == IncidentCategory.PLANNED and work in report.happened:
         # The title of a stop already says that its guests went down.
         extent = f"for {length}" if report.may_be_mistake(work.incident) else f"{down} for {length}"
-        text = describe_incident(clock, work, extent)
+        text = describe_incident(clock, work, _count_stops(report.rows_of(work.incident)) + extent)
         return _line(f"The logs also show a requested stop: {text}", view.proof_of([work.head]), work.incident)
     return _tell_loose_stop(view, rows, shown, f"{down} for {length}", length)
+
+
+def _count_stops(rows: Sequence[OutageRow]) -> str:
+    """Return how often a node went down in some work, if that was more than once. The title dates only the first."""
+    nodes = sum_by_subject(row for row in rows if row.kind == "node")
+    count = max((len(node.periods) for node in nodes), default=0)
+    return f"the first of {count} stops, " if count > 1 else ""
 
 
 def _tell_loose_stop(
@@ -130,5 +147,5 @@ def _tell_loose_stop(
 
 
 def _has_requester(view: Viewpoint, guest: str, start: str) -> bool:
-    """Return whether the logs name who stopped a guest. One that ends by itself after a job is planned too."""
+    """Return whether the logs name who stopped a guest. A VM that powers itself off is planned too."""
     return any(row.actor for row in view.report.doc.downtimes if (row.guest, row.start) == (guest, start))

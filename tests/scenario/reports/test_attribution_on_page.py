@@ -19,8 +19,8 @@ def test_two_firewall_requests_are_not_told_as_one_edit():
     assert "root@pam added the rule" in page
 
 
-def test_container_that_ends_after_its_job_was_not_requested_to_stop():
-    assert "The logs also show that CT 203 went down" in page_of("scripted-guests")
+def test_container_that_ends_after_its_job_had_no_downtime():
+    assert "CT 203" not in page_of("scripted-guests")
 
 
 def test_stop_by_a_user_is_requested():
