@@ -153,8 +153,10 @@ def _starts_of_all(view: TimelineIndex, node: str) -> TimeSequence[FinishedTask]
 def _was_included(view: TimelineIndex, guest: str, task: FinishedTask) -> bool | None:
     """Return whether the task tried to start a guest, or None if it may have skipped the guest for another reason."""
     requests = requests_between(view, guest, task.start.us - SECOND, task.end.us + SECOND)
-    if any(request.type in STARTING_TASKS and request.node == task.node for request in requests):
-        return True
+    channels = {request.channel for request in requests if request.type in STARTING_TASKS and request.node == task.node}
+    if channels:
+        # The task skips a guest that a user has just started.
+        return None if channels <= {Channel.API, Channel.TOOL} else True
     configured = setup_of(view).guest(guest, task.start).value
     if configured is None or configured.lock or not view.covered(task.node, task.start, task.end):
         return None

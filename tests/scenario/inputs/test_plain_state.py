@@ -7,6 +7,7 @@ from support.bundles.pve import corosync, pack
 from support.bundles.repair_logs import START, RepairLog
 from support.checks.case_facts import cause_rule, fields_of, headline_rules
 from support.checks.invariants import find_contradictions
+from support.shared_cases import recording_case
 
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
@@ -97,6 +98,12 @@ def test_the_bulk_start_of_a_user_does_not_show_which_guests_start_at_boot(tmp_p
     bundle.task(2200, "vzstart", 100)
     bundle.task(2400, "startall", "")
     assert "guest-process-ended" in rules_of(bundle.analyze_in(tmp_path))
+
+
+def test_a_manual_start_during_that_of_a_boot_does_not_show_that_a_guest_starts_at_boot():
+    """A user started CT 122 while pve-guests was starting the four other guests."""
+    downtimes = (state for state in recording_case("damaged-inode").history.intervals if state.state == "down")
+    assert [down.guest for down in downtimes if "left_out" in down.fields] == ["ct:122"]
 
 
 def test_a_guest_that_was_stopped_on_request_is_not_missing(tmp_path):
