@@ -10,7 +10,7 @@ from pveforensics.incidents.notable import view_planned_round
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import CONFIRMED, Course, Criticality, Finding, KeyFact, join_names
 from pveforensics.model.scope import CheckedArea, CheckedScope, NetworkModel
-from pveforensics.model.wording import count_words
+from pveforensics.model.wording import count_words, list_guests
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.failure_clause import state_failure
 from pveforensics.summary.gaps import describe_deciding_evidence, describe_gaps
@@ -116,8 +116,9 @@ def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root:
     return KeyFact("missing_evidence", gaps[0], " ".join(gaps[1:])) if gaps else None
 
 
-def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
+def describe_scope(index: CaseIndex) -> Iterator[KeyFact]:
     """Yield the key facts `working` and `not_checked`: what was found working, and what could not be checked."""
+    scope = index.case.history.scope
     if scope.working:
         count = scope.running_guests
         guests = "the guest that should be running" if count == 1 else f"all {count} guests that should be running"
@@ -129,12 +130,23 @@ def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
         unchecked = _as_list([*(_AREAS[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
         obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, scope.quiet_uplink, *scope.unevaluated[:1])
         lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
-        yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
+        detail = " ".join((*_mention_guest_firewalls(index), *_possible_obstacles(scope)))
+        yield KeyFact("not_checked", unchecked, detail, evidence=lines)
 
 
 def _as_list(names: list[str]) -> str:
     text = join_names(names, None)
     return f"{text[0].upper()}{text[1:]}."
+
+
+def _mention_guest_firewalls(index: CaseIndex) -> Iterator[str]:
+    """Yield whose firewall was edited on the last day. By default, it drops a connection without logging it."""
+    history = index.case.history
+    recent = (action for action in history.actions if index.end and 0 <= index.end.us - action.at.us <= DAY)
+    files = {action.resource.name for action in recent if action.resource and action.has_succeeded is not False}
+    edited = [guest for guest in history.guest_nodes if f"/etc/pve/firewall/{guest.partition(':')[2]}.fw" in files]
+    if edited:
+        yield f"It is unknown whether a firewall change on the last day blocked any clients of {list_guests(edited)}."
 
 
 def _possible_obstacles(scope: CheckedScope) -> Iterator[str]:

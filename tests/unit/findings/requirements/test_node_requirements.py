@@ -636,6 +636,18 @@ def test_a_bridge_that_outlived_a_restart_of_the_network_has_lost_no_guest(tmp_p
     assert report_on(tmp_path, files).impact == ()
 
 
+@pytest.mark.parametrize(
+    ("path", "age_s", "is_named"),
+    [("firewall/options", 600, True), ("firewall/options", 3 * 86_400, False), ("config", 600, False)],
+)
+def test_an_all_clear_does_not_vouch_for_a_guest_whose_firewall_was_just_changed(tmp_path, path, age_s, is_named):
+    at = epoch("10:00:00") - age_s
+    request = {"time": at, "user": "ada@pve", "method": "PUT", "path": f"nodes/oak/lxc/200/{path}", "status": 200}
+    summary = report_on(tmp_path, query("web_changes", request)).summary
+    (detail,) = (fact.detail for fact in summary.facts if fact.topic == "not_checked")
+    assert (summary.status, "CT 200" in detail) == ("no_failure", is_named)
+
+
 def test_an_all_clear_names_a_closed_ssh_port_and_a_link_loss_that_no_log_shows(tmp_path):
     changes = packet_filter({"dport": 22, "target": "DROP"}) | query("link_returns", {"iface": "nic0", "count": 1})
     (detail,) = (fact.detail for fact in report_on(tmp_path, changes).summary.facts if fact.topic == "not_checked")
