@@ -374,6 +374,8 @@ class History(Struct, frozen=True):
     """The node that has the configuration of each guest."""
     guest_storages: Mapping[str, tuple[str, ...]] = field(default_factory=dict)
     """The storages that hold the disks of each configured guest."""
+    storage_types: Mapping[str, str] = NO_FIELDS
+    """The type of each configured storage."""
     templates: frozenset[str] = frozenset()
     """The guests that are templates, which never run."""
     guest_starts_us: Mapping[str, Sequence[int]] = field(default_factory=dict)

@@ -84,6 +84,7 @@ def _add_setup(view: TimelineIndex, configuration: Configuration, history: Histo
         guest_labels=find_guest_labels(view, configuration),
         guest_nodes={guest.sid: guest.current_node for guest in known},
         guest_storages={guest.sid: guest.storages for guest in known},
+        storage_types={name: storage.type for name, storage in (configuration.storages or {}).items()},
         earlier_storages={guest.sid: periods for guest in known if (periods := earlier_storages(view, guest))},
         templates=frozenset(guest.sid for guest in known if guest.template),
         containers=container_numbers(view),

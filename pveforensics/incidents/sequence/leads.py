@@ -1,9 +1,11 @@
 """Selects the rows that preceded a failure whose cause is unknown. A lead is never called a cause."""
 
+import re
 from collections.abc import Iterator, Sequence
 from itertools import chain, zip_longest
 
 from pveforensics.findings.errors.error_messages import ErrorMessage
+from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.bearing import BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import AddedHarm
@@ -16,10 +18,20 @@ from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.subjects import period_of
 from pveforensics.model import LIKELY, CauseBasis
+from pveforensics.model.actions import Action
 from pveforensics.model.changes import ChangeRole
-from pveforensics.timebase import SECOND
+from pveforensics.model.dependencies import ResourceKind
+from pveforensics.timebase import SECOND, Instant
 
 _MOST_LEADS = 3
+_CLIENTS_OF_STORAGES = {
+    "nfs": {"nfs", "nfs4", "lockd", "sunrpc"},
+    "cifs": {"cifs", "smb"},
+    "rbd": {"rbd", "libceph"},
+    "cephfs": {"ceph", "libceph"},
+    "iscsi": {"iscsi", "iscsid"},
+}
+"""By the type of a storage, the names under which a node logs the errors of its protocol."""
 
 
 def has_open_cause(incident: AssessedIncident) -> bool:
@@ -47,7 +59,8 @@ def choose_leads(index: CaseIndex, incident: AssessedIncident, rows: Sequence[En
     failed_us = failed.us if failed else onset_us
     latest_first = sorted(rows, key=lambda row: -row.at.us)
     actions = _select_actions(index, incident, latest_first, failed_us)
-    errors = _select_errors(incident, latest_first, failed_us - NEAR_US, failed_us + SECOND)
+    recent = _select_errors(incident, latest_first, failed_us - NEAR_US, failed_us + SECOND)
+    errors = dict.fromkeys((*_select_storage_errors(index, incident, latest_first, failed_us), *recent))
     in_turns = [row for row in chain.from_iterable(zip_longest(actions, errors)) if row]
     return sorted(in_turns[:_MOST_LEADS], key=lambda row: row.at.us)
 
@@ -67,11 +80,43 @@ def _select_actions(
     test = BearingTest([incident.cause.finding], index.case.history)
     responses = {judged.action for judged in incident.response.actions} if incident.response else set()
     for row in rows:
-        earlier = (action for action in row.actions if action.at.us <= failed_us and action not in responses)
-        work = (action for action in earlier if not (action.is_harmless or action.is_routine or action.is_of_system))
+        work = (action for action in _select_work(index, row.actions, failed_us) if action not in responses)
         bearing = list(filter(test.bearing_of, work))
         # A program that saves dozens of files at once touches a relevant one by chance.
         if bearing and (row.weight is not Weight.ROUTINE or bearing == row.actions):
+            yield row
+
+
+def _select_work(index: CaseIndex, actions: Sequence[Action], failed_us: int) -> Iterator[Action]:
+    """Return the actions before a fault that can have done harm, and can still have had an effect then."""
+    earlier = (action for action in actions if action.at.us <= failed_us)
+    work = (action for action in earlier if not (action.is_harmless or action.is_routine or action.is_of_system))
+    return (action for action in work if not _find_end_of_old_shutdown(index, action, failed_us))
+
+
+def _find_end_of_old_shutdown(index: CaseIndex, action: Action, failed_us: int) -> Instant | None:
+    """Return the boot that ended a shutdown from long before a fault. Unlike an edit, that has left nothing behind."""
+    node = action.resource
+    if node is None or node.kind is not ResourceKind.NODE or action.verb not in INTERRUPTIONS:
+        return None
+    boot = index.returns_of(node.name).after(action.at.us)
+    return boot if boot and boot.us < failed_us and action.at.us < failed_us - NEAR_US else None
+
+
+def _select_storage_errors(
+    index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry], failed_us: int
+) -> Iterator[Entry]:
+    """Yield the errors of the protocol below what hung, if they lasted until then. Caches can delay the hang."""
+    fault, history = incident.cause.finding, index.case.history
+    hung = fault.guests if fault.impact.effect == "hung" else ()
+    storages = {*fault.storages, *(name for guest in hung for name in history.storages_at(guest, fault.start) or ())}
+    types = (history.storage_types.get(name, "") for name in storages)
+    clients = {client for type_ in types for client in _CLIENTS_OF_STORAGES.get(type_, ())}
+    for row in _select_errors(incident, rows, 0, failed_us):
+        error = row.source
+        if not isinstance(error, ErrorMessage) or error.last.us < failed_us:
+            continue
+        if clients.intersection(re.findall(r"\w+", f"{error.program} {error.text}".lower())):
             yield row
 
 

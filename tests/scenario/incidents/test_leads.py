@@ -10,7 +10,10 @@ from support.command_line import run
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.case.document import make_document
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.sequence.leads import _find_end_of_old_shutdown
 from pveforensics.model import GuestState, NodeState, Options, Status
+from pveforensics.model.actions import Verb
 from pveforensics.pipeline import make_case
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
@@ -372,3 +375,47 @@ def test_a_repair_logs_in_to_an_unreachable_node_before_its_first_command_there(
     steps = [step for repair in analyze(files).repairs for step in repair.steps]
     first = [step.node for step in steps].index("gamma")
     assert steps[first - 1].text.startswith("Log in to gamma")
+
+
+@pytest.mark.parametrize(
+    ("storage", "error", "minutes", "is_lead"),
+    [
+        pytest.param("nas", "NFS: frob reclaim failed!", range(40, 70), True, id="its share"),
+        pytest.param("nas", "NFS: frob reclaim failed!", range(40, 43), False, id="over before"),
+        pytest.param("nas", "CIFS: VFS: frob reclaim failed!", range(40, 70), False, id="other protocol"),
+        pytest.param("vault", "NFS: frob reclaim failed!", range(40, 70), False, id="local disk"),
+    ],
+)
+def test_an_early_error_is_a_lead_of_a_hang_only_if_it_concerns_the_storage(storage, error, minutes, is_lead):
+    hang = (
+        "pvestatd[900]: VM 100 qmp command failed - VM 100 qmp command 'query-proxmox-support' failed - "
+        "unable to connect to VM 100 qmp socket - timeout after 51 retries"
+    )
+    errors = (f"0{5 + minute // 60}:{minute % 60:02}:00 kernel: {error}" for minute in minutes)
+    polls = (f"06:0{minute}:{tens}5 {hang}" for minute in range(10) for tens in range(6))
+    setup = {
+        "alpha/etc/pve/storage.cfg": "nfs: nas\n\tserver 192.0.2.9\n\texport /vm\n\ndir: vault\n\tpath /srv/vault\n",
+        "alpha/etc/pve/nodes/alpha/qemu-server/100.conf": f"scsi0: {storage}:100/vm-100-disk-0.raw\n",
+    }
+    found = leads(analyze(log(*errors, *polls) | setup | WORKING))
+    assert any("frob" in text for text in found) is is_lead
+
+
+@pytest.mark.parametrize(
+    ("stopped", "booted", "is_over"),
+    [
+        pytest.param("01:00", "05:55", True, id="long before"),
+        pytest.param("05:54", "05:55", False, id="just before"),
+        pytest.param("01:00", "06:05", False, id="still off"),
+    ],
+)
+def test_an_old_shutdown_is_no_lead_once_its_node_has_booted(stopped, booted, is_over):
+    shutdown = (
+        f"{stopped}:01 systemd-logind[400]: System is powering down.",
+        f"{stopped}:20 systemd-journald[300]: Journal stopped",
+        f"{booted}:00 {BOOT}",
+    )
+    lines = (f"00:00:00 {BOOT}", *shutdown)
+    case = analyze({SYSLOG: "".join(f"2026-03-14T{line[:8]}+00:00 alpha {line[9:]}\n" for line in lines)})
+    (action,) = (action for action in case.history.actions if action.verb is Verb.SHUT_DOWN)
+    assert bool(_find_end_of_old_shutdown(CaseIndex(case), action, SIX_O_CLOCK_S * 10**6)) is is_over
