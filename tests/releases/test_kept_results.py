@@ -96,6 +96,14 @@ def test_an_accept_file_covers_an_outage_only_if_no_guest_failed(tmp_path, recor
     assert {finding["rule"] for finding in counted if finding["class"] != "misconfiguration"} == remaining
 
 
+def test_an_accepted_failure_of_a_backup_stays_accepted_when_its_task_reports_it(tmp_path):
+    (tmp_path / "ok.yaml").write_text("- {rule: guest-backup-failed, subject: 955, reason: known}\n")
+    _, report = analyze(tmp_path, recording_path("backup-killed"), "--accept", "ok.yaml", "--no-logs")
+    failures = [finding for finding in report["findings"] if finding["rule"] == "backup-task-failed"]
+    assert len(failures) == 2
+    assert all(finding["accepted"] for finding in failures)
+
+
 def test_a_start_after_a_lock_timeout_shows_that_the_guest_is_unlocked():
     states = {(state.subject, state.state) for state in recorded_case("shutdown-holds-lock").history.intervals}
     assert ("worked:unlocked:vm:100", "again") in states

@@ -1,4 +1,5 @@
 id: backup-task-failed
+split_from: guest-backup-failed
 class: task_failure
 title: "A backup[[ {task.fields.failed_part}]][[ of {guests}]][[ on {node}]] failed"
 summary: "A backup[[ {task.fields.failed_part}]][[ of {guests}]][[ on {node}]][[ to {task.fields.target}]] failed[[ at {task.end}]][[: “{task.fields.error}”]].[[ The log also states: “{task.fields.further_reason}”.]][[ The backup of {task.fields.saved} itself was logged as finished.]]"
