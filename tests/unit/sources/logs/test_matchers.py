@@ -105,3 +105,11 @@ def test_analyses_share_the_search_for_short_files_only_if_signatures_and_error_
     assert search_for_short_files(list(signatures), ("fatal",)) == (index, matcher)
     assert search_for_short_files(signatures, ())[1].hits(b"fatal\n") == [] != matcher.hits(b"fatal\n")
     assert search_for_short_files(signatures[:4], ["fatal"])[0].signatures != index.signatures
+
+
+@pytest.mark.parametrize("literal", [b"seven b", b"eight by", b"nine byte", b"before \xff and after it"])
+def test_the_plain_engine_finds_a_literal_at_both_ends_of_a_buffer(literal):
+    text, matcher = literal.replace(b"\xff", b"7"), PlainMatcher([literal, b"another " + literal])
+    assert lines_of(matcher, text) == {(0, 0)}
+    assert lines_of(matcher, text + b"\nanother " + text) == {(0, 0), (0, 1), (1, 1)}
+    assert lines_of(matcher, text[1:]) == lines_of(matcher, text[:-1]) == set()
