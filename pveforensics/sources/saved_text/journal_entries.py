@@ -2,7 +2,8 @@
 
 import re
 from collections.abc import Iterable, Iterator, Mapping
-from itertools import chain
+from itertools import chain, groupby
+from operator import itemgetter
 from typing import Any, Self
 
 import msgspec
@@ -39,11 +40,11 @@ class _EntryFields(msgspec.Struct, frozen=True, gc=False):
     """The fields of an entry that make up its log line. A missing field is empty."""
 
     message: str = msgspec.field(default="", name="MESSAGE")
-    host: str = msgspec.field(default="", name="_HOSTNAME")
     identifier: str = msgspec.field(default="", name="SYSLOG_IDENTIFIER")
+    syslog_pid: str = msgspec.field(default="", name="SYSLOG_PID")
+    host: str = msgspec.field(default="", name="_HOSTNAME")
     command: str = msgspec.field(default="", name="_COMM")
     pid: str = msgspec.field(default="", name="_PID")
-    syslog_pid: str = msgspec.field(default="", name="SYSLOG_PID")
     unit: str = msgspec.field(default="", name="_SYSTEMD_UNIT")
     boot: str = msgspec.field(default="", name="_BOOT_ID")
     cursor: str = msgspec.field(default="", name="__CURSOR")
@@ -54,8 +55,10 @@ class _EntryFields(msgspec.Struct, frozen=True, gc=False):
 
 
 _NAMES = tuple(field.encode_name for field in msgspec.structs.fields(_EntryFields))
-_USED_FIELD = "|".join(f"{name}=(?({group})(?!)|(.*+))" for group, name in enumerate(_NAMES, 1))
-"""This matches a used field, with a group for each name. `(?(n)(?!)|...)` fails if group n already has a value."""
+_FIELDS = (f"{name}=(?({group})(?!)|(.*+))" for group, name in enumerate(_NAMES, 1))
+"""Each of these matches a used field with a group. `(?(n)(?!)|...)` fails if group n already has a value."""
+_USED_FIELD = "|".join(f"(?:{'|'.join(alike)})" for _, alike in groupby(_FIELDS, key=itemgetter(0)))
+"""Within parentheses, a common first character is compared only once, and most names begin with an underscore."""
 _PLAIN_ENTRY = LazyPattern(rf"(?:\n(?:{_USED_FIELD}|[A-Z0-9_]++=.*+))*+")
 """This matches lines of `NAME=value`, each after a newline. Its groups are the first values of the used fields."""
 _decode_entry = msgspec.json.Decoder(_EntryFields).decode
@@ -101,9 +104,8 @@ class JournalEntries(RecordChange):
         fields = _read_plain_export(text.rstrip("\n")) if is_intact else None
         if fields is None:
             return "\n".join(self._lines_of_entry(text.split("\n")))
-        above = _count_lines_above_message(text)
-        below = text.count("\n") - above
-        return "\n" * above + self._line(fields) + "\n" * below
+        message_at = _find_message(text)
+        return "\n" * text.count("\n", 0, message_at) + self._line(fields) + "\n" * text.count("\n", message_at)
 
     def _convert_lines(self, lines: Iterable[str]) -> Iterator[str]:
         entries = self._group_entries(_split_list(lines) if self._begin is _JSON else lines)
@@ -133,7 +135,7 @@ class JournalEntries(RecordChange):
             text = "\n".join(line.rstrip("\r") for line in entry)
         lines = [""] * len(entry)
         if self._begin.match(entry[0]) and (found := self._read_entry(text.rstrip("\n"))):
-            message_index = _count_lines_above_message(text)
+            message_index = text.count("\n", 0, _find_message(text))
             lines[message_index : message_index + 1] = [self._line(fields) for fields in found]
         return lines
 
@@ -163,13 +165,14 @@ class JournalEntries(RecordChange):
             self.damaged += 1
             return ""  # A journal entry without a time proves nothing.
         program = verified_program(fields.identifier or fields.command, fields.unit)
+        printed = _microseconds(fields.printed) if fields.printed else None
         return self._writer.line(
             received,
             fields.message.replace("\n", " ").replace("\t", " "),  # An editor may have inserted tabs.
             author_of_entry(fields.host, program, fields.pid or fields.syslog_pid),
             fields.boot,
-            since_boot=_microseconds(fields.since_boot),
-            printed=_microseconds(fields.printed),
+            since_boot=None if printed is None else _microseconds(fields.since_boot),
+            printed=printed,
             sent=_microseconds(fields.sent),
         )
 
@@ -180,10 +183,10 @@ def _split_export(text: str) -> list[str]:
     return [first, *(_CURSOR + other for other in others)]
 
 
-def _count_lines_above_message(entry: str) -> int:
-    """Return the number of lines of an entry before its message field, or 0 if it has none."""
+def _find_message(entry: str) -> int:
+    """Return the position of the message field in an entry, or 0 if it has none."""
     message = _MESSAGE_FIELD.search(entry)
-    return entry.count("\n", 0, message.start()) if message else 0
+    return message.start() if message else 0
 
 
 def _read_plain_json(text: str) -> _EntryFields | None:

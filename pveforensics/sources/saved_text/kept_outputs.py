@@ -20,6 +20,8 @@ _ENDS = ("", '"', "'")
 _LINE_NUMBER = LazyPattern(r"\d{1,7}")
 _TRUNCATED = LazyPattern(r'out-truncated"? ?: ?(?:1|true)\b')
 _LEAST = 3
+_LEAST_SHARE = 1 / 3
+"""An output must fill more than this share of its document."""
 _MOST_COLUMNS = 3
 _SAMPLE = 100
 
@@ -34,6 +36,8 @@ def find_change(lines: list[str]) -> LineChange | None:
         rows = [split(line) for line in filled]
         if (column := _column_of_output(rows[1:])) is not None and len(rows[0]) == len(rows[1]):
             return functools.partial(_take_column, split, column)
+    if filled[0].startswith("{") and read_object(filled[0]) and len(filled[0]) < _LEAST_SHARE * _length(lines):
+        return None  # The document ends in the first line, as in a journal, and is too short for the output.
     return _OutputInDocument() if _DOCUMENT.search("\n".join(filled[:4])) and _output_in("\n".join(lines)) else None
 
 
@@ -107,9 +111,8 @@ def _output_in(text: str) -> Sequence[str]:
         except (yaml.YAMLError, RecursionError, ValueError):
             continue
         longest = max(outputs, key=_length, default=())
-        # The output must fill over a third of the document, and all other outputs together must be under a tenth of its
-        # size.
-        is_most = _length(longest) * 3 > len(text) and sum(map(_length, outputs)) < _length(longest) * 1.1
+        # All other outputs together must be under a tenth of its size.
+        is_most = _length(longest) > _LEAST_SHARE * len(text) and sum(map(_length, outputs)) < _length(longest) * 1.1
         return longest if is_most else ()
     return ()
 
