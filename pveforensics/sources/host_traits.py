@@ -66,7 +66,7 @@ def _add_line(own: HostTraits, line: MatchedLine, names: NodeNames, *, is_whole:
     elif line.kind == "pmxcfs_started":
         own.has_started_pmxcfs |= is_whole
     if "upid" in line.fields:
-        _add_guest_or_task(own, line.fields, names)
+        _add_guests_and_tasks(own, [line.fields], names)
 
 
 def _add_dump(own: HostTraits, dump: UndatedSnapshot, names: NodeNames) -> None:
@@ -75,16 +75,16 @@ def _add_dump(own: HostTraits, dump: UndatedSnapshot, names: NodeNames) -> None:
         own.shows_cluster = True
         own.peers.update(names.aliases.get(row.get("name", "").lower(), "") for row in dump.rows)
     if dump.kind in _DUMPS_OF_GUESTS:
-        for fields in (dump.fields, *dump.rows):
-            _add_guest_or_task(own, fields, names)
+        _add_guests_and_tasks(own, (dump.fields, *dump.rows), names)
 
 
-def _add_guest_or_task(own: HostTraits, fields: Mapping[str, str], names: NodeNames) -> None:
-    guest = fields.get("vmid") or fields.get("tid", "")
-    if guest.isdecimal():
-        own.guests.add(guest)
-    own.shows_cluster |= fields.get("type", "").endswith(_TASKS_OF_CLUSTERS)
-    own.peers.add(names.aliases.get(fields.get("node", "").lower(), ""))
+def _add_guests_and_tasks(own: HostTraits, rows: Sequence[Mapping[str, str]], names: NodeNames) -> None:
+    for fields in rows:
+        if (guest := fields.get("vmid") or fields.get("tid", "")).isdecimal():
+            own.guests.add(guest)
+        own.shows_cluster = own.shows_cluster or fields.get("type", "").endswith(_TASKS_OF_CLUSTERS)
+        if node := fields.get("node"):
+            own.peers.add(names.aliases.get(node.lower(), ""))
 
 
 def _reports_no_cluster(dump: UndatedSnapshot) -> bool:

@@ -192,7 +192,7 @@ def _first_rings(view: TimelineIndex) -> Mapping[frozenset[str], Instant]:
 
 def _inquorate_spans(intervals: Sequence[Interval], node: str) -> SortedSpans:
     """Return the windows in which a node had no quorum."""
-    return SortedSpans.build(each for each in intervals if each.subject == f"node:{node}" and each.state == "inquorate")
+    return SortedSpans.build(each for each in intervals if each.state == "inquorate" and each.subject == f"node:{node}")
 
 
 def _contradictions_in_group(

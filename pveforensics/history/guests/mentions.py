@@ -1,5 +1,6 @@
 """The forms in which log lines and events name a guest. A bare number does not, because it may be a process ID."""
 
+import functools
 import re
 
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -33,9 +34,10 @@ def pattern_of_mentions(guest: str) -> str:
     return "(?i)" + "|".join(form.format(re.escape(number_of(guest))) for form in _FORMS)
 
 
-def numbers_in_text(text: str) -> set[str]:
+@functools.lru_cache(maxsize=2**13)  # The outages and the status ask several times about the lines of each guest.
+def numbers_in_text(text: str) -> frozenset[str]:
     """Return the numbers of the guests that a log line or a sentence names."""
-    return {match[match.lastindex] for match in _IN_TEXT.finditer(text) if match.lastindex}
+    return frozenset(match[match.lastindex] for match in _IN_TEXT.finditer(text) if match.lastindex)
 
 
 def numbers_in_event(event: Event) -> set[str]:

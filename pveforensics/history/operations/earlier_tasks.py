@@ -5,7 +5,7 @@ from collections import defaultdict
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.operations.record import GuestRequest, TaskOutcome
 from pveforensics.model.actions import Action
-from pveforensics.sources.task_types import STARTING_TASKS
+from pveforensics.sources.task_types import MOVING_TASKS, STARTING_TASKS
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -20,7 +20,8 @@ class EarlierTasks:
         self._commanded: dict[str, GuestRequest] = {}
         self._of_hooks: dict[str, GuestRequest] = {}
         self._carried_out: set[tuple[int, str]] = set()
-        self._by_span: SpanIndex[GuestRequest] = SpanIndex((), lambda task: span_of_times(task.at, task.end))
+        self._by_span = _index_by_span()
+        self._moves_by_guest: dict[str, SpanIndex[GuestRequest]] = defaultdict(_index_by_span)
 
     def add(self, task: GuestRequest) -> None:
         """Remember a decided task."""
@@ -38,6 +39,8 @@ class EarlierTasks:
             self._of_hooks[task.hook_of] = task
         if request := task.command or task.parent:
             self._carried_out.add((id(request), task.type))
+        if task.type in MOVING_TASKS:
+            self._moves_by_guest[task.guest].add(task)
         self._by_span.add(task)
 
     def with_worker(self, node: str, pid: str) -> GuestRequest | None:
@@ -67,8 +70,20 @@ class EarlierTasks:
 
     def running_at(self, at: Instant) -> list[GuestRequest]:
         """Return the tasks of all nodes that are known to have been running at a time, the latest first."""
-        return [other for other in reversed(self._by_span.around(at, SECOND)) if other.was_running_at(at)]
+        return _select_running(self._by_span, at)
+
+    def moves_running_at(self, guest: str, at: Instant) -> list[GuestRequest]:
+        """Return the same for the migrations of one guest. Thousands of other tasks may run after a mass failure."""
+        return _select_running(self._moves_by_guest[guest], at) if guest in self._moves_by_guest else []
 
     def has_carried_out(self, request: Action | GuestRequest, task_type: str) -> bool:
         """Return whether a request already has its task of this type, so that it explains no further one."""
         return (id(request), task_type) in self._carried_out
+
+
+def _index_by_span() -> SpanIndex[GuestRequest]:
+    return SpanIndex((), lambda task: span_of_times(task.at, task.end))
+
+
+def _select_running(tasks: SpanIndex[GuestRequest], at: Instant) -> list[GuestRequest]:
+    return [task for task in reversed(tasks.around(at, SECOND)) if task.was_running_at(at)]

@@ -71,8 +71,7 @@ def _reboot_of(view: TimelineIndex, earlier: EarlierTasks, start: GuestRequest) 
 
 def _migration_of(earlier: EarlierTasks, task: GuestRequest) -> GuestRequest | None:
     """Return the migration that ran a task on its target."""
-    migrations = (other for other in earlier.running_at(task.at) if other.type in MOVING_TASKS)
-    return next((move for move in migrations if move.guest == task.guest and move.node != task.node), None)
+    return next((move for move in earlier.moves_running_at(task.guest, task.at) if move.node != task.node), None)
 
 
 def _backup_of(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> GuestRequest | None:

@@ -28,7 +28,7 @@ def select_naming(guest: str, lines: Iterable[Evidence]) -> list[Evidence]:
         line
         for line in lines
         if line.path.endswith(f"/{number}.conf")
-        or (number in line.text and (number in _BARE_WORD.findall(line.text) or number in numbers_in_text(line.text)))
+        or (number in line.text and (number in numbers_in_text(line.text) or number in _BARE_WORD.findall(line.text)))
     ]
 
 
