@@ -1,5 +1,7 @@
 """Gives the row of a failed task what is known about its error."""
 
+from collections.abc import Sequence
+
 from msgspec.structs import replace
 
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
@@ -9,7 +11,7 @@ from pveforensics.incidents.disruptions import ROUNDING_US
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
-from pveforensics.index.evidence import pid_of_line
+from pveforensics.index.evidence import distinct_lines, pid_of_line
 from pveforensics.model import Evidence, Finding
 from pveforensics.model.actions import Action, Verb
 
@@ -21,16 +23,20 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
         return entry
     failures = _find_failures(index, task)
     output = _find_output(errors, task) if errors and failures else None
-    proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
-    reasons = (line for failure in failures if failure.headline.because for line in failure.proof[:1])
     is_of_incident = any(failure in incident.view.findings for failure in failures)
     has_left_guest_down = task.verb is Verb.REBOOT and any(map(is_failed_start, failures))
     return replace(
         entry,
         source=entry.source._replace(failures=failures, output=output, has_left_guest_down=has_left_guest_down),
-        evidence=tuple(dict.fromkeys((*reasons, *task.result_lines, *proofs, *entry.evidence))),
+        evidence=distinct_lines(*_cite_error(task, failures, output), *entry.evidence),
         weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
     )
+
+
+def _cite_error(task: Action, failures: Sequence[Finding], output: ErrorMessage | None) -> list[Evidence]:
+    reasons = (line for failure in failures if failure.headline.because for line in failure.proof[:1])
+    proofs = (line for source in (*failures[:1], output) if source for line in source.evidence[:1])
+    return [*reasons, *task.result_lines, *proofs]
 
 
 def _find_failures(index: CaseIndex, task: Action) -> list[Finding]:
