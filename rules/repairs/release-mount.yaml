@@ -13,6 +13,6 @@ steps:
     otherwise: Check that it can start again, and shut it down now. Start it after the last step. If it cannot shut down without its disk, save what you can from inside it, and stop it. Then repeat this check.
   - {include: guard-directories}
   - role: change
-    text: Unmount {mount}. If it is still busy at a second attempt, end what uses it, such as pveforensics-recorder. Do not force the unmount.
+    text: Unmount {mount}. If it is still busy at a second attempt, end what uses it, such as pveforensics-recorder, if that is installed. Do not force the unmount.
     on: "{node}"
     command: "umount {mount}"
