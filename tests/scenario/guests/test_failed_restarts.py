@@ -139,8 +139,10 @@ def test_two_power_offs_of_a_node_are_not_one_period(case_of):
     power_offs = (line for at in (600, 1800) for line in shutdown(at, *POWER_OFF))
     case = case_of([(0, BOOT), (1200, BOOT), (2400, BOOT), (2600, CRON), *power_offs])
     assert [(seconds_of(row), row.planned) for row in case.outages] == [((631, 1200), True), ((1831, 2400), True)]
-    assert "10:30" in case.summary.headline
-    assert "10:10" not in case.summary.headline
+    latest, earlier = case.summary.headline.split(". ")
+    assert "10:30" in latest
+    assert "10:10" not in latest
+    assert "10:10" in earlier
 
 
 def test_a_downtime_that_only_samples_show_ends_with_its_logged_start(case_of):
@@ -214,7 +216,7 @@ def test_a_guest_that_somebody_stopped_after_a_reboot_is_not_put_down_to_it(case
 def test_the_story_has_the_reboot_of_a_guest_that_outlasted_its_storage():
     case = recording_case("export-removed-before-reboot")
     reboot = listed_row(case, "reboot VM 601", "/mnt/pve/nas")
-    assert reboot.result == "no_effect"
+    assert reboot.result == "unknown"  # It stopped the guest, so it was not without effect.
     assert missing_from(cited_by([reboot]), ":qmreboot:601:", ":qmstart:601:") == []
     procedures = [repair.procedure for repair in case.repairs]
     assert procedures[0] == "share-stale"
