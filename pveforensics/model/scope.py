@@ -88,6 +88,8 @@ class CheckedScope(Struct, frozen=True):
     """The number of running guests among those that HA or the boot starts."""
     modified_files: tuple[str, ...] = ()
     firewall: FirewallLimit | None = None
+    guests_with_edited_firewall: tuple[str, ...] = ()
+    """The guests whose firewall was edited on the last day. By default, it drops a connection without logging it."""
     closed_ssh: ClosedSshPort | None = None
     unevaluated: tuple[UnevaluatedSetting, ...] = ()
     link_loss: UnloggedLinkLoss | None = None

@@ -3,7 +3,9 @@
 from collections.abc import Callable, Iterator, Mapping, Sequence
 
 from pveforensics.index.evidence import distinct_lines, whole_number
+from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
+from pveforensics.model import History
 from pveforensics.model.scope import (
     CheckedArea,
     CheckedScope,
@@ -35,9 +37,10 @@ from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.dependencies.web_proxy import is_responding
 from pveforensics.setup.parts import Guest, is_set
 from pveforensics.setup.service_table import WEB_PORT, ServiceRole, units_with
+from pveforensics.timebase import DAY
 
 
-def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScope:
+def find_scope(view: TimelineIndex, configuration: Configuration, history: History) -> CheckedScope:
     """Return the areas that work on every node of the bundle, and those that some node does not show."""
     by_node = {area: {node: check(view, node) for node in view.nodes} for area, check in _CHECKS.items()}
     results = {area: set(answers.values()) or {None} for area, answers in by_node.items()}
@@ -52,6 +55,7 @@ def find_scope(view: TimelineIndex, configuration: Configuration) -> CheckedScop
         running_guests=statuses.count("running"),
         modified_files=_modified_files(view),
         firewall=next(_firewall_limits(view), None),
+        guests_with_edited_firewall=_guests_with_edited_firewall(view, history),
         closed_ssh=next(_closed_ssh_ports(view), None),
         unevaluated=tuple(_unevaluated_settings(view)),
         link_loss=next(iter(link_losses), None),
@@ -140,6 +144,15 @@ def _firewall_limits(view: TimelineIndex) -> Iterator[FirewallLimit]:
         firewall = host_firewall(view, node)
         if firewall is not None and firewall.admits_only_management(WEB_PORT):
             yield FirewallLimit(node, tuple(firewall.management_names), firewall.switch.evidence)
+
+
+def _guests_with_edited_firewall(view: TimelineIndex, history: History) -> tuple[str, ...]:
+    end = end_of_logs(view)
+    if end is None:
+        return ()
+    recent = (action for action in history.actions if 0 <= end.us - action.at.us <= DAY)
+    files = {action.resource.name for action in recent if action.resource and action.has_succeeded is not False}
+    return tuple(guest for guest in history.guest_nodes if f"/etc/pve/firewall/{guest.partition(':')[2]}.fw" in files)
 
 
 def _unevaluated_settings(view: TimelineIndex) -> Iterator[UnevaluatedSetting]:

@@ -115,5 +115,5 @@ def add_collected_states(
         notes, (), find_guest_backups, view, configuration, (*intervals, *new_intervals)
     )
     new_intervals += attempt(notes, (), find_outdated_backups, view, configuration, guest_backups)
-    scope = attempt(notes, history.scope, find_scope, view, configuration)
+    scope = attempt(notes, history.scope, find_scope, view, configuration, history)
     return replace(history, intervals=(*intervals, *new_intervals), guest_backups=guest_backups, scope=scope)

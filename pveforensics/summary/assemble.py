@@ -360,7 +360,7 @@ def _summarize(
     rating = lead.rating if lead else _rate_without_incident(index, opening, status)
     headline = _finish_opening(index, opening, by_id)
     is_all_clear = status is Status.NO_FAILURE and index.case.guest_story is None
-    scope = describe_scope(index) if is_all_clear else ()
+    scope = describe_scope(index.case.history.scope) if is_all_clear else ()
     summary = Summary(
         headline=plain_text(headline),
         headline_parts=without_lines(headline),

@@ -116,9 +116,8 @@ def describe_missing_evidence(index: CaseIndex, view: IncidentView | None, root:
     return KeyFact("missing_evidence", gaps[0], " ".join(gaps[1:])) if gaps else None
 
 
-def describe_scope(index: CaseIndex) -> Iterator[KeyFact]:
+def describe_scope(scope: CheckedScope) -> Iterator[KeyFact]:
     """Yield the key facts `working` and `not_checked`: what was found working, and what could not be checked."""
-    scope = index.case.history.scope
     if scope.working:
         count = scope.running_guests
         guests = "the guest that should be running" if count == 1 else f"all {count} guests that should be running"
@@ -130,8 +129,7 @@ def describe_scope(index: CaseIndex) -> Iterator[KeyFact]:
         unchecked = _as_list([*(_AREAS[area] for area in scope.unchecked), *_OUT_OF_SIGHT])
         obstacles = (scope.firewall, scope.closed_ssh, scope.link_loss, scope.quiet_uplink, *scope.unevaluated[:1])
         lines = tuple(line for obstacle in obstacles if obstacle for line in obstacle.evidence)
-        detail = " ".join((*_mention_guest_firewalls(index), *_possible_obstacles(scope)))
-        yield KeyFact("not_checked", unchecked, detail, evidence=lines)
+        yield KeyFact("not_checked", unchecked, " ".join(_possible_obstacles(scope)), evidence=lines)
 
 
 def _as_list(names: list[str]) -> str:
@@ -139,18 +137,10 @@ def _as_list(names: list[str]) -> str:
     return f"{text[0].upper()}{text[1:]}."
 
 
-def _mention_guest_firewalls(index: CaseIndex) -> Iterator[str]:
-    """Yield whose firewall was edited on the last day. By default, it drops a connection without logging it."""
-    history = index.case.history
-    recent = (action for action in history.actions if index.end and 0 <= index.end.us - action.at.us <= DAY)
-    files = {action.resource.name for action in recent if action.resource and action.has_succeeded is not False}
-    edited = [guest for guest in history.guest_nodes if f"/etc/pve/firewall/{guest.partition(':')[2]}.fw" in files]
-    if edited:
-        yield f"It is unknown whether a firewall change on the last day blocked any clients of {list_guests(edited)}."
-
-
 def _possible_obstacles(scope: CheckedScope) -> Iterator[str]:
     """Yield what is common on healthy nodes, but can explain a complaint of which the node shows nothing."""
+    if guests := scope.guests_with_edited_firewall:
+        yield f"It is unknown whether a firewall change on the last day blocked any clients of {list_guests(guests)}."
     if limit := scope.firewall:
         yield f"The firewall of {limit.node} admits the web interface only from {join_names(limit.networks, 4)}."
     if closed := scope.closed_ssh:
