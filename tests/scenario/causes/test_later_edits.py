@@ -243,8 +243,9 @@ def test_the_story_does_not_apply_a_later_start_setting():
 def test_a_failed_restart_stays_an_outage_after_start_at_boot_is_turned_off():
     cluster = ChangingCluster()
     cluster.add_guest(LOCAL, "gamma", "tank", EDITED)
-    for second, kind, vmid in ((200, "startall", ""), (201, "qmstart", LOCAL), (FAULT, "qmstop", LOCAL)):
-        cluster.task("gamma", second, kind, vmid)
+    cluster.task("gamma", 200, "startall", "")
+    log_task(cluster, "gamma", 201, "qmstart", LOCAL, program="pve-guests")
+    cluster.task("gamma", FAULT, "qmstop", LOCAL)
     log_task(cluster, "gamma", FAULT + 20, "qmstart", LOCAL, result="start failed: QEMU exited with code 1")
     cluster.task("gamma", FAULT + 400, "qmstart", LOCAL)
 
