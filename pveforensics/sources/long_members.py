@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from pveforensics.bundle.limits import MIB
 from pveforensics.bundle.member import HEAD, BundleMember
+from pveforensics.common.memory_files import open_memory_file
 from pveforensics.sources.logs.formats.recognize import is_journal_file, recognize
 from pveforensics.sources.member_reader import LOG_ONLY, MemberReader, MemberReading
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -40,7 +41,7 @@ def is_long_log(member: BundleMember) -> bool:
 
 def _can_copy_to_memory() -> bool:
     """Return whether files in memory exist and can have any size. `ulimit -f` also applies to them."""
-    if sys.platform != "linux" or not hasattr(os, "memfd_create"):
+    if sys.platform != "linux":
         return False
     import resource  # noqa: PLC0415 - Windows lacks this module.
 
@@ -51,8 +52,7 @@ class _Copy:
     """The content of a member in a file in memory. It keeps the sizes of the chunks, which divide a log into pages."""
 
     def __init__(self) -> None:
-        assert sys.platform == "linux"
-        self._file = os.fdopen(os.memfd_create("pveforensics"), "wb")
+        self._file = open_memory_file("pveforensics")
         self._edges = [0]
 
     def fill(self, chunks: Iterator[bytes]) -> bool:

@@ -1,8 +1,9 @@
 """Runs short queries that may hang on a node that is not healthy."""
 
-import os
 import subprocess
 from collections.abc import Sequence
+
+from pveforensics.common.memory_files import open_memory_file
 
 
 def query(command: Sequence[str], seconds: float = 20) -> str | None:
@@ -11,7 +12,7 @@ def query(command: Sequence[str], seconds: float = 20) -> str | None:
     A command that timed out is not waited for, because a process that is blocked on /etc/pve cannot be killed.
     """
     try:
-        with os.fdopen(os.memfd_create("output"), "w+b") as output:  # It needs no free disk space.
+        with open_memory_file("output") as output:
             process = subprocess.Popen(  # noqa: S603 - no shell is involved
                 command, stdin=subprocess.DEVNULL, stdout=output, stderr=subprocess.DEVNULL
             )
