@@ -1,11 +1,11 @@
 """Finds the bundles that different nodes of one cluster sent for the same period. It opens no file."""
 
 import itertools
-import posixpath
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.case.schema import Document, Node
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.prefixes import shared_length
 from pveforensics.fleet.tasks import BundleSource, ClusterShare
 from pveforensics.model import Event
 from pveforensics.report.phrases import time_us
@@ -68,7 +68,8 @@ def group_shares(shares: Mapping[BundleSource, ClusterShare]) -> list[list[Bundl
 def join_sources(parts: Sequence[BundleSource]) -> BundleSource:
     """Return the case with the files of all parts, under a location such as `acme/elm.tgz + oak.tgz`."""
     first, *others = (part.location for part in parts)
-    common = posixpath.commonprefix([first, *others]).rpartition("/")[0]
+    shared = min(shared_length(first, part.location) for part in parts)
+    common = first[:shared].rpartition("/")[0]
     location = " + ".join([first, *(other.removeprefix(f"{common}/") for other in others)])
     files = tuple(file for part in parts for file in part.files)
     ticket = next((part.ticket for part in parts if part.ticket), None)

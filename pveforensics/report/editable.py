@@ -1,9 +1,9 @@
 """What the editor in the browser must know about a story. `reports/templates/editor/` has the editor itself."""
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from os.path import commonprefix
 
 from pveforensics.case import schema
+from pveforensics.common.prefixes import shared_length
 from pveforensics.model import Status
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.outcomes import OutcomeStatus
@@ -109,8 +109,7 @@ def pack_activity(reading: StoryReading, outside: Sequence[str | None]) -> str:
         local = local_time(reading.clock, time_us(row.at)) or ""
         # The offset comes first, because it changes least often.
         current = local[_LENGTH_OF_TIME:] + local[:_LENGTH_OF_TIME]
-        shared = commonprefix([previous, current])  # noqa: RUF071 - These are no paths.
-        change = current.removeprefix(shared) if local else "?"
+        change = current[shared_length(previous, current) :] if local else "?"
         entries.append(change + ("" if text is None else "*"))
         previous = current or previous
     return ",".join(entries)

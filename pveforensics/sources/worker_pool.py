@@ -10,6 +10,7 @@ import signal
 import sys
 import threading
 import time
+import warnings
 from collections.abc import Callable
 from contextlib import suppress
 from multiprocessing.connection import Connection, Pipe, wait
@@ -35,13 +36,12 @@ class WorkerPool(Generic[Result]):
 
     def start(self, workers: int) -> None:
         """Fork this many workers, or as many as the system allows."""
-        assert sys.platform != "win32"  # See `runs_in_parallel`.
         parent = os.getpid()
         with suppress(OSError):
             for _ in range(workers):
                 ours, theirs = Pipe()
                 with theirs, holding_stops():
-                    process = os.fork()
+                    process = _fork()
                     if process == 0:
                         self._progress.redirect(theirs.send)
                         _work(theirs, self._run, parent)
@@ -91,6 +91,16 @@ class WorkerPool(Generic[Result]):
         self._results |= message
         del self._running[pipe]
         self._assign(pipe)
+
+
+def _fork() -> int:
+    """Fork without Python's warning about other threads. A worker uses nothing of the thread that unpacks an archive.
+
+    Where warnings are errors, Python 3.15 raises this one after the fork, so the worker could not be stopped.
+    """
+    assert sys.platform != "win32"  # See `runs_in_parallel`.
+    with warnings.catch_warnings(action="ignore", category=DeprecationWarning):
+        return os.fork()
 
 
 def _work(pipe: Connection, run: Callable[[int], object], parent: int) -> NoReturn:

@@ -4,8 +4,9 @@ from collections import Counter
 from collections.abc import Callable, Sequence
 from itertools import accumulate, pairwise, repeat
 from operator import sub
-from os.path import commonprefix
 from typing import NamedTuple, Protocol
+
+from pveforensics.common.prefixes import shared_length
 
 
 class Matcher(Protocol):
@@ -58,7 +59,7 @@ def cut_literals(literals: Sequence[bytes], sample: bytes) -> Sequence[bytes]:
     trigram_counts = Counter(zip(sample, sample[1:], sample[2:], strict=False))
     minimum_length = dict.fromkeys(literals, _LEAST)
     for pair in pairwise(sorted(minimum_length)) if trigram_counts else ():
-        shared = len(commonprefix(pair))  # noqa: RUF071 - they are no paths
+        shared = shared_length(*pair)
         minimum_length.update((literal, max(minimum_length[literal], shared + 1)) for literal in pair)
 
     def cut(literal: bytes) -> bytes:
