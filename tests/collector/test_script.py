@@ -227,7 +227,7 @@ def test_a_command_that_survives_a_kill_is_abandoned(make_node, tmp_path):
 
 
 def test_a_signal_ends_it_and_what_it_started_without_a_trace(make_node, tmp_path):
-    node = make_node(stubs={"pvecm": f'echo $$ >"{tmp_path}/started"; exec sleep 60'})
+    node = make_node(stubs={"pvecm": f'exec sleep 60 3>"{tmp_path}/started"'})
     os.mkfifo(tmp_path / "started")
     running = subprocess.Popen(
         [SHELL, "-s", "--", "--command-limit", "50", "-o", "x.tgz"],
@@ -238,7 +238,8 @@ def test_a_signal_ends_it_and_what_it_started_without_a_trace(make_node, tmp_pat
     )
     running.stdin.write(collect_script())
     running.stdin.close()
-    command = os.pidfd_open(int((tmp_path / "started").read_text()))
+    # The pipe opens when the command starts, and becomes readable when the command ends.
+    command = os.open(tmp_path / "started", os.O_RDONLY)
     running.send_signal(signal.SIGTERM)
     assert running.wait(timeout=30) == 130
     assert select.select([command], [], [], 30)[0], "the command that it had started still runs"

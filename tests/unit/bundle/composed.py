@@ -11,8 +11,8 @@ import zipfile
 from pathlib import Path
 
 import lz4.frame
-from backports import zstd
 from msgspec import Struct
+from support.bundles.zstd_library import zstd
 
 from pveforensics.bundle.inputs import open_bundles
 from pveforensics.bundle.limits import Limits

@@ -3,8 +3,8 @@ import lzma
 import zlib
 
 import pytest
-from backports import zstd
 from composed import COMPRESS, LOG, take_bytes
+from support.bundles.zstd_library import zstd
 
 from pveforensics.bundle.limits import Limits
 

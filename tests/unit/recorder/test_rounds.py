@@ -292,7 +292,8 @@ def test_it_loads_only_the_standard_library_and_nothing_of_the_analysis():
         "import sys; known = set(sys.modules); import pveforensics.recorder.__main__; print(*set(sys.modules) - known)"
     )
     loaded = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True).stdout.split()
-    assert {name.partition(".")[0] for name in loaded} - sys.stdlib_module_names == {"pveforensics"}
+    standard = sys.stdlib_module_names | {"_missing_stdlib_info"}  # Python 3.15 does not list this module of its own.
+    assert {name.partition(".")[0] for name in loaded} - standard == {"pveforensics"}
     packages = {name.split(".")[1] for name in loaded if name.startswith("pveforensics.")}
     assert packages == {"common", "errors", "recorder", "resources", "version"}
 

@@ -120,6 +120,7 @@ def test_wtmpdb_shows_a_crash_as_a_boot_without_logout() -> None:
         )
     connection.commit()
     data = connection.serialize()
+    connection.close()
     assert [row["end_word"] for row in only(data, "alpha/var/lib/wtmpdb/wtmp.db").rows] == ["down", "crash", "still"]
     broken = read_document("alpha/wtmp.db", data[:5000], None)
     assert broken is None or not broken.snapshots or broken.snapshots[0].rows

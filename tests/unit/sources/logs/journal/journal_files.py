@@ -5,18 +5,13 @@ import os
 import random
 import struct
 import subprocess
-import sys
 from pathlib import Path
 
 import lz4.block
 import pytest
+from support.bundles.zstd_library import zstd
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-
-if sys.version_info >= (3, 14):
-    from compression import zstd
-else:
-    from backports import zstd
 
 SIGNATURES = [
     Signature("lost", "lost", "s", r"\[QUORUM\] This node is within the non-primary component", programs=("corosync",)),
