@@ -38,6 +38,9 @@ def test_the_work_of_each_function_grows_no_faster_than_the_input(axis, tmp_path
     write_reports(tmp_path / "small")  # The first run also imports modules and builds tables.
     small = count_lines(lambda: reports.append(write_reports(tmp_path / "small")))
     large = count_lines(lambda: reports.append(write_reports(tmp_path / "large")))
+    if find_superlinear(small, large, FACTOR):
+        # The search is compiled once, when a process has read enough. That can fall into any run, but not into two.
+        large &= count_lines(lambda: write_reports(tmp_path / "large"))
 
     few, many = map(axis.measure, reports)
     assert many - few >= axis.test_size
