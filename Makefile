@@ -1,9 +1,6 @@
 # On a new machine, start with `make demo`. To change rules or code, start with `make dev`.
 
-# Proxmox VE runs Debian's Python, which can lack features of later patch releases. It is also an optimized build.
-DEBIAN_PYTHON := $(shell /usr/bin/python3 -c 'import ensurepip, sys; sys.exit(sys.version_info < (3, 11))' 2>/dev/null && echo /usr/bin/python3)
-
-PYTHON  ?= $(or $(DEBIAN_PYTHON),python3)
+PYTHON  ?= python3
 VENV    := .venv
 BIN     := $(VENV)/bin
 STAMP   := $(VENV)/.installed
@@ -24,7 +21,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all golden statements timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-debian golden statements timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -54,13 +51,18 @@ exit $$status
 endef
 
 # Run the short suite, which installs nothing outside of $(VENV). SUITE=all adds the other tests, as CI does.
+# TESTS selects directories or files.
 SUITE := short
 test: $(if $(filter all,$(SUITE)),system $(DEV)) wheel
-	@$(call test_wheel,$(PYTEST) --suite=$(SUITE))
+	@$(call test_wheel,$(PYTEST) --suite=$(SUITE) $(TESTS))
 
 # Run every test with all its variations. VARIATIONS=10 takes ten times as many random ones.
 test-all: system $(DEV) wheel
 	@$(call test_wheel,VARIATIONS=$(or $(VARIATIONS),1) $(PYTEST))
+
+# Proxmox VE runs Debian's Python, which is older than that of .python-version and lacks features of later patch releases.
+test-debian:
+	@$(MAKE) -s types test PYTHON=/usr/bin/python3 VENV=build/debian TESTS='tests/cli tests/golden'
 
 # Update the golden files from the checkout, list those that changed, and count the known faults. Read the diff.
 GOLDEN := tests/golden tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py

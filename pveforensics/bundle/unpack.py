@@ -160,7 +160,7 @@ def _defer_parts(ledger: ReadingRecord, origin: StreamPlace, stored: SizeAndHash
             return False
         # No reader of a part sees the whole file, so it is hashed here.
         file.seek(0)
-        digest = hashlib.file_digest(file, "sha256")  # type: ignore[arg-type]
+        digest = hashlib.file_digest(file, "sha256")  # type: ignore[call-overload]
         stored.tell(file.tell(), digest.hexdigest())
     job = defer_file(origin, stored, ledger.budget)
     for part in parts:

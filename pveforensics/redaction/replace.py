@@ -17,7 +17,7 @@ from pveforensics.redaction.name_map import NameMap
 
 FREE_TEXT = "[text]"
 
-_REMOVED = re.compile(FORMS["removed"])
+_REMOVED: re.Pattern[str] = re.compile(FORMS["removed"])
 _ESCAPE = re.compile(r"(?:\\x[0-9a-f]{2}|%[0-9a-f]{2}|#01\d|\\[nrt]|\b0x|enx|wlx)\Z")
 _TIME_ZONE = re.compile(r"\b(?:africa|america|asia|atlantic|australia|europe|indian|pacific)/\Z")
 _PREFIX = 4

@@ -11,7 +11,7 @@ import pickle
 import sys
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Any, Generic, NamedTuple, TypeVar, cast
+from typing import Any, Generic, TypeVar, cast
 
 import msgspec
 from msgspec.structs import replace
@@ -24,7 +24,7 @@ Parsed = TypeVar("Parsed")
 PathChange = Callable[[str], str]
 
 
-class ParsedForm(NamedTuple, Generic[Parsed]):
+class ParsedForm(msgspec.Struct, Generic[Parsed], frozen=True):
     """One result of parsing the rule files, such as the pack or the table of errors."""
 
     name: str

@@ -1,6 +1,5 @@
 """Stores equal parts of the parsed rules only once. Many rules have the same clauses, names and steps."""
 
-from collections.abc import Hashable
 from typing import Any
 
 from msgspec import Struct
@@ -11,7 +10,7 @@ class SharedValues:
     """Remembers the first of each set of equal values. Nothing may change them afterward."""
 
     def __init__(self) -> None:
-        self._known: dict[Hashable, Any] = {}
+        self._known: dict[object, Any] = {}
 
     def share(self, value: Any) -> Any:
         """Return a value that is equal to this one, and consists of known objects where possible."""

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import jinja2
 import pytest
+from msgspec.structs import replace
 from support.package_sources import PACKAGE
 
 from pveforensics import resources
@@ -54,7 +55,7 @@ def forbidden(*_, **__):
 def test_the_prebuilt_rules_equal_the_files(form, shipped):
     folders = (rules_folder(),)
     sha256 = hash_rule_files(folders)
-    assert form._replace(parse=forbidden).load(folders, sha256) == form.parse(folders, sha256)
+    assert replace(form, parse=forbidden).load(folders, sha256) == form.parse(folders, sha256)
     (file,) = shipped.glob(f"*.{form.name}")
     assert str(rules_folder()).encode() not in file.read_bytes()
 
@@ -88,7 +89,7 @@ def rules(prebuilt, tmp_path):
     folder = tmp_path / "rules"
     folder.mkdir()
     (folder / "a.yaml").write_text("source")
-    for name, content in WORDS._replace(parse=lambda *_: ["prebuilt"]).prebuild(folder).items():
+    for name, content in replace(WORDS, parse=lambda *_: ["prebuilt"]).prebuild(folder).items():
         (prebuilt / name).write_bytes(content)
     return folder
 
