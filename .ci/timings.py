@@ -29,6 +29,8 @@ class WorkMeter:
     def __init__(self) -> None:
         self._tracer = coverage.Coverage(data_file=None, branch=True, source_pkgs=["pveforensics"], config_file=False)
         self._tracer.set_option("run:disable_warnings", ["no-data-collected", "module-not-measured"])
+        # The default of Python 3.14 parses each source file again whenever the tracer restarts.
+        self._tracer.set_option("run:core", "ctrace")
         self._is_tracing = False
         self._shared_fixtures: set[pytest.FixtureDef] = set()
         self._running: list[str] = []
