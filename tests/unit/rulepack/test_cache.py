@@ -41,7 +41,7 @@ def extra(tmp_path):
 @pytest.fixture
 def instant_parser(monkeypatch):
     """Replace the parsing of the shipped files by its result, for the tests that are only about the cache."""
-    monkeypatch.setattr(rulepack, "_FULL_PACK", rulepack._FULL_PACK._replace(parse=lambda *_: PACK))
+    monkeypatch.setattr(rulepack, "_FULL_PACK", replace(rulepack._FULL_PACK, parse=lambda *_: PACK))
 
 
 def only_from_files(monkeypatch):
