@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import datetime
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from typing import Any
 from urllib.parse import urlsplit
@@ -112,6 +113,7 @@ def _render(name: str, **values: object) -> str:
         date_words=date_words,
         time_words=_time_words,
         files_words=_files_words,
+        name_uploads=_name_uploads,
         progress_words=_progress_words,
         reason_words=_reason_words,
         path_of=_path_of,
@@ -150,6 +152,14 @@ def _files_words(case: JsonObject) -> str:
     """Return the name of the only file of a case, or `3 files`."""
     files = case["files"]
     return str(files[0]["name"]) if len(files) == 1 else count_words(len(files), "file")
+
+
+def _name_uploads(case: JsonObject) -> list[str]:
+    """Return the name of each single file of a case, and then that of each directory with the number of its files."""
+    singles = [file["name"] for file in case["files"] if file.get("directory") is None]
+    in_directories = (file for file in case["files"] if file.get("directory") is not None)
+    counts = Counter((file["directory"], file["name"].partition("/")[0]) for file in in_directories)
+    return [*singles, *(f"{name}/ with {count_words(count, 'file')}" for (_, name), count in counts.items())]
 
 
 def _reason_words(case: JsonObject) -> str:

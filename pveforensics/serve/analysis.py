@@ -300,10 +300,11 @@ def explain_error(error: PveForensicsError, order: ChildOrder) -> UploadFault:
 def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) -> UploadFault:
     """Return the most telling fault: the files are empty, or one is a saved web page, encrypted or cut off."""
     names = order.names or order.inputs
-    heads = [_read_head(Path(path)) for path in order.inputs]
-    if not any(heads):
+    files = [(name, path) for name, path in zip(names, map(Path, order.inputs), strict=True) if path.is_file()]
+    heads = [(name, _read_head(path)) for name, path in files]
+    if len(files) == len(names) and not any(head for _, head in heads):
         return UploadFault(f"{names[0]}: The file is empty.", "empty")
-    for name, head in zip(names, heads, strict=True):
+    for name, head in heads:
         if _WEB_PAGE.match(head):
             return UploadFault(f"{name}: The file is a web page, not a bundle.", "web_page")
     damaged = [entry for entry in error.not_read if entry.damage]
@@ -317,7 +318,8 @@ def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) 
                 return UploadFault(f"{_upload_of(entry.path, order.inputs, names)}: {sentence}", advice)
     if damaged:
         return UploadFault(as_sentence(f"{damaged[0].path}: {damaged[0].reason}"), "collect")
-    return UploadFault(f"{names[0]}: The file contains no supported log or configuration.", "collect")
+    kind = "file" if Path(order.inputs[0]).is_file() else "directory"
+    return UploadFault(f"{names[0]}: The {kind} contains no supported log or configuration.", "collect")
 
 
 def _upload_of(path: str, inputs: Sequence[str], names: Sequence[str]) -> str:

@@ -22,6 +22,8 @@ _RANGE = re.compile(r"bytes ([0-9]{1,18})-([0-9]{1,18})/([0-9]{1,18})")
 class _AnnouncedFile(msgspec.Struct):
     name: Annotated[str, msgspec.Meta(min_length=1)]
     size: Annotated[int, msgspec.Meta(ge=0)]
+    directory: Annotated[int, msgspec.Meta(ge=0, le=2**31)] | None = None
+    modified: Annotated[float, msgspec.Meta(ge=0, le=2**33)] | None = None
 
 
 class _AnnouncedUpload(msgspec.Struct):
@@ -42,10 +44,12 @@ def announce_upload(
         raise bad_request('The request is not valid. Send {"files": [{"name": "a.tgz", "size": 9}]}.') from None
     for number, file in enumerate(files):
         quota.check_file(number, file.name)
+    quota.check_paths([(file.directory, file.name) for file in files if file.directory is not None])
     total = sum(file.size for file in files)
     quota.check_size(total, settings)
     quota.check_space(total, settings)
-    record = store.new_record([UploadedFile(file.name, file.size) for file in files], by, read_options(fields, options))
+    expected = [UploadedFile(**msgspec.structs.asdict(file)) for file in files]
+    record = store.new_record(expected, by, read_options(fields, options))
     with store.scratch_directory() as scratch:
         store.add(record, scratch)
     return record

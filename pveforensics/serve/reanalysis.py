@@ -57,12 +57,12 @@ def _share_files(record: CaseRecord, directory: Path, scratch: Path, settings: S
     for number, file in enumerate(record.files):
         original = directory / record.bundle_path(number)
         target = scratch / record.bundle_path(number)
-        target.parent.mkdir(parents=True)
+        target.parent.mkdir(parents=True, exist_ok=True)
         try:
             target.hardlink_to(original)
         except FileNotFoundError:
             raise RefusedRequestError(HTTPStatus.CONFLICT, f"{file.name} is no longer on the server.") from None
         except OSError:
             quota.check_space(file.size, settings)
-            shutil.copyfile(original, target)
+            shutil.copy2(original, target)
     disk.sync_tree(scratch)

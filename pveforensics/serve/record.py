@@ -54,11 +54,17 @@ class CaseState(StrEnum):
 
 
 class UploadedFile(Struct):
-    """One file of a case. `name` is what the sender called it, and is never used as a path."""
+    """One file of a case. `name` is what the sender called it.
+
+    The files of an uploaded directory share the number `directory`. Only their names are used as paths, once
+    `check_paths` has accepted them. `modified` is the time of the last write, in seconds since 1970.
+    """
 
     name: str
     size: int
     received: int = 0
+    directory: int | None = None
+    modified: float | None = None
 
 
 class CaseOptions(Struct, frozen=True, kw_only=True):
@@ -210,7 +216,18 @@ class CaseRecord(Struct, kw_only=True):
 
     def bundle_path(self, number: int) -> Path:
         """Return the path of a complete file within the case. It keeps its name, which can identify the node."""
-        name = re.sub(r"[^\w. -]", "_", re.split(r"[/\\]", self.files[number].name)[-1])
+        file = self.files[number]
+        if file.directory is not None:
+            return Path("bundles", f"directory-{file.directory}", file.name)
+        name = re.sub(r"[^\w. -]", "_", re.split(r"[/\\]", file.name)[-1])
         # File names are limited in length. The end is kept, because it has the extension.
         ending = name.encode()[-200:].decode(errors="ignore")
         return Path("bundles", str(number), ending if ending.strip(". ") else "upload")
+
+    def inputs(self) -> dict[str, str]:
+        """Return the name of each single file and each directory that was uploaded, by its path within the case."""
+        names = {}
+        for number, file in enumerate(self.files):
+            path = Path(*self.bundle_path(number).parts[:3])
+            names[str(path)] = file.name if file.directory is None else path.name
+        return names

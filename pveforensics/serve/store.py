@@ -3,6 +3,7 @@
 import asyncio
 import datetime
 import logging
+import os
 import re
 import secrets
 import shutil
@@ -106,12 +107,15 @@ class CaseStore:
         """Give the files their final names if all pieces have arrived. Return whether the case now begins to wait."""
         if record.state != CaseState.RECEIVING or any(file.received < file.size for file in record.files):
             return False
-        for number in range(len(record.files)):
-            target = self.directory(record) / record.bundle_path(number)
-            if not target.exists():
-                target.parent.mkdir(parents=True, exist_ok=True)
-                self.part_path(record, number).touch()
-                self.part_path(record, number).rename(target)
+        for number, file in enumerate(record.files):
+            part, target = self.part_path(record, number), self.directory(record) / record.bundle_path(number)
+            if target.exists():
+                continue
+            part.touch()
+            if file.modified is not None:  # This time dates command output and the edits of a configuration.
+                os.utime(part, (file.modified, file.modified))
+            target.parent.mkdir(parents=True, exist_ok=True)
+            part.rename(target)
         disk.sync_tree(self.directory(record))
         record.state = CaseState.WAITING
         self.try_to_save(record)

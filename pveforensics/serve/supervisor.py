@@ -43,17 +43,18 @@ async def run_child(task: ChildTask, record: CaseRecord, store: CaseStore, setti
     def show_progress(path: str) -> None:
         record.reading = path
 
+    names = record.inputs()
     try:
         with store.scratch_directory() as scratch:
             order = ChildOrder(
                 task=task,
                 directory=str(store.directory(record)),
                 scratch=str(scratch),
-                inputs=[str(record.bundle_path(number)) for number in range(len(record.files))],
+                inputs=list(names),
                 address=settings.case_address(record.id),
                 seconds=settings.analysis_s,
                 memory_bytes=settings.analysis_bytes,
-                names=[file.name for file in record.files],
+                names=list(names.values()),
                 options=record.options,
             )
             result = await _supervise(order, show_progress)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import os
 import random
 import re
 import select
@@ -16,13 +17,23 @@ from typing import NamedTuple
 
 import pytest
 from axe_core import AXE, needed, violations
+from support.recordings.unpacking import unpack
+from support.shared_cases import shared_case
 from support.simulations import compose
 from support.simulations.cluster_simulation import tarball
+from support.variations import sample
+
+from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
 FILES = compose.SCENARIOS["isolated-node-fenced"]().files
 HEADLINE = "gamma was reset by its watchdog"
 PATIENCE_MS = 90_000
+EPISODES = Path(__file__).parents[1] / "drills" / "episodes"
+UNPACKED = (
+    *("customers-1/10", "customers-1/13", "customers-1/15", "customers-2/10", "customers-2/22"),
+    *("customers-3/01", "customers-3/05", "customers-3/07", "customers-3/22", "customers-3/26"),
+)
 
 
 class Relay(socketserver.ThreadingTCPServer):
@@ -61,7 +72,7 @@ def site(browser, tmp_path_factory):  # noqa: ARG001 - without a browser, the te
         with socket.create_server(("127.0.0.1", 0)) as probe:
             relay.server_port = probe.getsockname()[1]
         url = f"http://127.0.0.1:{relay.server_address[1]}"
-        options = ["--listen", f"127.0.0.1:{relay.server_port}", "--url", url, "--data", data, "--max-size", "20M"]
+        options = ["--listen", f"127.0.0.1:{relay.server_port}", "--url", url, "--data", data, "--max-size", "60M"]
         command = [sys.executable, "-P", "-m", "pveforensics", "serve", *options]
         threading.Thread(target=relay.serve_forever, daemon=True).start()
         with subprocess.Popen(command, stdout=subprocess.PIPE, text=True) as server:
@@ -240,6 +251,53 @@ def test_a_ticket_by_keyboard_on_a_phone(site, new_page, tmp_path):
     assert page.get_by_role("link", name="Continue with Analyze again").count() == 0
 
 
+def upload_and_read(page):
+    page.get_by_role("button", name="Upload and analyze").click()
+    page.get_by_role("link", name="Open the report").wait_for()
+    return page.request.get(page.url).json()
+
+
+def drop_paths(page, paths):
+    """Drops files and directories as a file manager does, which no script of a page can imitate."""
+    session = page.context.new_cdp_session(page)
+    data = {"items": [], "files": list(map(str, paths)), "dragOperationsMask": 1}
+    for step in ("dragEnter", "dragOver", "drop"):
+        session.send("Input.dispatchDragEvent", {"type": step, "x": 200, "y": 200, "data": data})
+
+
+def test_files_with_the_same_name_size_and_time_are_all_sent(site, new_page, tmp_path):
+    page = new_page()
+    page.goto(f"{site.url}/?key={site.key}")
+    for node in ("pve1", "pve2", "pve3"):
+        log = tmp_path / node / "syslog"
+        log.parent.mkdir()
+        log.write_text(f"2026-03-14T02:16:00+00:00 {node} corosync[1]:   [KNET  ] link: host: 4 link: 0 is down\n")
+        os.utime(log, (1_773_454_560, 1_773_454_560))
+        page.locator("#bundle").set_input_files(log)
+    case = upload_and_read(page)
+    nodes = page.request.get(case["document"]).json()["nodes"]
+    assert {"pve1", "pve2", "pve3"} <= {node["name"] for node in nodes}
+
+
+@pytest.mark.parametrize("episode", sample(UNPACKED))
+def test_an_unpacked_archive_gives_the_headline_of_the_archive(site, new_page, tmp_path, episode):
+    (archive,) = EPISODES.glob(f"{episode}-*/cluster.tgz")
+    unpack(archive, tmp_path / "cluster")
+    count = sum(path.is_file() for path in tmp_path.rglob("*"))
+    page = new_page()
+    page.goto(f"{site.url}/?key={site.key}")
+    if episode in UNPACKED[:5]:
+        drop_paths(page, sorted((tmp_path / "cluster").iterdir()))
+    else:
+        with page.expect_file_chooser() as chooser:
+            page.get_by_role("button", name="Choose a directory").click()
+        chooser.value.set_files(tmp_path / "cluster")
+    page.get_by_text(f"{count} files are ready to upload.").wait_for()
+    case = upload_and_read(page)
+    assert case["sentence"] == make_document(shared_case(archive)).summary.headline
+    assert case["complete"]
+
+
 def test_a_case_without_javascript(site, new_page):
     page = new_page(java_script_enabled=False)
     page.goto(site.url)
@@ -281,8 +339,8 @@ def test_a_case_without_javascript(site, new_page):
 def test_a_refused_upload_and_a_failed_case_state_the_reason(site, new_page):
     page = new_page()
     page.goto(f"{site.url}/?key={site.key}")
-    drop_file(page, "large.tgz", "x", repeat=21 << 20)
-    assert "20" in page.locator("#upload-status.bad").inner_text()
+    drop_file(page, "large.tgz", "x", repeat=61 << 20)
+    assert "60" in page.locator("#upload-status.bad").inner_text()
 
     page.get_by_role("button", name="Remove large.tgz").click()
     drop_file(page, "<b>outage.tgz", "<!doctype html><title>Sign in</title><p>Your session has ended.")

@@ -36,6 +36,41 @@ def test_a_form_keeps_files_apart_and_their_names_out_of_the_paths(client, data)
     assert bundle_files(data) == dict.fromkeys(stored, b"\r\n--")
 
 
+def test_a_directory_keeps_its_paths_and_times_apart_from_one_of_the_same_name(client, data):
+    task = "log/pve/tasks/0/UPID:alpha:1:2:3:qmstart:100:root@pam!backup:"
+    files = [
+        {"name": task, "size": 0, "directory": 0, "modified": 1_700_000_000},
+        {"name": "log/syslog", "size": 0, "directory": 0},
+        {"name": "log/syslog", "size": 0, "directory": 1},
+        {"name": "notes/syslog", "size": 0},
+    ]
+    page = client.post("/cases", json={"files": files}).json()["page"]
+    assert client.get(f"{page}?wait=50").json()["state"] == "done"
+    (bundles,) = data.glob("cases/*/bundles")
+    stored = {str(path.relative_to(bundles)) for path in bundles.rglob("*") if path.is_file()}
+    assert stored == {f"directory-0/{task}", "directory-0/log/syslog", "directory-1/log/syslog", "3/syslog"}
+    assert (bundles / "directory-0" / task).stat().st_mtime == 1_700_000_000
+    assert "notes/syslog, log/ with 2 files, log/ with 1 file" in client.get(page, headers=BROWSER).text
+    assert client.post(page, data={"do": "analyze", "guest": "100"}).status_code == 202
+
+
+@pytest.mark.parametrize(
+    "names",
+    [
+        *([name] for name in ("syslog", "/var/syslog", "a/../../b", "a//b", "a/./b", "a/b\0", "a/" + "ä" * 128)),
+        ["a/" * 400 + "b"],
+        ["a/b", "a/b"],
+        ["a/b", "a/B"],
+        ["a/b/c", "a/b"],
+    ],
+    ids=lambda names: ascii(names)[:30],
+)
+def test_a_directory_whose_files_cannot_all_keep_their_paths_is_refused(client, data, names):
+    answer = client.post("/cases", json={"files": [{"name": name, "size": 0, "directory": 0} for name in names]})
+    assert (answer.status_code, stored_files(data)) == (400, [])
+    assert answer.json()["reason"].endswith("Upload the directory as an archive.")
+
+
 def test_malformed_requests_are_refused_and_leave_nothing(client, data):
     form = {"Content-Type": "multipart/form-data; boundary=b"}
     part = b'--b\r\nContent-Disposition: form-data; name="bundle"; filename="%s"\r\n\r\n'

@@ -61,7 +61,7 @@
     try {
       return await (file.size ? file.slice(start, end) : file).arrayBuffer();
     } catch {
-      throw new Error(`${file.name} cannot be read. If it is a directory, upload it as an archive.`);
+      throw new Error(`${file.name} cannot be read. Check its permissions, and choose it again.`);
     }
   }
 
@@ -98,11 +98,15 @@
     }
   }
 
-  async function uploadCase(files) {
+  async function uploadCase(entries) {
+    const files = entries.map(entry => entry.file);
     for (const file of files) await readBytes(file, 0, 1);
     const fields = [...get("upload").querySelectorAll(".fields input, .fields textarea")];
     const options = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
-    const body = JSON.stringify({ ...options, files: files.map(({ name, size }) => ({ name, size })) });
+    const announced = entries.map(({ file, name, directory }) => (
+      { name, directory, size: file.size, modified: Math.max(0, file.lastModified / 1000) }
+    ));
+    const body = JSON.stringify({ ...options, files: announced });
     const headers = { "Content-Type": "application/json" };
     const state = await requestUntilAnswered("/cases", { method: "POST", headers, body });
     const path = `/cases/${state.id}`;
@@ -138,36 +142,75 @@
     field.focus();
   }
 
-  // A file input has only its latest choice, so the files of several directories are collected here.
-  const chosenFiles = new Set();
+  // A file input has only its latest choice, so all choices are collected here. Each is a list of entries for
+  // `uploadCase`. None is skipped as a duplicate, because the files of two nodes can agree in name, size and time.
+  const choices = new Set();
+  let directoryCount = 0;
 
-  function chooseFile(file) {
-    const isSame = other => ["name", "size", "lastModified"].every(key => other[key] === file[key]);
-    if ([...chosenFiles].some(isSame)) return;
+  const chosenEntries = () => [...choices].flat();
+
+  function showChoices() {
+    const count = chosenEntries().length;
+    get("upload-files").hidden = !count;
+    showUploadStatus(`${count} ${count === 1 ? "file is" : "files are"} ready to upload.`);
+  }
+
+  function addChoice(label, entries) {
     const row = document.createElement("li");
     const remove = Object.assign(document.createElement("button"), { type: "button", className: "secondary" });
     remove.textContent = "Remove";
-    remove.setAttribute("aria-label", `Remove ${file.name}`);
+    remove.setAttribute("aria-label", `Remove ${label}`);
     remove.addEventListener("click", () => {
-      chosenFiles.delete(file);
+      choices.delete(entries);
       row.remove();
-      get("upload-files").hidden = !chosenFiles.size;
+      showChoices();
       get("bundle").focus();
     });
-    const size = file.size < 1e5 ? `${file.size.toLocaleString("en-US")} bytes` : `${megabytes(file.size)} MB`;
-    row.append(`${file.name} (${size})`, remove);
-    chosenFiles.add(file);
+    const bytes = sum(entries.map(entry => entry.file), "size");
+    const size = bytes < 1e5 ? `${bytes.toLocaleString("en-US")} bytes` : `${megabytes(bytes)} MB`;
+    row.append(`${label} (${size})`, remove);
+    choices.add(entries);
     get("upload-files").append(row);
-    get("upload-files").hidden = false;
-  }
-
-  function chooseFiles(files) {
-    if (get("bundle").disabled) return;
-    [...files].forEach(chooseFile);
-    get("bundle").value = "";
-    showUploadStatus(`${chosenFiles.size} ${chosenFiles.size === 1 ? "file is" : "files are"} ready to upload.`);
+    showChoices();
     get("upload").closest("details")?.setAttribute("open", "");
     get("upload-start").scrollIntoView({ block: "nearest" });
+  }
+
+  const chooseFile = file => addChoice(file.name, [{ file, name: file.name }]);
+
+  // The name of each entry is its path, which begins with the directory.
+  function chooseDirectory(entries) {
+    if (!entries.length) return showUploadStatus("The directory is empty.", true);
+    const directory = directoryCount++, [name] = entries[0].name.split("/");
+    const label = `${name}/ with ${entries.length} ${entries.length === 1 ? "file" : "files"}`;
+    return addChoice(label, entries.map(entry => ({ ...entry, directory })));
+  }
+
+  async function listDropped(entry) {
+    if (entry.isFile) {
+      const file = await new Promise((resolve, reject) => entry.file(resolve, reject));
+      return [{ file, name: entry.fullPath.slice(1) }];
+    }
+    const reader = entry.createReader(), found = [];
+    // A reader returns only a part of a large directory at a time.
+    for (;;) {
+      const children = await new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+      if (!children.length) return found;
+      for (const child of children) found.push(...await listDropped(child));
+    }
+  }
+
+  async function chooseDropped(items) {
+    // The items can be read only until the event ends.
+    const dropped = [...items].map(item => ({ entry: item.webkitGetAsEntry(), file: item.getAsFile() }));
+    for (const { entry, file } of dropped) {
+      try {
+        if (entry?.isDirectory) chooseDirectory(await listDropped(entry));
+        else if (file) chooseFile(file);
+      } catch {
+        return showUploadStatus(`A file in ${entry.name} cannot be read. Upload the directory as an archive.`, true);
+      }
+    }
   }
 
   function setUploading(isUploading) {
@@ -178,16 +221,16 @@
 
   async function upload() {
     clearMistake();
-    if (!chosenFiles.size) {
+    if (!choices.size) {
       get("bundle").focus();
       return showUploadStatus("Choose at least one file.", true);
     }
     setUploading(true);
     try {
-      const path = await uploadCase([...chosenFiles]);
+      const path = await uploadCase(chosenEntries());
       // The Back button can restore this page as it is.
       setUploading(false);
-      chosenFiles.clear();
+      choices.clear();
       get("upload-files").replaceChildren();
       get("upload-files").hidden = true;
       showUploadStatus("The upload is complete.");
@@ -200,7 +243,15 @@
 
   function enableUpload(form) {
     get("bundle").required = false;
-    get("bundle").addEventListener("change", event => chooseFiles(event.target.files));
+    get("bundle").addEventListener("change", ({ target }) => {
+      [...target.files].forEach(chooseFile);
+      target.value = "";
+    });
+    get("choose-directory").addEventListener("click", () => get("bundle-directory").click());
+    get("bundle-directory").addEventListener("change", ({ target }) => {
+      chooseDirectory([...target.files].map(file => ({ file, name: file.webkitRelativePath })));
+      target.value = "";
+    });
     form.addEventListener("submit", event => {
       event.preventDefault();
       upload();
@@ -210,7 +261,7 @@
         if (!event.dataTransfer.types.includes("Files")) return;
         event.preventDefault();
         form.classList.toggle("dragging", type === "dragover");
-        if (type === "drop") chooseFiles(event.dataTransfer.files);
+        if (type === "drop" && !get("bundle").disabled) chooseDropped(event.dataTransfer.items);
       });
     }
   }
