@@ -15,7 +15,7 @@ from pveforensics.report.subject_choices import list_choices, name_guests_of
 _TICKET_OPTIONS = ("guest", "at", "since", "until", "baseline")
 _EDITOR_SCRIPTS = (
     *("source", "edits", "times", "rows", "impact", "echoes", "draw", "compose"),
-    *("copy", "save", "dialog", "tasks", "own_outage", "editor"),
+    *("copy", "save", "dialog", "tasks", "own_outage", "editor", "served"),
 )
 """They come first, because `source.js` needs the page before any script has changed it."""
 

@@ -10,23 +10,13 @@
   const groups = [...subject.querySelectorAll("optgroup")].map(group => [group, [...group.children]]);
   const quote = word => /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
-  // The report of a case is the same file as its download, so only its address shows that the server has the form.
-  const casePath = location.href.match(/^https?:\/\/[^/]+(\/cases\/[\w-]+)\/report\.html/)?.[1];
-  for (const way of lookup.querySelectorAll(".on-server")) way.hidden = !casePath;
-  for (const way of lookup.querySelectorAll(".in-shell")) way.hidden = Boolean(casePath);
-
-  // A page without an outage offers the form at its top, because this fold is in the appendix.
-  addEventListener("drawn", () => {
-    if (!casePath) return;
-    const link = Object.assign(document.createElement("a"), { href: `${casePath}#again` });
-    link.textContent = "analyze again with its time";
-    document.querySelector(".offer")?.append(" or ", link, ".");
-  });
+  for (const way of lookup.querySelectorAll(".on-server")) way.hidden = !CASE_PATH;
+  for (const way of lookup.querySelectorAll(".in-shell")) way.hidden = Boolean(CASE_PATH);
 
   const writeLink = () => {
-    if (!casePath) return;
+    if (!CASE_PATH) return;
     const query = new URLSearchParams({ outage: subject.value, at: at.value.trim(), ended: ended.value.trim() });
-    lookup.querySelector(".on-server a").href = `${casePath}${subject.value || at.value ? `?${query}` : ""}#again`;
+    lookup.querySelector(".on-server a").href = `${CASE_PATH}${subject.value || at.value ? `?${query}` : ""}#again`;
   };
 
   const showPeriods = () => {

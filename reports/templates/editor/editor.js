@@ -1,5 +1,6 @@
 // Opens and closes the editor, shows the drawn page with its controls, and runs what they ask for.
 (() => {
+  if (SERVED) return;
   const editor = clone(first(document, "#editor").content.firstElementChild);
   const [versionField, outageField] = all(editor, "select");
   const say = text => { first(editor, "[role=status]").textContent = text; };

@@ -6,6 +6,10 @@ const SUBJECTS = JSON.parse(SETTINGS.subjects);
 // The analysis can only find no failure. The administrator can know that there was none.
 const STATUSES = JSON.parse(SETTINGS.statuses);
 const STAND_INS = new Map(Object.entries(JSON.parse(SETTINGS.standIns)));
+// The upload server never gets an edit, and its links would keep showing what was removed. Its pages have no editor.
+// A download is the same file, so only the address tells them apart.
+const SERVED = location.href.match(/^https?:\/\/[^/]+(?:(\/cases\/[\w-]+)\/\w+\.html|\/out\/[\w-]+)(?:[?#]|$)/);
+const CASE_PATH = SERVED?.[1];
 
 const first = (root, selector) => root.querySelector(selector);
 const all = (root, selector) => [...root.querySelectorAll(selector)];

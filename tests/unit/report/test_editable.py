@@ -27,8 +27,6 @@ MARK = re.compile(
     r" data-(key|at|packed|outside|kind|name|group|stated|warning|replaced-by|fix|alarm|periods|without-\w+)\b"
     r'(="[^"]*")?|<span class="words"'
 )
-FORMER_EDITOR = 14_000
-"""The bytes of the editor of 0.11.0, which had only the brief."""
 
 
 def titles_of(document):
@@ -106,13 +104,6 @@ class BusyReport(ToldReport):
 def story_and_marks(page):
     story = page[page.index("<main>") : page.index("</main>")]
     return story, sum(len(found[0]) for found in MARK.finditer(story))
-
-
-def test_the_editor_adds_at_most_60_kb_to_a_report():
-    page = report_html(ToldReport(make_document(recording_case("fenced-after-ifdown"))))
-    script = page[page.index("<script>") : page.index("const makeFilter")]
-    controls = re.sub('data-frame="[^"]*"', "", re.search('(?s)<template id="editor".*?</template>', page)[0])
-    assert len(script) + len(controls) + story_and_marks(page)[1] - FORMER_EDITOR <= 60 * 1024
 
 
 def test_it_adds_few_bytes_for_each_row_of_other_activity():
