@@ -74,8 +74,8 @@ def case_page(
     template = case["state"] if case["state"] in ("done", "failed") else "pending"
     # The summaries are escaped here, because the templates shorten long values and they must be copied in full.
     summaries = {"ticket": escape(ticket or ""), "jira": escape(jira or "")}
-    if case["advice"] == "options" and not form.mistake:
-        form = TypedForm("again", form.typed, case.get("field"), _reason_words(case))
+    if case["advice"] == "options" and not form.typed:
+        form = TypedForm("again", {}, case.get("field"), _reason_words(case))
     return _render(template, case=case, settings=settings, related=related, choices=choices, sent=form, **summaries)
 
 

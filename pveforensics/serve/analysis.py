@@ -16,10 +16,10 @@ from pveforensics.errors import InputError, PveForensicsError, SubjectError, Usa
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lookup import list_known_guests
 from pveforensics.migration.loading import load_document
-from pveforensics.model import Options, Summary
+from pveforensics.model import Case, Options, Summary
 from pveforensics.model.evidence import EMPTY_ARCHIVE, describe_broken_archives
 from pveforensics.model.guest_logs import paths_of_guest_logs, split_guest_log_option
-from pveforensics.model.wording import count_words, local_time
+from pveforensics.model.wording import count_words, full_time_words, local_time
 from pveforensics.pipeline import analyze, finish_case, predict_failures
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.completeness import has_no_system_logs
@@ -28,6 +28,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.output_files import encode_text
+from pveforensics.report.page.outage_lookup import list_logged_periods
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.prose import plain_prose
@@ -45,7 +46,7 @@ from pveforensics.serve.case_options import (
     split_zones,
     times_of_outage,
 )
-from pveforensics.serve.dated_options import date_options
+from pveforensics.serve.dated_options import date_options, find_day_outside_logs
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
     BRIEF,
@@ -62,11 +63,13 @@ from pveforensics.serve.record import (
     TICKET,
     AnalysisResult,
     CaseOptions,
+    LoggedOutage,
     ShownOutcome,
     utc_now,
 )
 from pveforensics.sources.clusters import DifferentClustersError
 from pveforensics.sources.read import NothingRecognizedError
+from pveforensics.timebase import Instant
 
 _WEB_PAGE = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?xml[^>]*>\s*)?<(?:!doctype html|html|head)\b", re.IGNORECASE)
 _ENCRYPTED = re.compile(r"\bencrypted\b")
@@ -74,6 +77,7 @@ _EMPTY = re.compile(f"^{EMPTY_ARCHIVE}")
 _BROKEN = re.compile(r"\b(?:cut off|damaged|ends early|truncated)\b")
 _UNRESOLVED_KINDS = (StatementKind.HAZARD, StatementKind.OTHER_PROBLEM)
 _MOST_ALERTS = 8
+_MOST_OFFERED = 10
 _OPTION_LABELS = {
     "--guest ": "Guest ",
     "--guest-log ": "Log of guest ",
@@ -97,20 +101,36 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
         return _describe_error(error, order)
     document = make_document(case)
     content = ToldReport(document)
+    guests = list_known_guests(case.history, case.events)
+    choices = list_choices(document, guests)
+    _store(order, SUBJECTS, [msgspec.json.encode(choices)])
+    if meant := find_day_outside_logs(order.options, case):
+        return _refuse_day(meant, case, content)
     document = content.with_stories(document)
     _store(order, DOCUMENT, [document_json(document)])
     _store(order, REPORT, report_html(content))
     _store(order, TICKET, markdown_summary(content, footer=_footer(order)))
     _write_texts(content, order)
-    guests = list_known_guests(case.history, case.events)
-    choices = list_choices(document, guests)
-    _store(order, SUBJECTS, [msgspec.json.encode(choices)])
     stated = {ticket.subject for ticket in document.reported} | {document.guest_story and document.guest_story.guest}
     return msgspec.structs.replace(
         _summarize(document, case.summary, content),
         subjects=[_one_line(choice.label, 100) for choice in choices if choice.subject in stated],
         dated_options=date_options(order.options, case),
     )
+
+
+def _refuse_day(meant: Instant, case: Case, content: ToldReport) -> AnalysisResult:
+    """Return the result for a stated time that the logs do not have, with the outages that they do have."""
+    stated, end = (
+        full_time_words(local_time(moment, case.summary.clock)) for moment in (meant, case.at_end.at or meant)
+    )
+    reason = f"The stated time is {stated}, which is not in the logs. They end on {end}. Give the date of the outage."
+    clock = content.clock.with_dates()
+    offers = [
+        LoggedOutage(_one_line(plain_prose(period.text, clock, period.near_us)), subject, period.at, period.ended)
+        for subject, period in list_logged_periods(content, _MOST_OFFERED)
+    ]
+    return AnalysisResult(exit=2, reason=reason, advice="options", field="at", logged_outages=offers)
 
 
 def write_missing_texts(order: ChildOrder) -> AnalysisResult:

@@ -1,7 +1,8 @@
 """Puts dates in place of days such as `yesterday` in the options of a case, so that a later analysis keeps them."""
 
 from pveforensics.clocks.dating.typed_notes import split_note
-from pveforensics.clocks.dating.window import has_relative_day, with_date
+from pveforensics.clocks.dating.typed_times import read_time
+from pveforensics.clocks.dating.window import has_relative_day, parse_incident_time, present_of, with_date
 from pveforensics.model import Case
 from pveforensics.serve.case_options import times_of_outage
 from pveforensics.serve.record import CaseOptions
@@ -25,6 +26,18 @@ def date_options(chosen: CaseOptions, case: Case) -> dict[str, str]:
     }
     notes = tuple(_date_note(note, case) for note in chosen.note_list)
     return dated if notes == chosen.note_list else dated | {"notes": "\n".join(notes)}
+
+
+def find_day_outside_logs(chosen: CaseOptions, case: Case) -> Instant | None:
+    """Return the time that `today` or `yesterday` means to the sender, if the analysis has taken another day.
+
+    The command line then counts from the end of the logs. Whoever fills in the form may not know when that is.
+    """
+    at, _ = times_of_outage(chosen)
+    if not (at and case.options.at and any(typed.days_back is not None for typed in read_time(at))):
+        return None
+    meant = parse_incident_time(at, present_of(case.options), case.summary.clock)
+    return None if meant == parse_moment(case.options.at) else meant
 
 
 def _date_note(note: str, case: Case) -> str:

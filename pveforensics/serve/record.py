@@ -124,6 +124,15 @@ class ShownOutcome(Struct, frozen=True):
     name: str
 
 
+class LoggedOutage(Struct, frozen=True):
+    """An outage in the logs, with the values of the options that select it."""
+
+    label: str
+    outage: str
+    at: str
+    ended: str
+
+
 class AnalysisResult(Struct, frozen=True, kw_only=True):
     """How an analysis ended. `exit` is the exit code of `analyze`, and None until then.
 
@@ -150,6 +159,8 @@ class AnalysisResult(Struct, frozen=True, kw_only=True):
     advice: str | None = None
     field: str | None = None
     """The option that `reason` is about."""
+    logged_outages: list[LoggedOutage] = []
+    """What the sender may have meant, if the stated day is not in the logs."""
     dated_options: dict[str, str] = {}
     """The options that had a day such as `yesterday`, with the date that it stood for."""
 

@@ -186,11 +186,20 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     outsider = new_page()
     outsider.goto(external_url)
     assert "node3 was reset by its watchdog" in outsider.locator("h1").inner_text()
+    assert outsider.locator(".prepare:visible").all_inner_texts() == ["Download to edit"]
 
     press(page, page.get_by_role("link", name="Open the report"))
     page.get_by_role("button", name="Show UTC").click()
     page.get_by_role("button", name="Show local time").wait_for()
     assert HEADLINE in page.locator("h1").inner_text()
+    assert page.locator(".prepare:visible").all_inner_texts() == ["Download to edit", "Back to the case"]
+    with page.expect_download() as download:
+        press(page, page.get_by_role("link", name="Download to edit"))
+    download.value.save_as(tmp_path / "report.html")
+    press(page, page.get_by_role("link", name="Back to the case"))
+    page.get_by_role("link", name="Open the report").wait_for()
+    page.goto((tmp_path / "report.html").as_uri())
+    assert page.locator(".about .prepare:visible").all_inner_texts() == ["Edit", "Brief"]
     press(page, page.get_by_role("button", name="Brief", exact=True).first)
     press(page, page.get_by_role("button", name="Ticket and note"))
     page.get_by_label("Ticket number").fill("INC-7")
@@ -348,6 +357,32 @@ def test_a_refused_upload_and_a_failed_case_state_the_reason(site, new_page):
     assert page.locator(".now p").inner_text() == "The file is a web page, not a bundle."
     assert "Sign in to the site" in page.locator(".steps").inner_text()
     check_accessibility(page)
+
+
+def test_a_day_after_the_logs_offers_their_outages(site, new_page):
+    page = new_page()
+    page.goto(f"{site.url}/?key={site.key}")
+    page.get_by_label("What was out").fill("gamma")
+    page.get_by_label("Since when").fill("yesterday 02:13")
+    page.locator("#bundle").set_input_files({"name": "a.tgz", "mimeType": "text/plain", "buffer": tarball(FILES)})
+    page.get_by_role("button", name="Upload and analyze").click()
+    page.get_by_text("which is not in the logs").wait_for()
+    page.get_by_role("link", name="gamma").first.click()
+    page.get_by_role("button", name="Analyze again").click()
+    page.get_by_role("heading", name=HEADLINE).wait_for()
+
+
+def test_a_cut_archive_leads_back_to_the_upload_form(site, new_page):
+    page = new_page()
+    page.goto(f"{site.url}/?key={site.key}")
+    whole = tarball(FILES)
+    for content in (whole[: len(whole) // 2], whole):
+        page.locator("#bundle").set_input_files({"name": "a.tgz", "mimeType": "text/plain", "buffer": content})
+        address = page.url
+        page.get_by_role("button", name="Upload and analyze").click()
+        page.wait_for_url(lambda url, before=address: url != before)
+        page.get_by_role("link", name="Open the report").wait_for()
+        assert page.get_by_text("Upload the complete files").is_visible() is (content is not whole)
 
 
 def test_a_shared_link_asks_for_the_key_and_follows_the_upload(site, new_page):

@@ -23,6 +23,7 @@ from pveforensics.migration.loading import load_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.resources import demo_bundle
 from pveforensics.serve import analysis, supervisor
 from pveforensics.serve.messages import ChildOrder
 from pveforensics.serve.record import TEXT_FILES, CaseOptions, CaseRecord
@@ -323,6 +324,25 @@ def test_the_time_zone_of_the_outage_applies_to_its_times_without_one(tmp_path, 
         record.end_with(analysis.write_reports(msgspec.structs.replace(order, options=record.options), lambda _: None))
         (ticket,) = load_document((tmp_path / analysis.DOCUMENT).read_bytes()).reported
         assert (ticket.start[:16], ticket.end[:16]) == ("2026-03-14T02:10", "2026-03-14T02:15")
+
+
+@pytest.mark.parametrize(
+    ("at", "is_refused"), [("yesterday 02:13", True), ("today", True), ("Saturday 02:13", False), ("02:13", False)]
+)
+def test_a_day_after_the_logs_is_refused_with_their_outages(tmp_path, monkeypatch, at, is_refused):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(analysis, "utc_now", lambda: datetime.datetime(2026, 3, 17, 7, tzinfo=datetime.UTC))
+    order = order_for(tmp_path, [str(demo_bundle())], outage="105", at=at)
+    result = analysis.write_reports(order, lambda _: None)
+    assert (result.has_report, (tmp_path / "report.html").exists()) == (not is_refused, not is_refused)
+    if not is_refused:
+        return
+    assert (result.field, result.advice) == ("at", "options")
+    assert "They end on 14 Mar 2026 02:40" in result.reason
+    offer = result.logged_outages[0]
+    assert offer.outage == "vm:105"
+    assert "2026-03-14T02:11" < offer.at < "2026-03-14T02:13" < offer.ended < "2026-03-14T02:15"
+    assert {"node:gamma"} < {each.outage for each in result.logged_outages}
 
 
 def test_a_case_stores_the_date_of_a_relative_day(tmp_path, monkeypatch):

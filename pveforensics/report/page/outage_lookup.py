@@ -8,6 +8,7 @@ from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.totals import sum_periods
 from pveforensics.model import OutageRow
+from pveforensics.model.incidents import REPORTED
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.rerun_commands import analyze_command
@@ -68,6 +69,14 @@ def prepare_lookup(report: ReportContent) -> OutageLookup | None:
         command="" if doc.redaction else analyze_command(doc),
         clock=report.clock.with_dates(),
     )
+
+
+def list_logged_periods(report: ReportContent, most: int) -> list[tuple[str, StoredPeriod]]:
+    """Return the latest outages that the logs date, with their subjects. Those that a ticket names come first."""
+    stated = {ticket.subject for ticket in report.doc.reported}
+    logged = [(subject, row) for subject, row in rows_by_choice(report.doc) if row.start and row.basis != REPORTED]
+    logged.sort(key=lambda each: (each[0] in stated, each[1].start), reverse=True)
+    return [(subject, _describe(report, *restore_rows([row]))) for subject, row in logged[:most]]
 
 
 def _list_periods(report: ReportContent, rows: Sequence[schema.OutageRow], most: int) -> SubjectPeriods:
