@@ -21,7 +21,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all test-debian golden statements timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-debian golden facts statements timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -64,12 +64,16 @@ test-all: system $(DEV) wheel
 test-debian:
 	@$(MAKE) -s types test PYTHON=/usr/bin/python3 VENV=build/debian TESTS='tests/cli tests/golden'
 
-# Update the golden files from the checkout, list those that changed, and count the known faults. Read the diff.
+# Update the golden files from the checkout, and list those that changed. Read the diff.
 GOLDEN := tests/golden tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py
 golden: $(DEV)
 	@PYTHONPATH=$(CURDIR) UPDATE_GOLDEN=1 $(BIN)/python -P -m pytest -q -n auto --snapshot-update $(GOLDEN)
 	@git diff --stat -- tests
-	@PYTHONPATH=tests $(BIN)/python -m support.checks.report_verdicts
+
+# Store the facts of the checkout for the golden reports that ONLY selects by name, and for new ones.
+facts: $(DEV)
+	@PYTHONPATH=$(CURDIR):$(CURDIR)/tests $(BIN)/python -m support.checks.expected_facts '$(or $(ONLY),^$$)'
+	@git diff -- tests/golden/facts.yaml
 
 # Count the recorded outages that have each kind of statement. BUNDLES names further bundles.
 # Their reports are kept until the code or the rules change.
@@ -162,7 +166,7 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # Print how the results of the checkout, or of the commit NEW, differ from those of OLD. ONLY selects recordings by name.
-OLD ?= f1ecade4
+OLD ?= ea0caa19
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 

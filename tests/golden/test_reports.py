@@ -1,8 +1,9 @@
-"""The default report of each recording has the words in its golden file. Run `make golden`, and read the diff."""
+"""The default report of each recording has its expected facts, and the words in its golden file. See README.md."""
 
 import pytest
 from support.checks.all_checks import find_unlisted_faults
 from support.checks.brief_text import brief_text
+from support.checks.expected_facts import expected_facts, facts_of
 from support.checks.golden_files import TextFile
 from support.checks.report_text import report_text
 from support.recordings.index import RECORDINGS, all_archives, names_with_check, names_with_ticket, recording_path
@@ -18,35 +19,37 @@ WITH_GOLDEN_BRIEF = ("cluster.softdog-after-lost-link", "guests.too-many-vcpus",
 
 
 def checked_page(label, case):
-    """Return the report of a case, and what the consistency checks find in it."""
+    """Return the page of a case, its facts, and what the consistency checks find in it."""
     report = ToldReport(make_document(case))
     page = report_html(report)
-    return page, find_unlisted_faults(label, case, report, page)
+    return page, facts_of(report), find_unlisted_faults(label, case, report, page)
 
 
 @pytest.mark.parametrize("name", sorted(ARCHIVES))
 def test_report(name, snapshot):
-    page, faults = checked_page(name, shared_case(ARCHIVES[name]))
+    page, facts, faults = checked_page(name, shared_case(ARCHIVES[name]))
     assert report_text(page) == snapshot(extension_class=TextFile)
+    assert facts == expected_facts()[name]
     assert faults == []
 
 
 @pytest.mark.parametrize("name", names_with_check("ticket"))
 def test_report_with_ticket(name, snapshot):
-    page, faults = checked_page(f"ticket.{name}", ticket_case(name))
+    page, facts, faults = checked_page(f"ticket.{name}", ticket_case(name))
     assert report_text(page) == snapshot(extension_class=TextFile)
+    assert facts == expected_facts()[f"ticket.{name}"]
     assert faults == []
 
 
 @pytest.mark.parametrize("name", [name for name in RECORDINGS if recording_path(name).is_dir()])
 def test_recording_without_golden_file(name):
-    _, faults = checked_page(name, recording_case(name))
+    *_, faults = checked_page(name, recording_case(name))
     assert faults == []
 
 
 @pytest.mark.parametrize("name", sorted(set(names_with_ticket()).difference(names_with_check("ticket"))))
 def test_ticket_without_golden_file(name):
-    _, faults = checked_page(f"ticket.{name}", ticket_case(name))
+    *_, faults = checked_page(f"ticket.{name}", ticket_case(name))
     assert faults == []
 
 
