@@ -138,7 +138,7 @@ def _lost_data(view: TimelineIndex, node: str, name: str, status: Snapshot) -> I
     has_only_replicas = bool(listed) and not files
     if not name or _LOST_FILES not in status.fields.get("errors", "") or has_only_replicas:
         return
-    fields = {"pool": name, "guests": " ".join(_users_of(listed)), "files": " ".join(files[:3])}
+    fields = {"pool": name, "guests": " ".join(_users_of(listed)), "files": ", ".join(files[:3])}
     yield _listed_damage(view, f"pool:{name}@{node}", "data_lost", fields, status)
 
 
@@ -168,7 +168,7 @@ def _listed_damage(view: TimelineIndex, subject: str, state: str, fields: dict[s
 
 def _damaged_files(view: TimelineIndex, node: str, pool: str, status: Snapshot) -> dict[str, VolumeOwner | None]:
     """Return the files that a status lists as damaged, each with the guest whose volume it is."""
-    files = status.fields.get("errors", "").partition(_LOST_FILES)[2].split()
+    files = status.fields.get("errors", "").partition(_LOST_FILES)[2].strip().splitlines()
     return {file: setup_of(view).owner_of_volume(node, pool, file) for file in files}
 
 

@@ -100,6 +100,7 @@ def guests_with_lost_data(report):
         "ssd/guests/vm-100-disk-0@__replicate_100-0_1773450000__:<0x1>",
         "/ssd/guests/subvol-200-disk-0/etc/hosts",
         "ssd/guests/subvol-200-disk-0@daily:/etc/hosts",
+        "/ssd/guests/subvol-200-disk-0/srv/Annual Report.pdf",
     ],
 )
 def test_a_damaged_replica_is_sent_again_and_is_no_lost_data(file):
@@ -113,6 +114,11 @@ def test_a_damaged_replica_is_sent_again_and_is_no_lost_data(file):
 def test_damage_on_the_node_of_the_guest_is_lost_data():
     report = cluster_with_damage("ssd/guests/vm-100-disk-0:<0x1>", on="alpha")
     assert (guests_with_lost_data(report), procedures(report)) == ({"vm:100"}, set())
+
+
+def test_a_file_after_a_name_with_spaces_has_its_own_owner():
+    report = cluster_with_damage("/ssd/guests/subvol-200-disk-0/srv/a b.pdf", "ssd/guests/vm-101-disk-0:<0x1>")
+    assert (guests_with_lost_data(report), procedures(report)) == ({"vm:101"}, {"damaged-replica"})
 
 
 def test_a_local_guest_after_a_long_list_of_replicas_has_still_lost_data():

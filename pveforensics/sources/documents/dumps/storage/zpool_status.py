@@ -73,7 +73,7 @@ def read(page: DocumentPage) -> DocumentReading:
             errors_without_pool = DumpDraft(output.number, text, output.node, {"pool": "", "errors": found["value"]})
         elif errors_without_pool and (found := _DATASET.match(text)):
             errors_without_pool.fields["pool"] = found["pool"]
-            errors_without_pool.fields["errors"] += f" {text.strip()}"
+            errors_without_pool.fields["errors"] += f"\n{text.strip()}"
             pools.append(errors_without_pool)
             section = "errors"
     return output.reading(KIND)
@@ -89,8 +89,9 @@ def _take_line_of_pool(output: CommandOutput, text: str, key: str) -> str:
         if (found := _ROW.match(text)) and not _HEADING.match(text):
             output.add(_row(pool, found))
     elif key == "errors":
-        listed = f"{pool.fields[key]} {text.strip()}".strip()
-        pool.fields[key] = listed if len(listed) <= _LONGEST_FILE_LIST else f"{listed[:_LONGEST_FILE_LIST]} ..."
+        # Each file keeps its own line, because its name can have spaces.
+        listed = f"{pool.fields[key]}\n{text.strip()}".strip()
+        pool.fields[key] = listed if len(listed) <= _LONGEST_FILE_LIST else f"{listed[:_LONGEST_FILE_LIST]}\n..."
     elif key in ("status", "action", "scan"):
         pool.fields[key] = f"{pool.fields[key]} {text.strip()}".strip()[:500]
     return key
