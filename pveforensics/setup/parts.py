@@ -18,8 +18,13 @@ FIRST_MAPPED_ID = 100_000
 ALWAYS_SHARED = frozenset({"nfs", "cifs", "rbd", "cephfs", "iscsi", "iscsidirect", "zfs", "drbd", "pbs", "glusterfs"})
 """The storage types that are always shared between nodes (pve-storage:src/PVE/Storage/*Plugin.pm)."""
 
-GUEST_PORT = LazyPattern(r"(?a)(?:tap|veth|fwpr|fwln|fwbr)(?P<vmid>\d+)[ipo]\d+")
+GUEST_PORT = LazyPattern(r"(?a)(?:tap|veth|fwpr|fwln|fwbr)(?P<vmid>\d+)[ipo](?P<number>\d+)")
 """Matches the interfaces that Proxmox VE creates for a guest and its firewall."""
+
+_DISK_CONTENT = frozenset({"images", "rootdir"})
+_GENERAL_CONTENT = {"vm-vol": "images", "ct-vol": "rootdir"}
+"""The older names for the disks of VMs and containers (pve-storage:src/PVE/Storage/Common.pm, since 9.1.17)."""
+_CONTENT_WITHOUT_DISKS = frozenset({"backup", "import", "iso", "none", "snippets", "vm-state", "vztmpl"})
 
 SERVER_OPTIONS = ("server", "portal", "monhost")
 """The options of a storage that name its servers."""
@@ -177,6 +182,23 @@ class Storage(Struct, frozen=True):
         """Whether all nodes see the same content, because of the storage type or the `shared` option."""
         # ZFS pools and thin pools are local even if storage.cfg marks them as shared.
         return self.type in ALWAYS_SHARED or (self.marked_shared and self.type not in ("zfspool", "lvmthin"))
+
+    @property
+    def content(self) -> frozenset[str]:
+        """The stated content types, with `images` for the disks of VMs and `rootdir` for those of containers."""
+        return frozenset(_GENERAL_CONTENT.get(name, name) for name in split_words(self.options.get("content", "")))
+
+    @property
+    def may_hold_disks(self) -> bool:
+        """Whether its content types may allow the disks of VMs or containers."""
+        return any(map(self.may_hold, _DISK_CONTENT))
+
+    def may_hold(self, content: str) -> bool:
+        """Return whether a content type is not ruled out. A type that is unknown here may be one for disks."""
+        if not self.content or content in self.content:
+            return True
+        unknown = self.content - _DISK_CONTENT - _CONTENT_WITHOUT_DISKS
+        return content in _DISK_CONTENT and bool(unknown)
 
     @property
     def servers(self) -> tuple[str, ...]:

@@ -21,7 +21,7 @@ from pveforensics.findings.requirements.storages_and_jobs import server_of
 from pveforensics.incidents.failures import REQUIREMENT_RULE
 from pveforensics.model import Finding, StepMatch
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.setup.parts import Storage, split_words
+from pveforensics.setup.parts import Storage
 
 _PROTOCOLS = {"nfs": "NFS", "cifs": "SMB", "glusterfs": "GlusterFS"}
 _SHARE_LAYERS = frozenset({"nfs", "cifs", "cephfs", "fuse"})
@@ -130,8 +130,7 @@ def _guest_with_hung_backup(outage: StepMatch) -> list[str]:
 
 
 def _may_hold_disks(storage: Storage | None) -> bool:
-    content = storage.options.get("content", "images") if storage else "images"
-    return not {"images", "rootdir"}.isdisjoint(split_words(content))
+    return storage is None or storage.may_hold_disks
 
 
 def _logged_server(outage: StepMatch) -> str:

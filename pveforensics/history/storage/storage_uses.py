@@ -22,7 +22,7 @@ from pveforensics.model import LAPSED_AT, Interval, join_names
 from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests, split_words
+from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests
 from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
@@ -371,7 +371,7 @@ def _other_uses(storages: Sequence[Storage], targets: Mapping[str, str]) -> str:
     """
     uses = []
     for content, label in (("backup", "backups"), ("iso", "ISO images"), ("vztmpl", "container templates")):
-        names = [each.id for each in storages if content in split_words(each.options.get("content", ""))]
+        names = [each.id for each in storages if content in each.content]
         jobs = [job for job, storage in targets.items() if content == "backup" and storage in names]
         if names:
             users = f", used by the backup job {join_names(jobs, 3)}" if jobs else ""

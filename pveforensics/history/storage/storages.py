@@ -529,9 +529,10 @@ def _describe_trouble(view: TimelineIndex, node: str, sign: StorageSign, at: Ins
 
 def _most_important_content(storages: Iterable[Storage]) -> str:
     """Return `guests` (their disks), `backups` or `images` (such as ISO files), or the empty text if unknown."""
-    content = {word for storage in storages for word in storage.options.get("content", "").split(",")} - {""}
-    if content & {"images", "rootdir"}:
+    stated = [storage for storage in storages if storage.content]
+    if any(storage.may_hold_disks for storage in stated):
         return "guests"
+    content = {name for storage in stated for name in storage.content}
     if "backup" in content:
         return "backups"
     return "images" if content else ""

@@ -59,7 +59,7 @@ def _find_storages_for_disks(view: TimelineIndex, guest: str, at: Instant) -> li
     """Return the storages that can have held the disks of a guest, as opposed to only backups or ISO images."""
     content = "images" if guest.startswith("vm:") else "rootdir"
     storages = storages_at(view, at).value or {}
-    return [name for name, storage in storages.items() if content in storage.options.get("content", content)]
+    return [name for name, storage in storages.items() if storage.may_hold(content)]
 
 
 def _is_unexplained_failure_of_guest(incident: AssessedIncident) -> bool:

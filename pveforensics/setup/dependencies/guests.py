@@ -118,7 +118,8 @@ def _content_requirements(view: TimelineIndex, guest: Guest, user: Resource) -> 
     # The start of a container checks only the storages of its images.
     for disk in (disk for disk in guest.disks if not guest.is_container or disk.name.startswith("vm-")):
         defect = content_defect(view, disk.storage, "iso" if disk.volume.startswith("iso/") else content)
-        if defect is not None and disk.kind != "unused":
+        # No start checks the content type of an unused disk or a saved state.
+        if defect is not None and disk.kind not in ("unused", "vmstate"):
             storage = Resource(ResourceKind.STORAGE, disk.storage, user.node)
             yield Requirement(user, (storage,), RequirementPurpose.START, disk.evidence, disk.key, defect)
 

@@ -25,7 +25,7 @@ from pveforensics.setup.dependencies.block_devices import device_of_volume
 from pveforensics.setup.dependencies.disks import lack_of_space
 from pveforensics.setup.dependencies.listings import listing_of, missing, option_line, sections_of
 from pveforensics.setup.dependencies.mounts import known_mounts, mount_above, state_of_path
-from pveforensics.setup.parts import SERVER_OPTIONS, Storage, split_words, without_port
+from pveforensics.setup.parts import SERVER_OPTIONS, Storage, without_port
 
 _OWNED_VOLUME = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-[^/@]*$")
 _DISTRIBUTED = ("rbd", "cephfs", "glusterfs")
@@ -57,7 +57,7 @@ def storage_defect(configuration: Configuration, name: str, node: str) -> Defect
 def content_defect(view: TimelineIndex, name: str, content: str) -> Defect | None:
     """Return the defect of a storage that does not allow a content type such as `images`."""
     storage = configuration_of_view(view).storage(name)
-    if storage is None or content in split_words(storage.options.get("content", content)):
+    if storage is None or storage.may_hold(content):
         return None
     lines = distinct_lines(option_line(view, storage.evidence, "content"))
     return Defect(DefectKind.MISMATCH, content, storage.options["content"], evidence=lines)
@@ -90,7 +90,7 @@ def describe_storage(view: TimelineIndex, resource: Resource) -> ResourceState:
 
 def _purpose_of(storage: Storage, key: str) -> RequirementPurpose:
     """Return what a storage needs a part for. A directory of ISO images or templates may well be read-only."""
-    is_written = not {"images", "rootdir", "backup"}.isdisjoint(split_words(storage.options.get("content", "images")))
+    is_written = storage.may_hold_disks or not storage.content.isdisjoint(("backup", "vm-state"))
     return RequirementPurpose.START if key == "path" and not is_written else RequirementPurpose.RUN
 
 

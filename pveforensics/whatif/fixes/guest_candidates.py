@@ -10,7 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.outlook.cluster_state import ClusterState
 from pveforensics.outlook.placement.checks import PlacementCheck, PlacementRow, check_guest
 from pveforensics.setup.collected.affinity import affinity_of
-from pveforensics.setup.parts import AffinityRule, Guest, Storage, bridge_of, split_words
+from pveforensics.setup.parts import AffinityRule, Guest, Storage, bridge_of
 from pveforensics.setup.references import option_references
 from pveforensics.whatif.fixes.draft import ConfigurationChange
 from pveforensics.whatif.fixes.guest_changes import (
@@ -302,5 +302,4 @@ def _accepts(storage: Storage, content: str, nodes: Iterable[str]) -> bool:
     """Return whether disks of this content type can be created on the storage, and used on all of the nodes."""
     # An iSCSI storage offers only whole LUNs, so no disk can be created on it.
     can_allocate = not storage.disabled and storage.type not in ("iscsi", "iscsidirect")
-    has_content = content in split_words(storage.options.get("content", ""))
-    return can_allocate and has_content and all(map(storage.is_usable_on, nodes))
+    return can_allocate and content in storage.content and all(map(storage.is_usable_on, nodes))
