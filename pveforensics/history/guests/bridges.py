@@ -3,7 +3,7 @@
 The ports that the kernel logged outrank a file that may be newer. Proxmox VE attaches a port only at a start.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import islice
 
 from pveforensics.common.grouping import group_by_key
@@ -21,11 +21,16 @@ _PORT_FOLLOWS_US = 5 * SECOND
 """A bridge disables a port within this time after its link was lost."""
 
 
+def _bridge_events(view: TimelineIndex, node: str) -> Iterator[Event]:
+    """Yield the messages about the ports of all bridges other than those of the firewall."""
+    events = view.events_of(node, "bridge_port_state", "bridge_port_down")
+    return (event for event in events if not event.fields["bridge"].startswith("fwbr"))
+
+
 @remembered
 def _port_messages(view: TimelineIndex, node: str) -> Mapping[str, Mapping[str, TimeSequence[Event]]]:
-    """Return the messages by VMID, which is empty for an uplink, and by port. Firewall bridges are left out."""
-    events = view.events_of(node, "bridge_port_state", "bridge_port_down")
-    by_port = group_by_key((event.fields["ifname"], event) for event in events if event.fields["bridge"][:4] != "fwbr")
+    """Return the messages by VMID, which is empty for an uplink, and by port."""
+    by_port = group_by_key((event.fields["ifname"], event) for event in _bridge_events(view, node))
     by_owner: dict[str, dict[str, TimeSequence[Event]]] = {}
     for port, messages in by_port.items():
         of_guest = GUEST_PORT.fullmatch(port)
@@ -34,11 +39,19 @@ def _port_messages(view: TimelineIndex, node: str) -> Mapping[str, Mapping[str, 
     return by_owner
 
 
-def messages_of_guest_ports(view: TimelineIndex, node: str) -> Iterator[tuple[str, TimeSequence[Event]]]:
-    """Yield the messages about each port of a guest, with the VMID."""
-    for vmid, ports in _port_messages(view, node).items():
-        if vmid:
-            yield from ((vmid, messages) for messages in ports.values())
+def messages_by_guest_nic(view: TimelineIndex, node: str) -> Mapping[tuple[str, str], TimeSequence[Event]]:
+    """Return the messages by VMID and NIC, such as `net0`. A NIC gets another port when its firewall is toggled."""
+    by_nic = group_by_key(
+        ((port["vmid"], f"net{port['number']}"), event)
+        for event in _bridge_events(view, node)
+        if (port := GUEST_PORT.fullmatch(event.fields["ifname"]))
+    )
+    return {nic: TimeSequence(messages, lambda event: event.at) for nic, messages in by_nic.items()}
+
+
+def is_one_of_bridges(logged: str, configured: Collection[str]) -> bool:
+    """Return whether the kernel names one of these bridges. A VLAN tag can create a bridge such as vmbr0v20."""
+    return logged in configured or logged.rpartition("v")[0] in configured
 
 
 def last_port_message(view: TimelineIndex, node: str, port: str) -> Event | None:
@@ -67,8 +80,7 @@ def bridges_of_guest(view: TimelineIndex, node: str, guest: Guest, at: Instant |
     if at is None or setup_of(view).guest(guest.sid, at).is_shown:
         return guest.bridges
     logged = logged_bridges(view, node, guest.vmid, at)
-    # A tag on a bridge that is not VLAN aware creates a bridge such as vmbr0v20.
-    agrees = all(name in guest.bridges or name.rpartition("v")[0] in guest.bridges for name in logged)
+    agrees = all(is_one_of_bridges(name, guest.bridges) for name in logged)
     return guest.bridges if agrees else frozenset(logged)
 
 

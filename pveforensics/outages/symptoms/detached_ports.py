@@ -1,13 +1,15 @@
 """Finds the running guests whose ports left their bridge, from the log of the kernel or the commands of a user.
 
-Proxmox VE attaches a port only when its guest starts. The kernel also disables the port of each guest that stops.
+Proxmox VE attaches a port only when its guest starts. The kernel also disables the port of each guest that stops, and
+of each NIC that is removed from a running guest.
 """
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.history.guests.bridges import messages_of_guest_ports
+from pveforensics.history.guests.bridges import is_one_of_bridges, messages_by_guest_nic
 from pveforensics.history.guests.guest_changes import SAME_END_US
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
@@ -20,6 +22,7 @@ from pveforensics.model import ClosedBy, Event, Evidence, History, Interval
 from pveforensics.outages.symptoms.network_restarts import fields_of_restart_at
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.collected.interfaces import network_of
+from pveforensics.setup.parts import Guest, bridge_of
 from pveforensics.sources.task_types import MOVING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
@@ -28,6 +31,7 @@ _ATTACHMENT = LazyPattern(
 )
 _TEARDOWN_US = 2 * SECOND  # A bridge that is taken down disables all of its ports within this time.
 _SHORTEST_US = 10 * SECOND  # A reload attaches the ports again within this time.
+_UNPLUG_US = 30 * SECOND  # An update waits for the lock of its guest, and then for the guest to release the NIC.
 _SHUTDOWN_US = 10 * MINUTE
 _MOST_LINES = 12
 
@@ -62,7 +66,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     """Yield `bridge:<name>@<n>` lost_guest and regained_guest, and cuts_off_guests for ports that never returned."""
     records: Mapping[str, GuestRecord] = {}
     for node in view.nodes:
-        exits = sorted(_find_exits(view, node), key=lambda each: (each.bridge, each.at))
+        exits = sorted(_find_exits(view, configuration, node), key=lambda each: (each.bridge, each.at))
         if exits and not records:
             homes = {guest.sid: guest.current_node for guest in configuration.guests.values()}
             records = guest_records(History(view.cluster, tuple(intervals), guest_nodes=homes))
@@ -71,19 +75,45 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         yield from losses or _manual_attachments(view, node)
 
 
-def _find_exits(view: TimelineIndex, node: str) -> Iterator[_Exit]:
-    """Yield each time that a port was disabled for long, without a task that stopped or moved its guest."""
-    for vmid, messages in messages_of_guest_ports(view, node):
+def _find_exits(view: TimelineIndex, configuration: Configuration, node: str) -> Iterator[_Exit]:
+    """Yield each time that a port was disabled for long, although nobody stopped its guest or removed its NIC."""
+    for (vmid, nic), messages in messages_by_guest_nic(view, node).items():
         for at, event in _first_disablings(messages):
             if _first_forwarding(messages.between(at.us, at.us + _SHORTEST_US - 1)):
                 continue
             guest = name_guest(view, vmid, "pct" if event.fields["ifname"].startswith("veth") else "")
-            # The last task of a live migration is the start on its target, which says nothing about this port.
-            tasks = requests_between(view, guest, at.us - _SHUTDOWN_US, at.us)
-            last_tasks = [task for task in tasks if task.node == node][-1:]
-            if not any(task.type in STOPPING_TASKS | MOVING_TASKS for task in last_tasks):
-                later = [message for message in messages.between(at.us, FOREVER_US) if message is not event]
+            if _was_stopped_or_moved(view, node, guest, at) or _was_unplugged(view, node, vmid, nic, messages, at):
+                continue
+            later = [message for message in messages.between(at.us, FOREVER_US) if message is not event]
+            # The configuration says nothing about this time if the NIC was attached again later.
+            if _first_forwarding(later) or _may_use(configuration.guest_of(vmid), nic, event.fields["bridge"]):
                 yield _Exit(at, event, guest, later)
+
+
+def _was_stopped_or_moved(view: TimelineIndex, node: str, guest: str, at: Instant) -> bool:
+    # The last task of a live migration is the start on its target, which says nothing about this port.
+    tasks = [task for task in requests_between(view, guest, at.us - _SHUTDOWN_US, at.us) if task.node == node]
+    return bool(tasks) and tasks[-1].type in STOPPING_TASKS | MOVING_TASKS
+
+
+def _was_unplugged(
+    view: TimelineIndex, node: str, vmid: str, nic: str, messages: TimeSequence[Event], at: Instant
+) -> bool:
+    """Return whether an update had just deleted or changed a NIC, and had not attached it again."""
+    for updated, update in view.events_with(node, "vmid", vmid, "guest.updated"):
+        is_recent = at.us - _UNPLUG_US <= updated.us <= at.us
+        names_nic = is_recent and re.search(rf"\b{nic}\b", update.fields["options"])
+        if names_nic and not _first_forwarding(messages.between(updated.us, at.us)):
+            return True
+    return False
+
+
+def _may_use(guest: Guest | None, nic: str, bridge: str) -> bool:
+    """Return whether a guest has a NIC on a bridge, or its configuration is not in the bundle."""
+    if guest is None or not guest.options:
+        return True
+    configured = bridge_of(guest.options.get(nic, ""))
+    return bool(configured) and is_one_of_bridges(bridge, (configured,))
 
 
 def _first_disablings(messages: TimeSequence[Event]) -> Iterator[tuple[Instant, Event]]:

@@ -1,7 +1,7 @@
 """A running guest whose port left its bridge is cut off until it gets one again. A guest that stops loses its port too."""
 
 import pytest
-from support.bundles.storage_logs import END, analyzed, epoch, reboot, stamp, task, task_of_boot
+from support.bundles.storage_logs import END, FILES, NODE, analyzed, epoch, reboot, stamp, task, task_of_boot
 
 PORTS = {"vm:100": "2(tap100i0)", "ct:200": "3(veth200i0)", "ct:201": "4(veth201i0)", "uplink": "1(eno1)"}
 VM_AND_CT = ("vm:100", "ct:200")
@@ -25,9 +25,19 @@ RESTART = [
 ]
 
 
-def cut_off(*lines):
+def configured(nic):
+    """Return the configurations of all guests with this line for their NIC."""
+    return {path: f"{text}{nic}\n" for path, text in FILES.items() if path.startswith(NODE)}
+
+
+def updates(second, options):
+    return [(second, f"pvedaemon[80]: <root@pam> update {guest}: {options}") for guest in ("VM 100", "CT 200")]
+
+
+def cut_off(*lines, nic="net0: bridge=vmbr0"):
     """Return the second at which each unreachable guest returned, or None."""
-    rows = (row for row in analyzed(*STARTED, *lines).outages if row.effect == "unreachable" and row.subject in PORTS)
+    report = analyzed(*STARTED, *lines, files=configured(nic))
+    rows = (row for row in report.outages if row.effect == "unreachable" and row.subject in PORTS)
     return {row.subject: row.end and row.end.us // 10**6 - epoch(0) for row in rows}
 
 
@@ -80,6 +90,56 @@ HARMLESS = {
 @pytest.mark.parametrize("name", HARMLESS)
 def test_other_disabled_ports_cut_off_no_guest(name):
     assert cut_off(*HARMLESS[name]) == {}
+
+
+LEFT = ports(1000, "disabled", *VM_AND_CT)
+
+
+@pytest.mark.parametrize("options", ["-delete net0", "-delete ide2,net0", "-net0 bridge=vmbr0,queues=4"])
+def test_an_update_of_the_nics_explains_their_ports(options):
+    assert cut_off(*updates(998, options), *LEFT) == {}
+
+
+@pytest.mark.parametrize("nic", ["net1: bridge=vmbr0", "net0: bridge=vmbr1"])
+@pytest.mark.parametrize("later", [[], [*task(2000, "qmstop", 100), *task(2100, "qmstart", 100)]])
+def test_a_nic_that_is_no_longer_on_the_bridge_needs_no_port(nic, later):
+    assert cut_off(*LEFT, *later, nic=nic) == {}
+
+
+def test_a_nic_whose_firewall_is_enabled_has_another_port():
+    new = [(1001, f"kernel: vmbr0: port 7(fwpr{vmid}p0) entered forwarding state") for vmid in (100, 200)]
+    assert cut_off(*LEFT, *new) == {}
+
+
+@pytest.mark.parametrize(
+    "earlier",
+    [
+        updates(998, "-delete net1"),
+        updates(998, "-memory 1024"),
+        updates(900, "-net0 bridge=vmbr0,rate=10"),
+        [*updates(980, "-net0 bridge=vmbr0,tag=5"), *ports(981, "forwarding", *VM_AND_CT)],
+    ],
+    ids=["another NIC", "another option", "long before", "already applied"],
+)
+def test_other_updates_do_not_hide_a_lost_bridge(earlier):
+    assert cut_off(*earlier, *LEFT) == {"vm:100": None, "ct:200": None}
+
+
+def test_a_move_to_another_bridge_ends_the_outage_and_does_not_erase_it():
+    moved = [(second, text.replace("vmbr0", "vmbr1")) for second, text in ports(1300, "forwarding", *VM_AND_CT)]
+    lines = (*LEFT, *updates(1299, "-net0 bridge=vmbr1"), *moved)
+    assert cut_off(*lines, nic="net0: bridge=vmbr1") == {"vm:100": 1300, "ct:200": 1300}
+
+
+def test_the_bridge_of_a_vlan_belongs_to_the_configured_one():
+    tagged = [(second, text.replace("vmbr0", "vmbr0v20")) for second, text in LEFT]
+    assert cut_off(*tagged, nic="net0: bridge=vmbr0,tag=20") == {"vm:100": None, "ct:200": None}
+
+
+@pytest.mark.parametrize(("lines", "expected"), [(updates(998, "-delete net0"), set()), ([], set(VM_AND_CT))])
+def test_the_log_decides_without_a_configuration(lines, expected):
+    report = analyzed(*STARTED, *lines, *LEFT, files=dict.fromkeys(FILES, ""))
+    assert {row.subject for row in report.outages if row.effect == "unreachable"} == expected
 
 
 @pytest.mark.parametrize("is_share_mounted", [True, False])
