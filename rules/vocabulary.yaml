@@ -262,7 +262,7 @@ states:
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}
     paused: {fields: status unwanted pid why actor blocked_by, shown_by: metrics}
-    kvm_error: {fields: guest closed_by}
+    kvm_error: {fields: guest closed_by status}
     left_paused: {fields: guest status closed_by}
     down_for_backup: {fields: guest limit crawls closed_by}
     frozen_by_backup: {fields: guest why closed_by}

@@ -1,6 +1,6 @@
 """Finds the guests that have a process but do not execute. `qm list` shows them as running, unless it has `--full`."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -37,7 +37,8 @@ class RunStatus(Struct, frozen=True):
 @remembered
 def paused_guests(view: TimelineIndex) -> Mapping[str, RunStatus]:
     """Return the guests whose newest status shows them paused at the end of the logs, by ID such as `vm:100`."""
-    statuses = sorted(_read_statuses(view), key=lambda status: status.at.us if status.at else FOREVER_US)
+    paused = {row["vmid"] for _, row in _status_rows(view) if row["status"] in _PAUSED_STATUSES}
+    statuses = sorted(read_statuses(view, paused), key=lambda status: status.at.us if status.at else FOREVER_US)
     newest = {status.guest: status for status in (*statuses, *_halted_by_kernel(view))}
     listed_on = {f"vm:{row['vmid']}": dump.node for dump in view.dumps("qm_list") for row in dump.rows}
     return {
@@ -47,12 +48,14 @@ def paused_guests(view: TimelineIndex) -> Mapping[str, RunStatus]:
     }
 
 
-def _read_statuses(view: TimelineIndex) -> Iterator[RunStatus]:
-    """Yield every status of the VMs that any output shows paused."""
+def _status_rows(view: TimelineIndex) -> Iterator[tuple[Snapshot, Mapping[str, str]]]:
     dumps = view.dumps("metrics", "guest_states", "qm_list", "qm_status")
-    rows = [(dump, row) for dump in dumps for row in dump.rows if row.get("vmid") and row.get("type") != "ct"]
-    vmids = {row["vmid"] for _, row in rows if row["status"] in _PAUSED_STATUSES}
-    for dump, row in rows:
+    return ((dump, row) for dump in dumps for row in dump.rows if row.get("vmid") and row.get("type") != "ct")
+
+
+def read_statuses(view: TimelineIndex, vmids: Collection[str]) -> Iterator[RunStatus]:
+    """Yield every status of these VMs from the outputs that would show a pause."""
+    for dump, row in _status_rows(view):
         may_hide_pause = dump.kind == "qm_list" and row["status"] == "running"
         if row["vmid"] not in vmids or may_hide_pause:
             continue

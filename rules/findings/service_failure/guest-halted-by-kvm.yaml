@@ -31,7 +31,7 @@ diagnose:
   - text: "Check the status of {guests}, which the guest list still shows as running"
     on: "{node}"
     command: "qm status {vmid}"
-    expect: "`status: running`. A halted VM shows `internal-error`."
+    expect: "`status: running`. A halted VM shows `internal-error`, or `prelaunch` after a reset."
     while: lasting
   - text: "Check whether the kernel logged KVM, VFIO or hardware errors at the same time"
     on: "{node}"
@@ -43,11 +43,20 @@ fix:
     caution: "For the guest, this has the same effect as a power loss."
     follows_check: true
     while: lasting
+    where: {halt.fields.status: internal-error}
+  - text: "Resume {guests} if its status is `prelaunch`, because a reset does not let a halted VM continue"
+    on: "{node}"
+    command: "qm resume {vmid}"
+    caution: "The VM then boots. Do not resume it if it is running on another node."
+    aim: restore
+    follows_check: true
+    while: lasting
+    where: {halt.fields.status: prelaunch}
 prevent:
   - text: "Update the kernel, the CPU microcode and pve-qemu-kvm if the error recurs"
 why: |
   After such an error, QEMU either aborts or keeps the VM paused with the status `internal-error`. A paused VM still has
-  its process, so HA does not restart it.
+  its process, so HA does not restart it. After a reset, it has the status `prelaunch` and boots only when it is resumed.
 not_to_confuse:
   - "A VM with the status `io-error`, which can be resumed after its storage has recovered."
 references:

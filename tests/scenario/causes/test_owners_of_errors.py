@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.pve import case
-from support.bundles.storage_logs import BOOT, CFG, SAN, THIN, analyzed, periods, reboot, rules, task
+from support.bundles.storage_logs import BOOT, CFG, END, SAN, THIN, analyzed, epoch, periods, reboot, rules, task
 from support.checks.invariants import find_contradictions
 
 KVM_ERROR = "QEMU[4711]: KVM internal error. Suberror: 3"
@@ -31,6 +31,42 @@ def test_a_vm_hangs_from_a_kvm_error_of_its_process_until_it_is_stopped():
     assert (periods(report, "vm:100")[0][0], periods(report, "vm:100")[-1][1]) == (1000, 2012)
     assert (report.summary.status, len(report.incidents)) == ("recovered", 1)
     assert not find_contradictions(report)
+
+
+def commands(report):
+    return [step.remedy.command for step in report.steps]
+
+
+def test_a_reset_leaves_the_vm_halted_until_it_is_resumed():
+    report = analyzed(*start(100), (1000, KVM_ERROR), *task(2000, "qmreset", 100))
+    assert (report.summary.status, periods(report, "vm:100")) == ("ongoing", [(1000, None)])
+    assert "qm resume 100" in commands(report)
+    assert not find_contradictions(report)
+
+
+@pytest.mark.parametrize(("status", "outcome"), [("running", "recovered"), ("prelaunch", "ongoing")])
+def test_the_collected_status_shows_whether_the_vm_was_resumed(status, outcome):
+    metrics = f"pve2.3-vm/100:5900:c:{status}:0:{epoch(END)}:2:0:2147483648:1073741824:34359738368:0:10:10:10:10\n"
+    lines = (*start(100), (1000, KVM_ERROR), *task(2000, "qmreset", 100))
+    assert analyzed(*lines, files={"alpha/etc/pve/.rrd": metrics}).summary.status == outcome
+
+
+def test_a_vm_that_was_not_reset_cannot_be_resumed():
+    assert "qm resume 100" not in commands(analyzed(*start(100), (1000, KVM_ERROR)))
+
+
+@pytest.mark.parametrize(
+    ("lines", "end"),
+    [
+        (task(3000, "qmresume", 100), 3003),
+        ((*task(3000, "qmstop", 100), *end_of_process(3002), *start(3010, 50)), 3012),
+    ],
+    ids=["resume", "stop and start"],
+)
+def test_the_halt_ends_when_the_vm_runs_after_its_reset(lines, end):
+    report = analyzed(*start(100), (1000, KVM_ERROR), *task(2000, "qmreset", 100), *lines)
+    assert (report.summary.status, periods(report, "vm:100")[-1][1]) == ("recovered", end)
+    assert "qm resume 100" not in commands(report)
 
 
 def test_a_process_that_aborts_after_the_error_leaves_its_vm_down_in_the_same_incident():
