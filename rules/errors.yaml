@@ -1326,6 +1326,13 @@
   fix:
     - text: "Restore the backup as a privileged container (`--unprivileged 0`)"
 
+# A live import and a live restore both end with this text, after they have stopped the VM.
+- id: live-restore-failed
+  means: damaged
+  match: '\blive-restore failed'
+  because: "the disks could not be copied completely"
+  sample: "live-restore failed"
+
 - id: distribution-unknown
   means: unsupported
   match: 'detect OS distribution'

@@ -4,7 +4,9 @@ rules: lock-without-task
 facts: stale_lock
 when: lock.fields.guest
 sentences:
-  - text: "The configuration of {guests} still has a {lock.fields.lock} lock, although no task holds it."
+  - text:
+      - {text: "The configuration of {guests} still has an import lock, although no task holds it.", when: lock.fields.lock=import}
+      - "The configuration of {guests} still has a {lock.fields.lock} lock, although no task holds it."
     at: failure
     link: no task holds it
   - text:

@@ -10,7 +10,7 @@ from pveforensics.advice.states.failed_starts import find_failed_starts
 from pveforensics.advice.states.file_systems import find_read_only_file_systems
 from pveforensics.advice.states.full_storages import find_damaged_thin_pools, find_full_storages
 from pveforensics.advice.states.ha_guests import find_failed_ha_guests
-from pveforensics.advice.states.locks import find_stale_locks
+from pveforensics.advice.states.locks import find_incomplete_guests, find_stale_locks
 from pveforensics.advice.states.nodes import find_lost_quorum, find_missing_nodes, find_stopped_corosync
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.advice.states.services import find_failed_services, find_suspended_daemons
@@ -33,6 +33,7 @@ FINDERS: tuple[Callable[[StateContext], Iterable[Need]], ...] = (
     find_replica_needs,
     find_double_runs,
     find_stale_locks,
+    find_incomplete_guests,
     find_failed_ha_guests,
     find_failed_starts,
     find_failed_migrations,

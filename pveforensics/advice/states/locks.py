@@ -1,19 +1,24 @@
-"""Finds the guests whose lock is stale, or may be."""
+"""Finds the guests whose lock is stale, or may be, and those that were unlocked with incomplete disks."""
 
 from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.advice.needs import Need
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.guest_requests import guest_requests, requests_between
+from pveforensics.history.guests.lock_holders import lock_in_error
+from pveforensics.history.operations.record import GuestRequest
 from pveforensics.model import Finding, GuestState, Interval
 from pveforensics.model.plan_conditions import ConditionKind, PlanCondition
 from pveforensics.outages.symptoms.node_tasks import MIGRATED_AWAY
 from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.parts import Guest
+from pveforensics.sources.task_types import REMOVING_TASKS
+from pveforensics.timebase import FOREVER_US
 
 _RULES = ("lock-without-task", "lock-blocks-recovery", "guest-locked")
 _REFUSED_TASKS = ("guest-start-failed", "guest-action-refused", "migration-failed", "task-failed")
-_LEAVES_INCOMPLETE_DISKS = frozenset({"rollback", "create", "clone", "destroyed"})
+_LEAVES_INCOMPLETE_DISKS = frozenset({"rollback", "create", "import", "clone", "destroyed"})
 
 
 def find_stale_locks(context: StateContext) -> Iterator[Need]:
@@ -29,6 +34,53 @@ def find_stale_locks(context: StateContext) -> Iterator[Need]:
         failures = context.index.failures_naming(guest)
         if lock.fields["reason"] == MIGRATED_AWAY and any(map(context.gate.is_open, failures)):
             yield Need("migrated-copy", guest, context.guest_facts(guest), failures, settles=(guest,))
+
+
+def find_incomplete_guests(context: StateContext) -> Iterator[Need]:
+    """Yield a need for each guest whose disks a failed task left incomplete.
+
+    The repair of a lock that is still configured has the same advice, and a task that holds one may yet succeed.
+    """
+    collected = (need for need in find_stale_locks(context) if need.is_collected)
+    locked = {need.subject for need in collected if need.facts["is_incomplete"]}
+    locked |= {guest for guest, lock in _locks_by_guest(context, "set").items() if lock.fields["held"] == "yes"}
+    failed = (task.guest for task in guest_requests(context.view) if task.has_failed and _writes_disks(task))
+    for guest in sorted(set(failed) - locked):
+        failures = list(filter(context.gate.is_open, context.index.failures_naming(guest)))
+        task = _find_unfinished_write(requests_between(context.view, guest, 0, FOREVER_US))
+        if failures and task:
+            facts = {**context.guest_facts(guest), "task": task.definition.noun}
+            yield Need("incomplete-guest", guest, facts, failures, guests=(guest,), settles=(guest,))
+
+
+def _writes_disks(task: GuestRequest) -> bool:
+    # A clone has the ID of its source, whose disks it only reads.
+    return task.definition.noun in ("create", "restore", "rollback")
+
+
+def _find_unfinished_write(tasks: Sequence[GuestRequest]) -> GuestRequest | None:
+    """Return the task that left the disks incomplete, unless the guest was replaced, removed or started since.
+
+    A task that fails before it writes leaves no lock, and so refuses no later task.
+    """
+    unfinished = last_failed = None
+    for task in tasks:
+        error = look_up_error(task.status)
+        is_replaced = task.has_succeeded and (_writes_disks(task) or task.type in REMOVING_TASKS)
+        if is_replaced or task.has_started_guest:
+            unfinished = last_failed = None
+        elif error and error.meaning.id == "live-restore-failed":
+            unfinished = last_failed = task
+        elif lock := lock_in_error(task.status):
+            if last_failed and _has_left_lock(last_failed, lock, task):
+                unfinished = last_failed
+        elif task.has_failed and _writes_disks(task):
+            last_failed = task
+    return unfinished
+
+
+def _has_left_lock(failed: GuestRequest, lock: str, refused: GuestRequest) -> bool:
+    return lock in failed.definition.locks and (failed.end or failed.at) <= refused.at
 
 
 def _locks_by_guest(context: StateContext, state: str) -> Mapping[str, Interval]:

@@ -30,7 +30,7 @@ from pveforensics.timebase import FOREVER_US, HOUR, Instant, Meaning
 MIGRATED_AWAY = "migrated_away"
 """The reason for the lock on the copy that a migration to another cluster leaves behind."""
 
-_LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "import", "restore"})
+_LOCKS_WITHOUT_TASK = frozenset({"fstrim", "mounted", "destroyed", "restore"})
 """These locks are set without a task or by several kinds of tasks, so task lists do not show their holder."""
 
 

@@ -13,7 +13,7 @@ headline:
   consequence: "It blocks starts, migrations and backups."
   reason: "{lock.fields.guest} was left with a stale {lock.fields.lock} lock"
 phrases:
-  lock.fields.lock: {migrate: "migration", create: "creation", suspending: "hibernation", suspended: "hibernation"}
+  lock.fields.lock: {migrate: "migration", create: "creation", import: "live import", suspending: "hibernation", suspended: "hibernation"}
   lock.fields.reason:
     image_gone: "its saved memory image is missing"
     rebooted: "its task began before the last boot of {lock.fields.task_node} and can no longer be running"
