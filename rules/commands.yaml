@@ -8,7 +8,7 @@ programs: >-
   lvconvert lvextend lvresize lvchange lvs lxc-stop mkdir mount multipath multipathd mv newaliases nvme openssl pct ping pkill
   postqueue printf proxmox-boot-tool ps pve-efiboot-tool
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qemu-img qm qmrestore readlink rm scp sed showmount smartctl sort
-  sqlite3 ss ssh sshd stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tail tar tee test thin_check timedatectl timeout touch tr
+  sqlite3 ss ssh sshd stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tac tail tar tee test thin_check timedatectl timeout touch tr
   chown curl install iptables iptables-save mktemp set ssh-keygen umask usermod
   chage faillock ifquery passwd pveum true umount uname uniq update-initramfs uptime vgcfgbackup vgs vzdump wc xargs zfs zpool
 
@@ -63,6 +63,9 @@ refused:
   - name: time
     match: '--since[ =][''"]?-|--until[ =][''"]?-|\B-b ?-\d|\bjournalctl\b[^|;&]* -k\b|\bjournalctl\b[^|;&]*--dmesg|\$\(date\b'
     why: 'it does not cover the time of the incident. Use --since and --until with placeholders, and _TRANSPORT=kernel for kernel messages'
+  - name: until
+    match: '\bjournalctl\b(?![^|;&]* (?:-r|--reverse|-S|--since)\b)(?=[^|;&]* (?:-U|--until)\b)[^|;&]* (?:-n|--lines|-e\b|--pager-end)'
+    why: 'on Proxmox VE 8, journalctl takes the last lines of the whole journal first, and then prints none of them. Add `-r` and pipe into `tac`, or use `tail`'
   - name: hang
     match: '(?<!timeout -k 5 10 )(?<!timeout -k 5 20 )(?<!timeout -k 5 60 )(?:\bdf(?=\s*(?:$|[|;&]|-\S+\s*(?:$|[|;&])))|\bdu\b[^|;&]* /(?:\s|$)|\blslocks\b|\bpvesm (?!help)|\bzpool (?!iostat -l)|\b(?:ls|stat|df|du|find)\b[^|;&]*/mnt/pve/)'
     why: 'it can hang indefinitely on an unreachable storage. Prefix it with `timeout -k 5 20`'

@@ -57,7 +57,7 @@ causes:
 diagnose:
   - text: "Check whether the time service stepped the clock"
     on: "{node}"
-    command: "journalctl -u chrony -u systemd-timesyncd --until {step.end} -n 100 --no-pager"
+    command: "journalctl -u chrony -u systemd-timesyncd --until {step.end} -r -n 100 | tac"
   - text: "Check that the hardware clock runs in UTC, because local time can cause a step at every boot"
     on: "{node}"
     command: "timedatectl"

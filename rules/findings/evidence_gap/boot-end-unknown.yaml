@@ -18,7 +18,7 @@ end: end.end
 diagnose:
   - text: "Save the journal of the previous boot of {node}, and list its boots"
     on: "{node}"
-    command: "journalctl --until {end.end} -n 5000 -o short-iso-precise | gzip > $(mktemp /root/before-the-boot-XXXXXX.txt.gz); journalctl --list-boots"
+    command: "journalctl --until {end.end} -o short-iso-precise | tail -n 5000 | gzip > $(mktemp /root/before-the-boot-XXXXXX.txt.gz); journalctl --list-boots"
 avoid: []
 fix: []
 why: |

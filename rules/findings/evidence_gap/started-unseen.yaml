@@ -19,7 +19,7 @@ end: run.start
 diagnose:
   - text: "Save the journal of the previous boot of {node}, whose last lines distinguish a reboot from a reset"
     on: "{node}"
-    command: "journalctl --until {run.start} -n 5000 -o short-iso-precise | gzip > $(mktemp /root/before-the-boot-XXXXXX.txt.gz); journalctl --list-boots"
+    command: "journalctl --until {run.start} -o short-iso-precise | tail -n 5000 | gzip > $(mktemp /root/before-the-boot-XXXXXX.txt.gz); journalctl --list-boots"
 avoid: []
 fix: []
 why: |

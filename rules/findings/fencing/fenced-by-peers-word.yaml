@@ -68,7 +68,7 @@ causes:
 diagnose:
   - text: "Review the journal of {node} up to the time of the fence"
     on: "{node}"
-    command: "journalctl --until {claim.end} -n 300 --no-pager"
+    command: "journalctl --until {claim.end} -r -n 300 | tac"
 avoid:
   - text: "Do not migrate guests back to {node} until you have verified its network"
     while: offline

@@ -48,7 +48,7 @@ diagnose:
   - text: "[[Review the journal of {linked.node} just before the reset to see whether links, quorum, the HA lock or load failed first]]"
     cause: unknown
     on: "{node}"
-    command: "journalctl --until {end.start} -n 300 --no-pager"
+    command: "journalctl --until {end.start} -r -n 300 | tac"
     expect: "the first error points to the cause. `link: ... is down` or `Retransmit List` indicates the network. `blocked for more than` or `page allocation` indicates the node itself."
   - text: "[[Check that /etc/pve and the HA services on {hang.node} respond]]"
     on: "{node}"

@@ -22,7 +22,7 @@ find:
 diagnose:
   - text: "Review the panic message and the kernel messages before it"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel --until {panic.end} -n 100 --no-pager"
+    command: "journalctl _TRANSPORT=kernel --until {panic.end} -r -n 100 | tac"
 avoid:
   - text: "Do not import the pool read-write if the panic recurs on import. Import it read-only and copy the data off first"
 fix:

@@ -17,7 +17,7 @@ find:
 diagnose:
   - text: "Check which nodes joined and left at that time"
     on: "{trouble.node}"
-    command: "journalctl -u corosync[[ --until {trouble.end}]] -n 500 --no-pager | grep -E 'Sync (joined|left)|config version'"
+    command: "journalctl -u corosync[[ --until {trouble.end}]] -r -n 500 | tac | grep -E 'Sync (joined|left)|config version'"
 avoid: []
 fix: []
 prevent:

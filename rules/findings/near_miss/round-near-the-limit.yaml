@@ -27,7 +27,7 @@ causes:
 diagnose:
   - text: "Review the journal of {node} for other delays just before the slow loop"
     on: "{node}"
-    command: "journalctl --until {slow.at} -n 300 --no-pager"
+    command: "journalctl --until {slow.at} -r -n 300 | tac"
     expect: "no storage timeouts or hung tasks appear. Either can delay an HA loop."
 avoid: []
 fix: []

@@ -17,7 +17,7 @@ causes: lock-held-up
 diagnose:
   - text: "Review the journal of {node} for the cause of the delayed watchdog update"
     on: "{node}"
-    command: "journalctl -u pve-ha-lrm -u pve-ha-crm -u pve-cluster -u corosync --until {close.end} -n 200 --no-pager"
+    command: "journalctl -u pve-ha-lrm -u pve-ha-crm -u pve-cluster -u corosync --until {close.end} -r -n 200 | tac"
     expect: "no errors appear. `Retransmit List` or a link that is down points to the network. `status update error` or long gaps point to the disk or the load of the node."
 avoid:
   - text: "Do not start additional backups or migrations on {node} until the cause is known, because a longer delay resets the node"

@@ -24,7 +24,7 @@ diagnose:
     while: lasting
   - text: "Check who was logged in to {node} when the rules changed, and which jobs ran"
     on: "{node}"
-    command: "journalctl --until {change.start} -n 50 --no-pager"
+    command: "journalctl --until {change.start} -r -n 50 | tac"
 prevent:
   - text: "Allow corosync (UDP ports 5405 to 5412) and the storage traffic before any firewall rule that drops packets"
 why: |

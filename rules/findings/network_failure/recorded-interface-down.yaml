@@ -27,7 +27,7 @@ impact: {effect: unreachable, text: "Behind the interface that failed"}
 diagnose:
   - text: "Check the journal for the command or the reload that changed {path.fields.nic}"
     on: "{node}"
-    command: "journalctl --until {path.start} -n 50 --no-pager"
+    command: "journalctl --until {path.start} -r -n 50 | tac"
 why: |
   Commands such as `ifdown` and `ip link`, and a reload of the network configuration, log little or nothing. A cable
   or a switch cannot cause this state.

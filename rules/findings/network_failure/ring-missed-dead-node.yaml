@@ -25,7 +25,7 @@ causes:
 diagnose:
   - text: "Review the journal of {trouble.node} just before the outage"
     on: "{trouble.node}"
-    command: "journalctl --until {end.start} -n 200 --no-pager"
+    command: "journalctl --until {end.start} -r -n 200 | tac"
 avoid: []
 fix: []
 why: |

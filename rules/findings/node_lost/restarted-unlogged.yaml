@@ -77,7 +77,7 @@ causes:
 diagnose:
   - text: "Review the journal of {node} just before its reboot"
     on: "{node}"
-    command: "journalctl --until {gone.end} -n 300 --no-pager; journalctl --list-boots"
+    command: "journalctl --until {gone.end} -r -n 300 | tac; journalctl --list-boots"
   - text: "Check the BMC event log of {node} for power, temperature and reset events"
 avoid: []
 fix:

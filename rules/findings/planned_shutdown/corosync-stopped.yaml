@@ -39,7 +39,7 @@ end: stop.end
 diagnose:
   - text: "Check who stopped corosync on {node}"
     on: "{node}"
-    command: "journalctl --until {stop.start} -n 100 --no-pager"
+    command: "journalctl --until {stop.start} -r -n 100 | tac"
 avoid:
   - text: "Do not stop corosync on a node where HA is active, because the watchdog resets that node after 60 s"
 fix:

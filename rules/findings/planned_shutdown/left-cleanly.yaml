@@ -26,7 +26,7 @@ end: gone.end
 diagnose:
   - text: "Check who stopped corosync on {node}"
     on: "{node}"
-    command: "journalctl -u corosync -u systemd-logind --until {gone.start} -n 100 --no-pager"
+    command: "journalctl -u corosync -u systemd-logind --until {gone.start} -r -n 100 | tac"
 avoid: []
 fix: []
 why: |

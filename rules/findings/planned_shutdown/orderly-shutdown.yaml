@@ -54,7 +54,7 @@ diagnose:
   - text: "Check who requested the shutdown of {node}"
     where: {outcome: {not: services_stopped}, who: "", markers: {lacks: journal_stopped}}
     on: "{node}"
-    command: "journalctl --until {end.start} -n 300 --no-pager | grep -iE 'logind|shutdown|reboot|power'"
+    command: "journalctl --until {end.start} -r -n 300 | tac | grep -iE 'logind|shutdown|reboot|power'"
 avoid: []
 fix: []
 prevent:

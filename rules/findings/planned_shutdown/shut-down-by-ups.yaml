@@ -30,7 +30,7 @@ end: end.end
 diagnose:
   - text: "Review the messages of the UPS monitor before the shutdown"
     on: "{node}"
-    command: "journalctl --until {end.start} -n 2000 --no-pager | grep -iE 'ups|battery'"
+    command: "journalctl --until {end.start} -r -n 2000 | tac | grep -iE 'ups|battery'"
     expect: "`on battery` if utility power failed, and `Communications ... lost` if the UPS or its server became unreachable."
     where: {battery.fields.battery: ""}
 avoid: []

@@ -26,7 +26,7 @@ end: hung.end
 diagnose:
   - text: "Check which units had not stopped when the log of {node} ended"
     on: "{node}"
-    command: "journalctl --until {hung.end} -n 100 --no-pager"
+    command: "journalctl --until {hung.end} -r -n 100 | tac"
     expect: "a unit that `timed out`. This is usually a mount whose server does not respond."
 avoid: []
 fix: []

@@ -26,7 +26,7 @@ find:
 diagnose:
   - text: "Check who stopped corosync on {node}"
     on: "{node}"
-    command: "journalctl -u corosync -u systemd-logind --until {stop.start} -n 100 --no-pager"
+    command: "journalctl -u corosync -u systemd-logind --until {stop.start} -r -n 100 | tac"
 avoid: []
 fix: []
 why: |

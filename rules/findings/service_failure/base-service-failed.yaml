@@ -52,7 +52,7 @@ find:
 diagnose:
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
-    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
+    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -r -n 100 | tac"
 avoid: []
 fix:
   - text: "Start {svc.fields.unit}"

@@ -79,11 +79,11 @@ causes:
 diagnose:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"
-    command: "journalctl --until {killed.at} -n 100 --no-pager"
+    command: "journalctl --until {killed.at} -r -n 100 | tac"
     expect: "a login, a `sudo` command or a scheduled job shortly before the signal."
   - text: "Check the journal of corosync for the reason of the exit"
     on: "{node}"
-    command: "journalctl -u corosync[[ --until {stop.start}]] -n 100 --no-pager"
+    command: "journalctl -u corosync[[ --until {stop.start}]] -r -n 100 | tac"
     where: {killed.fields.unit: ""}
 avoid: []
 fix: []

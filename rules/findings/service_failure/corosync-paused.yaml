@@ -45,7 +45,7 @@ causes:
 diagnose:
   - text: "Check the journal and the load and memory graphs of {node} at the time of the pause"
     on: "{node}"
-    command: "journalctl --until {pause.end} -n 200 --no-pager"
+    command: "journalctl --until {pause.end} -r -n 200 | tac"
 avoid: []
 fix: []
 prevent:

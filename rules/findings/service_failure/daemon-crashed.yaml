@@ -89,11 +89,11 @@ causes:
 diagnose:
   - text: "[[Check who or what ran `systemctl kill` for {killed.fields.unit} on {node}]]"
     on: "{node}"
-    command: "journalctl --until {killed.at} -n 100 --no-pager"
+    command: "journalctl --until {killed.at} -r -n 100 | tac"
     expect: "a login, a `sudo` command or a scheduled job shortly before the signal."
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"
-    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
+    command: "systemctl status {svc.fields.unit} --no-pager; journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -r -n 100 | tac"
 avoid: []
 fix: []
 prevent:

@@ -79,7 +79,7 @@ causes:
 diagnose:
   - text: "Check the journal of {svc.fields.unit} for the reason of each exit"
     on: "{node}"
-    command: "journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -n 100 --no-pager"
+    command: "journalctl -u {svc.fields.unit}[[ --until {svc.start}]] -r -n 100 | tac"
 avoid: []
 fix:
   - text: "Start {svc.fields.unit}"

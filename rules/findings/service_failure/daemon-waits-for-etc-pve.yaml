@@ -28,7 +28,7 @@ proof: [stuck, trace, send]
 diagnose:
   - text: "Check the cluster membership and the messages of pmxcfs and corosync"
     on: "{node}"
-    command: "pvecm status; journalctl -u pve-cluster -u corosync --until {stuck.start} -n 100 --no-pager"
+    command: "pvecm status; journalctl -u pve-cluster -u corosync --until {stuck.start} -r -n 100 | tac"
 avoid:
   - text: "Do not restart pve-cluster or corosync while HA is active on the node, because its watchdog may reset it"
 fix: []

@@ -27,7 +27,7 @@ guests: "{exit.fields.guest}"
 diagnose:
   - text: "Check the journal of {node} for logins and errors just before {guests} went down"
     on: "{node}"
-    command: "journalctl --until {exit.start} -n 100 --no-pager"
+    command: "journalctl --until {exit.start} -r -n 100 | tac"
     urgency: cause
   - text: "Check the system log inside {guests} for a shutdown or a crash at that time"
     where: {sender: ""}

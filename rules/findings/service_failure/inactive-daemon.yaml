@@ -48,7 +48,7 @@ find:
 diagnose:
   - text: "Check who or what stopped {stop.fields.unit} on {node}"
     on: "{node}"
-    command: "journalctl --until {stop.start} -n 100 --no-pager"
+    command: "journalctl --until {stop.start} -r -n 100 | tac"
     expect: "a login, a `sudo` command or a scheduled job shortly before the stop."
     where: {how: stopped}
 avoid: []

@@ -73,7 +73,7 @@ causes:
 diagnose:
   - text: "Check the journal of pve-cluster and corosync for the reason that pmxcfs was blocked"
     on: "{node}"
-    command: "journalctl -u pve-cluster -u corosync[[ --until {trouble.end}]] -n 200 --no-pager"
+    command: "journalctl -u pve-cluster -u corosync[[ --until {trouble.end}]] -r -n 200 | tac"
 avoid: []
 fix: []
 why: |

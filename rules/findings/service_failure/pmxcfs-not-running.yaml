@@ -44,7 +44,7 @@ causes:
 diagnose:
   - text: "Check the journal of pve-cluster on {node} for the reason that pmxcfs ended"
     on: "{node}"
-    command: "journalctl -u pve-cluster[[ --until {trouble.end}]] -n 100 --no-pager"
+    command: "journalctl -u pve-cluster[[ --until {trouble.end}]] -r -n 100 | tac"
 avoid: []
 fix: []
 why: |

@@ -26,7 +26,7 @@ find:
 diagnose:
   - text: "Check why qmeventd was not running on {node}"
     on: "{node}"
-    command: "journalctl -u qmeventd --until {halt.start} -n 50 --no-pager"
+    command: "journalctl -u qmeventd --until {halt.start} -r -n 50 | tac"
 avoid: []
 fix: []
 why: |

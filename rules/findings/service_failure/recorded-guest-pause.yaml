@@ -36,7 +36,7 @@ impact: {effect: hung, text: "Paused"}
 diagnose:
   - text: "Check the journal for what preceded the pause"
     on: "{node}"
-    command: "journalctl --until {pause.start} -n 50 --no-pager"
+    command: "journalctl --until {pause.start} -r -n 50 | tac"
 why: |
   A paused guest is still listed as running, and neither QEMU nor Proxmox VE logs the pause.
 not_to_confuse:

@@ -21,7 +21,7 @@ find:
 diagnose:
   - text: "Read the messages of pmxcfs and corosync from before the hang"
     on: "{node}"
-    command: "journalctl -u pve-cluster -u corosync --until {hang.start} -n 50 --no-pager"
+    command: "journalctl -u pve-cluster -u corosync --until {hang.start} -r -n 50 | tac"
 why: |
   pmxcfs waits while corosync cannot deliver its messages or the system disk stalls. Running guests do not depend on it.
 references:

@@ -26,7 +26,7 @@ diagnose:
     while: lasting
   - text: "Read the messages of pveproxy from before the hang"
     on: "{node}"
-    command: "journalctl -u pveproxy --until {hang.start} -n 50 --no-pager"
+    command: "journalctl -u pveproxy --until {hang.start} -r -n 50 | tac"
 why: |
   systemd lists a hung pveproxy as active, and nothing logs the hang. Running guests do not depend on it.
 references:

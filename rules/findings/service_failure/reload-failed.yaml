@@ -25,7 +25,7 @@ find:
 diagnose:
   - text: "Check the journal of {error.fields.unit} for the output of the failed command"
     on: "{node}"
-    command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -n 50 --no-pager"
+    command: "journalctl -u {error.fields.unit}[[ --until {error.end}]] -r -n 50 | tac"
 avoid: []
 fix:
   - text: "Reload {error.fields.unit} again, unless it has been reloaded or restarted since"

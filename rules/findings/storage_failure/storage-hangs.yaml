@@ -49,7 +49,7 @@ diagnose:
     where: {layer: [fuse, nfs, cifs, cephfs, ""], storage: ""}
   - text: "Check the kernel log for disk errors and a suspended pool"
     on: "{node}"
-    command: "journalctl _TRANSPORT=kernel[[ --until {hang.start}]] -n 100 --no-pager"
+    command: "journalctl _TRANSPORT=kernel[[ --until {hang.start}]] -r -n 100 | tac"
     where: {layer: [zfs, disk, ""]}
 avoid:
   - text: "Do not unlock a guest whose backup is hanging, because the task continues when the storage responds again"

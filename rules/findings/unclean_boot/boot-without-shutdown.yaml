@@ -47,7 +47,7 @@ diagnose:
     expect: "`MemAvailable` is several GiB while all guests are running."
   - text: "Review the journal of {node} just before the outage"
     on: "{node}"
-    command: "journalctl --until {end.start} -n 200 --no-pager"
+    command: "journalctl --until {end.start} -r -n 200 | tac"
     where: {listed.fields.manner: "", end.fields.boot_to_select: ""}
   - text: "Review the last journal entries of that boot of {node}"
     on: "{node}"
@@ -55,7 +55,7 @@ diagnose:
     where: {end.fields.boot_to_select: {not: ""}}
   - text: "[[Review the journal of {listed.node} just before it booted again]]"  # The last task can be hours older.
     on: "{node}"
-    command: "journalctl --until {end.end} -n 200 --no-pager"
+    command: "journalctl --until {end.end} -r -n 200 | tac"
   - text: "If {node} has a BMC, save its event log and check it for power, temperature, hardware and reset events"
   - text: "Check for a kernel crash record on {node}"
     on: "{node}"

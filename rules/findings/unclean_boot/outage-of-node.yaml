@@ -20,7 +20,7 @@ find:
 diagnose:
   - text: "Review the journal of {node} just before the outage"
     on: "{node}"
-    command: "journalctl --until {outage.start} -n 200 --no-pager"
+    command: "journalctl --until {outage.start} -r -n 200 | tac"
 why: |
   A boot that ends without a shutdown stops all guests of the node at once.
 references:

@@ -31,7 +31,7 @@ find:
 diagnose:
   - text: "Review the end of the previous boot"
     on: "{node}"
-    command: "journalctl --until {reason.start} -n 200 --no-pager"
+    command: "journalctl --until {reason.start} -r -n 200 | tac"
 avoid: []
 fix: []
 why: |

@@ -22,7 +22,7 @@ causes:
 diagnose:
   - text: "Review the end of the previous boot of {node}"
     on: "{node}"
-    command: "journalctl --until {boot.start} -n 200 --no-pager"
+    command: "journalctl --until {boot.start} -r -n 200 | tac"
   - text: "If {node} has a BMC, save its event log and check it for power, temperature, hardware and reset events"
 avoid: []
 fix: []

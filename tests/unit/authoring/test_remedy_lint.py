@@ -22,6 +22,8 @@ def problems(command, step="look", node="{node}", **more):
         ("look", "journalctl -b -1 -n 300", "time of the incident"),
         ("look", "journalctl -u corosync --since -1d", "time of the incident"),
         ("look", "journalctl -k | grep reset", "time of the incident"),
+        ("look", "journalctl --until {x.end} -n 300 --no-pager", "prints none"),
+        ("look", "uptime; journalctl --lines=50 -u corosync[[ -U {x.end}]] | grep -r x", "prints none"),
         ("look", "df -h", "hang"),
         ("look", "timeout 20 pvesm status", "hang"),
         ("look", "ls -l /mnt/pve/nas/dump", "hang"),
@@ -47,7 +49,9 @@ def test_harmful_or_broken_commands_are_detected(step, command, word):
 @pytest.mark.parametrize(
     "command",
     [
-        "journalctl --until {x.end} -n 300 --no-pager",
+        "journalctl --until {x.end} -r -n 300 | tac",
+        "journalctl --until {x.end} | tail -n 300",
+        "journalctl -u corosync -n 300 --no-pager",
         "journalctl _TRANSPORT=kernel --since {x.start} --no-pager | head -n 100",
         "timeout -k 5 20 zpool status -v {x.fields.pool}",
         "df -h /var/log",
