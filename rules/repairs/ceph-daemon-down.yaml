@@ -45,6 +45,15 @@ steps:
     otherwise: Run `ceph-volume lvm activate --all`, which also starts every other OSD of that node. Then continue.
     each: daemons
     when: [has_failed, is_osd]
+  # With the current key, the disk of a destroyed OSD could act as the OSD that has its ID now.
+  - role: check
+    text: Check that the `fsid` of the OSD is the one that the monitors know for its ID.
+    on: "{host}"
+    command: "timeout -k 5 20 ceph osd info {daemon} | grep -cFf {directory}/fsid"
+    expect: "1."
+    otherwise: The disk can belong to an earlier OSD with that ID, so leave it stopped and change no key. Leave out its commands, and continue.
+    each: daemons
+    when: [has_failed, may_be_refused, is_osd]
   - role: check
     text: Check that the keyring of the daemon has the key that the monitors know, because they refused a key.
     on: "{host}"
@@ -55,6 +64,17 @@ steps:
       the daemon, do not destroy it, but add its keyring with `ceph auth add` and the capabilities of the other daemons. Then continue.
     each: daemons
     when: [has_failed, may_be_refused]
+  # The directory of an OSD is a tmpfs (pve-manager:bin/pve-cephx-rotate-service-keys).
+  - role: check
+    text: Check that the BlueStore label of the OSD has that key too, because each boot fills the keyring from the label.
+    on: "{host}"
+    command: ceph-bluestore-tool show-label --dev {directory}/block | grep -cF "$(timeout -k 5 20 ceph auth get-key {daemon})"
+    expect: "1."
+    otherwise: >-
+      Do not write to a label that cannot be read. Otherwise, make sure that the OSD is stopped, and keep a copy of the label. Run `ceph-bluestore-tool set-label-key --dev {directory}/block -k osd_key -v`
+      followed by the key that the monitors know, and repeat this check.
+    each: daemons
+    when: [has_failed, may_be_refused, is_osd]
   - role: change
     text: Reset the start limit of the failed unit.
     on: "{host}"
@@ -116,3 +136,15 @@ examples:
     expect:
       commands: [journalctl -u ceph-osd@7, ceph-7/keyring, reset-failed ceph-osd@7, systemctl start ceph-osd@7]
       says: [osd.7 on gamma]
+  - name: the monitors refuse the key of an OSD
+    lines:
+      beta: |
+        Mar 14 02:13:07 beta ceph-osd[912]: 2026-03-14T02:13:07.000+0000 7f1200000700 -1 monclient(hunting): handle_auth_bad_method server allowed_methods [2] but i only support [2]
+        Mar 14 02:13:08 beta systemd[1]: ceph-osd@4.service: Failed with result 'exit-code'.
+    files:
+      alpha/ceph.txt: |
+        root@alpha:~# ceph health detail
+        HEALTH_WARN 1 osds down
+        [WRN] OSD_DOWN: 1 osds down
+            osd.4 (root=default,host=beta) is down
+    expect: {commands: [ceph-4/fsid, ceph auth get-key, show-label, systemctl start ceph-osd@4], says: [set-label-key]}
