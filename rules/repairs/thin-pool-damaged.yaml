@@ -24,6 +24,20 @@ steps:
     command: lvs -a -o lv_name,lv_size,vg_free {pool}_tmeta; df -h /root
     expect: "`VFree` and `Avail` both exceed `LSize`. If the metadata is full, `VFree` needs 2 GiB more."
     otherwise: Add an empty disk with `vgextend`, or free up space in /root. Remove no volume of the pool. Then repeat this check.
+  # The activation of a volume would also activate its damaged pool.
+  - role: check
+    text: Check that the pool is active, because only then can its disks be read.
+    on: "{node}"
+    command: lvs -o lv_name,lv_active {pool}
+    expect: "`active`."
+    otherwise: Do not activate it, and skip to {next_step}.
+    skip_past: activate-disks
+  # Proxmox VE 9 activates a volume only when its guest starts (pve-storage:src/PVE/Storage/LvmThinPlugin.pm).
+  - role: protect
+    name: activate-disks
+    text: Activate the disks of stopped guests and templates, so that they can be copied too. Continue if this fails for some of them.
+    on: "{node}"
+    command: lvchange -ay -K --select pool_lv={name} {group}
   # Moving a disk or backing up a container in snapshot mode would write to the pool.
   - role: protect
     text: >-
@@ -107,5 +121,5 @@ examples:
       alpha: |
         Mar 14 02:13:07 alpha lvm[620]: Check of pool pve/data failed (status:1). Manual repair required!
     expect:
-      commands: [lvchange -an pve/data, /root/pve-data.tmeta, cmp, thin_check, lvconvert --repair pve/data, systemctl start pvestatd]
+      commands: [lvchange -ay -K, "lv_path,lv_active", lvchange -an pve/data, /root/pve-data.tmeta, cmp, thin_check, lvconvert --repair pve/data, systemctl start pvestatd]
       never: [poolmetadatasize]
