@@ -174,7 +174,7 @@
   because: "the node name {error.fields.host} did not resolve to a usable address"
   sample: "Unable to resolve node name 'alpha' to a non-loopback IP address"
   fix:
-    - text: "Add {error.fields.host} with the IP address of the node to /etc/hosts"
+    - text: "If the node had another host name before, restore it, because its guests are configured under that name. Otherwise, add {error.fields.host} with the IP address of the node to /etc/hosts"
 
 # Space
 

@@ -72,6 +72,7 @@ def find_former_names(scan: ScannedLog) -> dict[str, str]:
         and (
             _sets_host_name(one, other.host)
             or _sets_host_name(other, other.host)
+            or _is_named_during_boot(one, other)
             or _restarts_as(records[first[one.host] : index + 1], other)
         )
     }
@@ -115,6 +116,12 @@ def _sets_host_name(record: MatchedLine, name: str) -> bool:
         and record.program == "systemd-hostnamed"
         and short_host_name(record.fields["name"]) == short_host_name(name)
     )
+
+
+def _is_named_during_boot(one: MatchedLine, other: MatchedLine) -> bool:
+    """Return whether systemd set another name than the one under which the kernel had just logged."""
+    follows_kernel = one.program == "kernel" and 0 <= _clock_s(other) - _clock_s(one) <= _MAX_DOWNTIME_S
+    return follows_kernel and other.kind == NAMED
 
 
 def _restarts_as(before: Sequence[MatchedLine], other: MatchedLine) -> bool:

@@ -3,6 +3,8 @@ stage: quorum
 restores: "pmxcfs@{node}"
 goal: Start pve-cluster (/etc/pve)[[ on {node}]]. Use the console if SSH refuses your key.
 goal_when:
+  - text: "Change the host name back to {former_name}, and then start pve-cluster. Use the console if SSH refuses your key."
+    when: obstacle=hosts
   - text: "Map {node} to {address} in /etc/hosts, and then start pve-cluster. Use the console if SSH refuses your key."
     when: obstacle=hosts
   - text: "Correct /etc/hosts or the host name[[ on {node}]], and then start pve-cluster. Use the console if SSH refuses your key."
@@ -39,12 +41,56 @@ steps:
     on: "{node}"
     command: hostname --ip-address; df -h /var/lib/pve-cluster
     expect: an address that does not begin with 127, and a file system with free space.
-    otherwise: Add the node's address and name to /etc/hosts, or free up space. Then repeat this check.
+    otherwise: Free up space, or restore the host name if it was changed. Add only the node's original name and its address to /etc/hosts. Then repeat this check.
   - {include: space-for-pmxcfs, when: obstacle=space}
 
+  # Under another name, pmxcfs starts as a new node without guests. Only its database is sure to have the right name.
   - role: check
     when: obstacle=hosts
-    unless: is_listed
+    unless: former_name
+    text: Check that the host name has not changed. The command prints it, and then each known node with its number of guests.
+    on: "{node}"
+    command: >-
+      hostname; sqlite3 -readonly /var/lib/pve-cluster/config.db
+      "SELECT node.name, count(guest.name) FROM tree node JOIN tree dir ON dir.parent = node.inode LEFT JOIN tree guest ON guest.parent = dir.inode
+      WHERE dir.name IN ('qemu-server', 'lxc') GROUP BY node.name"
+    expect: the host name is that of the node with the guests of this host, or no node is listed.
+    otherwise: >-
+      Restore the listed name of this node with `hostnamectl set-hostname`, and make sure that /etc/hosts maps it to the node's IP address.
+      Restart pvedaemon and pveproxy, and skip to {next_step}.
+    skip_past: add-host
+  - role: check
+    when: former_name
+    text: Check that the guests are still configured under the name {former_name}. The command prints the host name, and then each known node with its number of guests.
+    on: "{node}"
+    command: >-
+      hostname; sqlite3 -readonly /var/lib/pve-cluster/config.db
+      "SELECT node.name, count(guest.name) FROM tree node JOIN tree dir ON dir.parent = node.inode LEFT JOIN tree guest ON guest.parent = dir.inode
+      WHERE dir.name IN ('qemu-server', 'lxc') GROUP BY node.name"
+    expect: "{former_name} is listed with the guests of this host, and no other host uses that name now."
+    otherwise: Keep the name that has the guests, and make sure that /etc/hosts maps it to the node's IP address. Then skip to {next_step}.
+    skip_past: restore-name
+  - role: change
+    when: former_name
+    text: Change the host name back to {former_name}. Under the new name, the node would start without its guests.
+    on: "{node}"
+    command: hostnamectl set-hostname {former_name}
+  - role: check
+    when: former_name
+    text: Check that the name {former_name} resolves.
+    on: "{node}"
+    command: hostname --ip-address
+    expect: the management IP address of the node.
+    otherwise: Add a line with that address and {former_name} to /etc/hosts, and repeat this check.
+  - role: change
+    name: restore-name
+    when: former_name
+    text: Restart the services that still use the other name.
+    on: "{node}"
+    command: systemctl try-restart pvedaemon pveproxy
+  - role: check
+    when: obstacle=hosts
+    unless: [is_listed, former_name]
     text: Check that the node name still does not resolve.
     on: "{node}"
     command: hostname --ip-address
@@ -53,18 +99,16 @@ steps:
     skip_past: add-host
   - role: change
     when: [obstacle=hosts, address]
+    unless: former_name
     text: Add the line `{address} {node}` to /etc/hosts. This is the address of {interface}.
     on: "{node}"
     command: printf '\n%s %s\n' {address} {node} >> /etc/hosts
   - role: change
     name: add-host
     when: obstacle=hosts
-    unless: address
-    text: >-
-      Add a line with the node's management IP address, followed by its name[[ {host_name}]], to /etc/hosts.
-      If the host name was changed by mistake, restore it with `hostnamectl set-hostname` instead.
+    unless: [address, former_name]
+    text: Add a line with the node's management IP address, followed by its host name, to /etc/hosts.
     on: "{node}"
-    allow: {check: the collected output or the check above shows that the name does not resolve}
 
   - role: change
     when: obstacle=files
@@ -124,6 +168,9 @@ steps:
     expect: "`qemu-server` and `lxc` are listed within 30 seconds."
     otherwise: Stop, and collect again.
   - {include: start-units}
+afterward:
+  - text: Find out what changed the host name, such as cloud-init or a provisioning tool, because it can do so again at the next boot.
+    when: former_name
 examples:
   - name: the node name does not resolve
     lines:
@@ -137,7 +184,7 @@ examples:
         iface vmbr0 inet static
             address 10.0.0.1/24
             gateway 10.0.0.254
-    expect: {commands: ["10.0.0.1 alpha >> /etc/hosts", start pve-cluster, start pvestatd], never: [config.db]}
+    expect: {commands: [sqlite3 -readonly, "10.0.0.1 alpha >> /etc/hosts", start pve-cluster, start pvestatd], never: [config.db*, set-hostname]}
   - name: the address of the node is unknown
     lines:
       alpha: |

@@ -15,7 +15,7 @@ sentences:
     unless: after_boot
     cite: [is_name_unresolved, wrong_name, unit]
     link: could not resolve the node name
-  - text: "The hostname of {nodes} had changed to “{other_hostname}”."
+  - text: "The host name had changed from “{former_hostname}” to “{other_hostname}”."
     at: failure
   - text: "/etc/hosts has no entry with a non-loopback address for {nodes}."
     when: lacks_entry

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from pveforensics.advice.states.context import StateContext
 from pveforensics.model import Event, Finding, NodeState
-from pveforensics.setup.dependencies.node_name import management_address
+from pveforensics.setup.dependencies.node_name import find_changed_name, management_address
 from pveforensics.timebase import MINUTE
 
 _OBSTACLES = {
@@ -20,16 +20,15 @@ _OBSTACLES = {
 def pmxcfs_facts(context: StateContext, node: str, findings: Sequence[Finding]) -> dict[str, str | bool]:
     """Return the `obstacle` that must be removed before pmxcfs can work, and the names that this takes."""
     errors = _last_errors(context, node, findings)
-    name = next(filter(None, (error.fields.get("node") for error in errors)), node)
+    obstacle = _obstacle(context, node, findings, errors)
+    changed = find_changed_name(context.view, errors[-1]) if obstacle == "hosts" else None
     members = [member.name for member in context.view.cluster.members]
-    # An entry for a changed host name would start pmxcfs as another node, which has no guests.
-    has_its_name = name == node and (not members or name in members)
-    interface, address = management_address(context.view, node) if has_its_name else ("", "")
+    interface, address = management_address(context.view, node) if not members or node in members else ("", "")
     online = (each.name for each in context.nodes.values() if each.state is NodeState.ONLINE)
     peers = (peer for peer in online if peer != node and {peer, node} <= set(members))
     return {
-        "obstacle": _obstacle(context, node, findings, errors),
-        "host_name": name,
+        "obstacle": obstacle,
+        "former_name": changed.former if changed else "",
         "interface": interface,
         "address": address,
         "peer": next(peers, ""),

@@ -1,15 +1,15 @@
 """The facts about a node name that pmxcfs could not resolve."""
 
-from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts, first_event
+from pveforensics.incidents.circumstances.story_context import StoryContext, StoryFact, StoryFacts
 from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.model import Event
-from pveforensics.setup.dependencies.node_name import management_address
+from pveforensics.setup.dependencies.node_name import find_changed_name, management_address
 
 FACTS = {
     "is_name_unresolved": "pmxcfs could not resolve the name of its node.",
-    "other_hostname": "The name that pmxcfs could not resolve, if it is not that of its node.",
+    "former_hostname": "The name that the node had before, if pmxcfs could not resolve a new one.",
+    "other_hostname": "That new name.",
     "resolved_again": "The time at which pmxcfs resolved the name again, if the steps show only a restart.",
     "wrong_name": "The other name that /etc/hosts gives to the node's address.",
     "correct_entry": "The collected /etc/hosts has an entry for the node's name.",
@@ -20,11 +20,16 @@ FACTS = {
 def find_facts(context: StoryContext) -> StoryFacts:
     """Return what /etc/hosts says about the node, if pmxcfs failed to resolve its name."""
     cited = context.index.events_cited_by(context.finding)
-    errors = [event for event in cited if event.kind == "pmxcfs_start_failed" and event.fields.get("node")]
-    error = next((error for error in errors if error.fields["node"] == error.node), None)
+    error = next((event for event in cited if event.signature == "pmxcfs.resolve_failed"), None)
     if error is None:
-        is_node_known = bool(errors) and errors[0].node != UNKNOWN_NODE
-        return {"other_hostname": first_event(errors, "node")} if is_node_known else {}
+        return {}
+    if changed := find_changed_name(context.view, error):
+        return {
+            "former_hostname": StoryFact(changed.former, changed.evidence),
+            "other_hostname": StoryFact(changed.actual, changed.evidence),
+        }
+    if error.fields.get("node") != error.node:
+        return {}
     return {
         "is_name_unresolved": StoryFact(evidence=error.evidence[:1]),
         "resolved_again": _find_unexplained_success(context, error),

@@ -2,19 +2,31 @@
 
 from collections.abc import Iterator, Sequence
 from itertools import takewhile
+from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Evidence, join_names
+from pveforensics.model import Event, Evidence, join_names
 from pveforensics.model.dependencies import DefectKind, Requirement, RequirementPurpose, Resource, ResourceKind
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.collected.interfaces import Subnet, network_of, parse_ip, parse_subnets
 from pveforensics.setup.dependencies.listings import ListedRow, last_change_of
 from pveforensics.setup.dependencies.node_defects import NodeDefect, NodeFunction
 from pveforensics.setup.parts import Guest, is_set
+from pveforensics.sources.host_names import machine_name, short_host_name
+from pveforensics.sources.identity import UNKNOWN
+from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.timebase import Instant
+
+
+class ChangedHostName(NamedTuple):
+    """The name under which a node has its guests, and the other one that pmxcfs then failed to resolve."""
+
+    former: str
+    actual: str
+    evidence: tuple[Evidence, ...]
 
 
 def build(view: TimelineIndex) -> Iterator[Requirement]:
@@ -80,6 +92,39 @@ def management_address(view: TimelineIndex, node: str) -> tuple[str, str]:
     if len(candidates) != 1:
         return "", ""
     return candidates[0]["iface"], candidates[0]["address"].split()[0].partition("/")[0]
+
+
+def find_changed_name(view: TimelineIndex, error: Event) -> ChangedHostName | None:
+    """Return the change of the host name before pmxcfs logged that it cannot resolve that name, if the bundle shows one."""
+    actual = error.fields.get("node") or _logged_host(error) or error.node
+    if error.node == UNKNOWN or actual in view.numbered:
+        return None
+    if actual.lower() != error.node.lower():
+        return ChangedHostName(error.node, actual, error.evidence[:1])
+    earlier = [
+        event for event in takewhile(lambda event: event is not error, view.events_of(error.node)) if event.program
+    ]
+    # If pmxcfs has run under the new name, the rename was completed.
+    witness = next(filter(_is_start_of_pmxcfs, reversed(earlier)), earlier[0] if earlier else error)
+    former = (
+        witness.fields["node"]
+        if witness.kind == "pmxcfs_started" and "node" in witness.fields
+        else _logged_host(witness)
+    )
+    if not former or former.lower() == actual.lower() or view.resolve(former.lower()) != error.node:
+        return None
+    return ChangedHostName(former, actual, distinct_lines(*error.evidence[:1], *witness.evidence[:1]))
+
+
+def _is_start_of_pmxcfs(event: Event) -> bool:
+    is_unit_started = event.kind == "service.started" and event.fields.get("unit") == "pve-cluster"
+    return is_unit_started or event.kind == "pmxcfs_started"
+
+
+def _logged_host(event: Event) -> str:
+    """Return the name in the host column of an event's line, or an empty string."""
+    read = LineReader().read(event.text)
+    return short_host_name(read[1].host) if read and machine_name(read[1].host) else ""
 
 
 def find_rename(view: TimelineIndex, node: str) -> NodeDefect | None:
