@@ -258,6 +258,7 @@ states:
     exited: {fields: guest type managed signal sender closed_by}
     erased: {fields: guest type outcome}
     unconfigured: {fields: guest volumes}
+    partly_restored: {fields: guest type volumes shown_by}
     powered_off_late: {fields: guest operation outcome took closed_by}
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}

@@ -172,6 +172,7 @@ _EFFECT_TRACKERS = (
     taken_controllers.track,
     removed_storages.track,
     erased_guests.track,
+    erased_guests.track_excluded_volumes,
     unmanaged_guests.track,
     failed_returns.track_late_power_offs,
     failed_returns.track_backups_without_restart,

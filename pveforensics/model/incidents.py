@@ -52,6 +52,8 @@ LOSSY = "lossy"
 """The restore of a backup that lacks what its guest wrote afterward."""
 LOSSLESS = "lossless"
 """The restore of a backup that ended as its guest stopped."""
+UNPROVEN = "unproven"
+"""A restore after such a backup that is not known to have read it, or to have brought back every volume."""
 
 
 class GuestOutage(GuestImpact, frozen=True, kw_only=True):
@@ -103,7 +105,7 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
 
     @property
     def restore(self) -> str:
-        """`LOSSY` or `LOSSLESS` if the guest was restored from a backup during this downtime."""
+        """`LOSSY`, `LOSSLESS` or `UNPROVEN` if the guest was restored from a backup during this downtime."""
         return self.interval.fields.get("restore", "")
 
     @property

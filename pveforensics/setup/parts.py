@@ -91,6 +91,11 @@ class Disk(Struct, frozen=True):
         return bool(self.storage) and self.kind in ("disk", "efi", "tpm", "rootfs", "mount", "vmstate")
 
     @property
+    def is_backed_up(self) -> bool:
+        """Whether vzdump includes the volume. A mount point of a container is left out by default."""
+        return self.options.get("backup", "0" if self.kind == "mount" else "1") in ("1", "yes", "on", "true")
+
+    @property
     def replicated(self) -> bool:
         """Whether replication includes the disk."""
         return self.options.get("replicate", "1") != "0"

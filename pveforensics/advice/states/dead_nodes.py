@@ -56,7 +56,7 @@ class SurvivingDisks(NamedTuple):
     def is_replaced_by(self, backup_age_s: float) -> bool:
         """Return whether a backup of this age is clearly the best copy of every volume."""
         is_much_newer = backup_age_s + _WORTH_A_RESTORE_S < self.replica_age_s < math.inf
-        return is_much_newer and all(disk in self.replicated and _is_backed_up(disk) for disk in self.data)
+        return is_much_newer and all(disk in self.replicated and disk.is_backed_up for disk in self.data)
 
 
 def find_alternative(context: StateContext, needs: Sequence[Need]) -> list[tuple[Need, Need]]:
@@ -354,8 +354,3 @@ def find_surviving_disks(guest: Guest, checks: Sequence[PlacementCheck]) -> Surv
 
 def _age_of(replica: PlacementCheck) -> float:
     return math.inf if replica.age_s is None else replica.age_s
-
-
-def _is_backed_up(disk: Disk) -> bool:
-    """Return whether vzdump includes a volume. A mount point of a container is left out by default."""
-    return disk.options.get("backup", "0" if disk.kind == "mount" else "1") in ("1", "yes", "on", "true")

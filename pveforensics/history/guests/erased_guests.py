@@ -1,4 +1,4 @@
-"""Finds the guests whose disks or configuration a failed restore has deleted.
+"""Finds the guests whose disks or configuration a restore has deleted.
 
 A restore over a guest deletes its disks before it reads the backup, and the new ones after an error or an abort
 (pve-container:src/PVE/API2/LXC.pm, qemu-server:src/PVE/QemuServer.pm).
@@ -7,8 +7,11 @@ For a container, it first allocates the new volumes. If that fails, it deletes t
 
 from collections.abc import Callable, Iterator, Sequence
 
+from msgspec.structs import replace
+
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_requests import guest_requests, requests_between
+from pveforensics.history.guests.restores import find_excluded_volumes
 from pveforensics.history.jobs.tasks import task_logs_by_upid, tasks_of_node
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.evidence import distinct_lines
@@ -39,6 +42,22 @@ def track(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Interv
         # A task list also has the guests that were given up long before the logs begin.
         if restore.program or guest in still_down:
             yield from _as_erased(view, restore) if erasing else _as_unconfigured(view, restore)
+
+
+def track_excluded_volumes(view: TimelineIndex, _intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield `guest:<sid>@<n>` partly_restored for each logged restore that has not brought back every volume."""
+    restores = (task for task in guest_requests(view) if task.definition.purpose == "restore" and task.has_succeeded)
+    for restore in restores:
+        is_in_logs = restore.program and not is_after_window(view, restore.at)
+        if is_in_logs and (excluded := find_excluded_volumes(view, restore)):
+            fields = {
+                "guest": restore.guest,
+                "type": restore.type,
+                "volumes": join_names(excluded.keys, None),
+                "shown_by": "log" if excluded.is_logged else "configuration",
+            }
+            state = _state_after(view, restore, "partly_restored", fields)
+            yield replace(state, end=state.start, evidence=(*excluded.evidence, *state.evidence))
 
 
 def _is_failed_restore(task: GuestRequest) -> bool:

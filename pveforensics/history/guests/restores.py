@@ -1,6 +1,8 @@
 """Finds the restores from a backup during a downtime, and whether they have discarded data."""
 
+from collections.abc import Sequence
 from itertools import pairwise
+from typing import NamedTuple
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
@@ -12,22 +14,33 @@ from pveforensics.history.jobs.tasks import task_logs_by_upid
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import remembered
+from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import GoodBackup, Interval, Snapshot
-from pveforensics.model.incidents import LOSSLESS, LOSSY
+from pveforensics.model import Evidence, GoodBackup, Interval, Snapshot
+from pveforensics.model.incidents import LOSSLESS, LOSSY, UNPROVEN
 from pveforensics.model.outages import PREPARATION_US
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 _NEXT_COMMAND_S = 5
 """A script has started its next task within this time, because the tool has to load first."""
 _CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")
-_TIME_IN_ARCHIVE = LazyPattern(r"-(\d{4})_(\d\d)_(\d\d)-(\d\d)_(\d\d)_(\d\d)\.")
+_TIME_IN_ARCHIVE = LazyPattern(r"(\d{4})[_-](\d\d)[_-](\d\d)[-T](\d\d)[_:](\d\d)[_:](\d\d)(Z?)")
+"""The name of a file has the local time, and that of a snapshot on a Proxmox Backup Server has UTC."""
+
+
+class ExcludedVolumes(NamedTuple):
+    """The volumes that were deleted for a restore, and that the last backup left out. Only its log confirms that."""
+
+    keys: Sequence[str]
+    evidence: tuple[Evidence, ...]
+    is_logged: bool
 
 
 def judge_restore(view: TimelineIndex, down: Interval) -> str:
-    """Return whether the last restore in a downtime was `LOSSY` or `LOSSLESS`, or an empty string if there was none."""
+    """Return `LOSSY`, `LOSSLESS` or `UNPROVEN` for the last restore in a downtime, or an empty string without one."""
     if down.start is None or "id_reused" in down.fields:
         return ""
     during = requests_between(view, down.subject_name, down.start.us, down.end.us if down.end else FOREVER_US)
@@ -39,9 +52,51 @@ def judge_restore(view: TimelineIndex, down: Interval) -> str:
     if not backups or not _has_all_writes(view, down, down.start, backups[-1]):
         return LOSSY
     saved = _time_of_archive(view, restore)
-    # After a failure, people save the damaged guest and then restore an older backup.
-    is_restored = saved.us >= backups[-1].at.us - SAME_END_US if saved else down.is_planned
-    return LOSSLESS if is_restored else LOSSY
+    if saved is None:
+        # After a failure, people save the damaged guest and then restore an older backup.
+        return UNPROVEN if down.is_planned else LOSSY
+    if saved.us < backups[-1].at.us - SAME_END_US:
+        return LOSSY
+    return UNPROVEN if find_excluded_volumes(view, restore) else LOSSLESS
+
+
+def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> ExcludedVolumes | None:
+    """Return the volumes of a guest that a successful restore has not brought back.
+
+    A restore over a container deletes all of its volumes, and creates the excluded ones empty
+    (pve-container:src/PVE/API2/LXC.pm). One over a VM keeps them as unused disks, so only a deletion loses them.
+    """
+    earlier = [task for task in requests_between(view, restore.guest, 0, restore.at.us - 1) if task.has_succeeded]
+    backups = [each for each in good_backups_of(view, restore.guest.partition(":")[2]) if each.at < restore.at]
+    if earlier and earlier[-1].type in REMOVING_TASKS:
+        has_lost_volumes = is_same_guest(view, earlier[-1], restore)
+    else:
+        had_data = earlier[-1].type not in _CREATING_TASKS if earlier else bool(backups)
+        has_lost_volumes = restore.type == "vzrestore" and had_data and not _is_from_other_guest(view, restore)
+    if not has_lost_volumes:
+        return None
+    logged = _exclusions_in_log(view, restore.guest, backups[-1]) if backups else None
+    excluded = logged or _exclusions_in_configuration(view, restore)
+    return excluded if excluded.keys else None
+
+
+def _exclusions_in_log(view: TimelineIndex, guest: str, backup: GoodBackup) -> ExcludedVolumes | None:
+    """Return what a backup left out, or None if the bundle lacks its log."""
+    rows = ((dump, row) for dump in view.dumps("backup_states") for row in dump.rows if row["guest"] == guest)
+    for dump, row in rows:
+        began = row_time(view, dump.node, row["at"])
+        if began and abs(began.us - backup.at.us) <= SAME_END_US:
+            line = {"line": row["excluded_line"], "text": row["excluded_text"]} if "excluded" in row else row
+            return ExcludedVolumes(row.get("excluded", "").split(), lines_of_rows(dump, line), is_logged=True)
+    return None
+
+
+def _exclusions_in_configuration(view: TimelineIndex, restore: GuestRequest) -> ExcludedVolumes:
+    """Return the mount points without a backup in the restored configuration. They can also have been added later."""
+    guest = setup_of(view).guest(restore.guest, restore.end or restore.at).value
+    mounts = [disk for disk in guest.disks if disk.kind == "mount" and not disk.is_backed_up] if guest else []
+    lines = distinct_lines(*(disk.evidence for disk in mounts))
+    return ExcludedVolumes([disk.key for disk in mounts], lines, is_logged=False)
 
 
 def _has_all_writes(view: TimelineIndex, down: Interval, stopped: Instant, backup: GoodBackup) -> bool:
@@ -54,13 +109,13 @@ def _has_all_writes(view: TimelineIndex, down: Interval, stopped: Instant, backu
 
 
 def _time_of_archive(view: TimelineIndex, restore: GuestRequest) -> Instant | None:
-    """Return when the backup began that a restore read, if its task log names the file."""
+    """Return when the backup began that a restore read, if its task log names it."""
     found = _TIME_IN_ARCHIVE.search(archive_of(view, restore))
-    return row_time(view, restore.node, "{}-{}-{} {}:{}:{}".format(*found.groups())) if found else None
+    return row_time(view, restore.node, "{}-{}-{}T{}:{}:{}{}".format(*found.groups())) if found else None
 
 
 def archive_of(view: TimelineIndex, restore: GuestRequest) -> str:
-    """Return the file that a restore read, or an empty string."""
+    """Return the file or the snapshot that a restore read, or an empty string."""
     logs = task_logs_by_upid(view, restore.node).get(restore.upid, ())
     return next(filter(None, (log.fields.get("archive") for log in logs)), "")
 

@@ -13,6 +13,7 @@ phrases:
     "": "“Start at boot” was not enabled when the node booted"
   stop.fields.restore:
     lossy: "The restore discarded its changes since the backup."
+    unproven: "A restore keeps only the data that its backup has."
     lossless: "The backup had ended as the guest stopped."
   stop.fields.bulk: {"yes": "with a bulk shutdown"}
 headline:

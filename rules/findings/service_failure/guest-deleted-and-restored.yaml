@@ -5,6 +5,7 @@ summary: "{guests} was down[[ on {node}]] from {miss.start} to {miss.end} becaus
 phrases:
   miss.fields.restore:
     "*": "Its changes since the restored backup are lost."
+    unproven: "It has only the data that the restored backup had."
     lossless: "It was restored from a backup that had ended as it stopped."
 headline:
   subject: "{guests}"

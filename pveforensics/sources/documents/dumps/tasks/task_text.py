@@ -78,6 +78,12 @@ _STATE_STEP = LazyPattern(
 _ARCHIVE = LazyPattern(
     r"(?<=[ '])/[\w./-]{1,200}/vzdump-(?:lxc|qemu)-\d+-[\d_-]{1,20}\.(?:tar|tgz|vma)(?:\.(?:bz2|gz|lzo|zst))?(?![\w.-])"
 )
+_SNAPSHOT = LazyPattern(r"\b(?:vm|ct)/\d{1,9}/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
+_EXCLUDED_VOLUME = LazyPattern(
+    r"INFO: (?:excluding volume mount point (?P<mount>mp\d+) "
+    r"|exclude disk '(?P<disk>[a-z]+\d+)' '[\w.-]+:[^']+' \(backup=no\))"
+)
+"""Bind mounts and passed-through devices are excluded too, but nothing deletes them with their guest."""
 _STANDARD_DUMP_DIRECTORY = LazyPattern(r"(?:/var/lib/vz|/mnt/pve/[\w.-]+)/dump")
 _MOST_START_LINES = 200
 _LONGEST_START_LINE = 2000
@@ -383,11 +389,14 @@ def restored_vmid(lines: Sequence[str]) -> str:
 
 
 def restored_archive(lines: Sequence[str]) -> str:
-    """Return the file that a restore read, or an empty string.
+    """Return the file or the snapshot of a Proxmox Backup Server that a restore read, or an empty string.
 
     Only a standard name and directory are included. Others can have a customer's name, which `--redact` does not know.
     """
-    path = next((found[0] for line in lines[:100] if (found := _ARCHIVE.search(line[:_LONGEST_START_LINE]))), "")
+    head = "\n".join(line[:_LONGEST_START_LINE] for line in lines[:100])
+    if snapshot := _SNAPSHOT.search(head):
+        return snapshot[0]
+    path = found[0] if (found := _ARCHIVE.search(head)) else ""
     directory, _, name = path.rpartition("/")
     return path if _STANDARD_DUMP_DIRECTORY.fullmatch(directory) else name
 
@@ -448,10 +457,16 @@ def failed_restart(lines: Sequence[str]) -> tuple[str, str]:
 
 
 def read_backup_states(lines: Sequence[str], node: str) -> Iterator[UndatedSnapshot]:
-    """Yield a snapshot of whether each guest was running when its backup began: `guest`, `status` and local `at`."""
-    rows = []
+    """Yield a snapshot of whether each guest was running when its backup began: `guest`, `status` and local `at`.
+
+    `excluded` has the keys of the volumes that the backup left out, and `excluded_line` and `excluded_text` cite one.
+    """
+    rows: list[dict[str, str]] = []
     guest = began = ""
     for number, line in enumerate(lines, 1):
+        if rows and (volume := _EXCLUDED_VOLUME.match(line)):
+            keys = [*rows[-1].get("excluded", "").split(), volume["mount"] or volume["disk"]]
+            rows[-1].update(excluded=" ".join(keys), excluded_line=str(number), excluded_text=line.strip()[:300])
         step = _STATE_STEP.match(line)
         if step is None:
             continue

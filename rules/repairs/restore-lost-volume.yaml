@@ -1,0 +1,52 @@
+id: restore-lost-volume
+rules: [restore-lost-volume, restore-may-have-lost-volume]
+stage: data
+starts: included
+goal: Check {loss.fields.volumes} of {label} for missing data, and keep any other copy of it.
+goal_many: Check the excluded volumes of {subjects} for missing data, and keep any other copy of them.
+cautions:
+  - Do not delete any older backup, replica or unused volume of {every_guest}, because it may be the last copy of that data.
+steps:
+  - role: protect
+    each: active_jobs
+    text: Disable the replication of {guest}, because its next run can delete the replica of the previous volume.
+    on: "{any_node}"
+    command: pvesr disable {item}
+  - role: check
+    text: Check the data of {loss.fields.volumes} inside {guest}.
+    expect: The data from before the restore is missing.
+    otherwise: Nothing has to be recovered, so skip to {next_step}.
+    skip_past: recover
+  - role: check
+    each: replica_nodes
+    text: Check whether {item} still has a replica of the previous volume.
+    on: "{item}"
+    command: zfs list -o name,used,creation | grep -e -{vmid}-
+    expect: A volume has the size of the missing data.
+    otherwise: Look for another copy, and continue.
+  - role: protect
+    name: recover
+    text: >-
+      Copy the missing data from a replica, a snapshot of the storage or a file backup, and inform the users of {guest}.
+      If an older backup includes it, protect that backup and restore it under a new ID.
+  - role: protect
+    when: active_jobs
+    text: Once the data is copied or you no longer need it, enable the replication of {every_guest} again.
+    hands_over: true
+examples:
+  - name: a replicated mount point has no backup
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha systemd[1]: Starting logrotate.service - Rotate log files...
+        Mar 14 02:00:01 alpha rsyslogd[410]: rsyslogd was HUPed
+        Mar 14 02:08:00 alpha pvedaemon[1501]: <ada@pve> starting task UPID:alpha:0000C300:00528500:69B4C300:vzshutdown:200:ada@pve:
+        Mar 14 02:08:02 alpha pvedaemon[1501]: <ada@pve> end task UPID:alpha:0000C300:00528500:69B4C300:vzshutdown:200:ada@pve: OK
+        Mar 14 02:10:00 alpha pvedaemon[1501]: <ada@pve> starting task UPID:alpha:0000C378:0052B3E0:69B4C378:vzrestore:200:ada@pve:
+        Mar 14 02:15:00 alpha pvedaemon[1501]: <ada@pve> end task UPID:alpha:0000C378:0052B3E0:69B4C378:vzrestore:200:ada@pve: OK
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    files:
+      alpha/etc/pve/nodes/alpha/lxc/200.conf: |
+        rootfs: tank:subvol-200-disk-2,size=8G
+        mp1: tank:subvol-200-disk-3,mp=/var/mail,size=50G
+      alpha/etc/pve/replication.cfg: "local: 200-0\n\ttarget beta\n\tsource alpha\n"
+    expect: {commands: [pvesr disable 200-0, zfs list], says: [mp1]}
