@@ -48,16 +48,21 @@ def judge_restore(view: TimelineIndex, down: Interval) -> str:
     if not restores or _is_from_other_guest(view, restores[-1]):
         return ""
     restore = restores[-1]
-    backups = [each for each in good_backups_of(view, down.subject_name.partition(":")[2]) if each.at < restore.at]
-    if not backups or not _has_all_writes(view, down, down.start, backups[-1]):
+    backup = _last_backup_before(view, restore)
+    if backup is None or not _has_all_writes(view, down, down.start, backup):
         return LOSSY
     saved = _time_of_archive(view, restore)
     if saved is None:
         # After a failure, people save the damaged guest and then restore an older backup.
         return UNPROVEN if down.is_planned else LOSSY
-    if saved.us < backups[-1].at.us - SAME_END_US:
+    if saved.us < backup.at.us - SAME_END_US:
         return LOSSY
     return UNPROVEN if find_excluded_volumes(view, restore) else LOSSLESS
+
+
+def _last_backup_before(view: TimelineIndex, restore: GuestRequest) -> GoodBackup | None:
+    backups = good_backups_of(view, restore.guest.partition(":")[2])
+    return next((backup for backup in reversed(backups) if backup.at < restore.at), None)
 
 
 def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> ExcludedVolumes | None:
@@ -67,15 +72,15 @@ def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> Exclude
     (pve-container:src/PVE/API2/LXC.pm). One over a VM keeps them as unused disks, so only a deletion loses them.
     """
     earlier = [task for task in requests_between(view, restore.guest, 0, restore.at.us - 1) if task.has_succeeded]
-    backups = [each for each in good_backups_of(view, restore.guest.partition(":")[2]) if each.at < restore.at]
+    backup = _last_backup_before(view, restore)
     if earlier and earlier[-1].type in REMOVING_TASKS:
         has_lost_volumes = is_same_guest(view, earlier[-1], restore)
     else:
-        had_data = earlier[-1].type not in _CREATING_TASKS if earlier else bool(backups)
+        had_data = earlier[-1].type not in _CREATING_TASKS if earlier else backup is not None
         has_lost_volumes = restore.type == "vzrestore" and had_data and not _is_from_other_guest(view, restore)
     if not has_lost_volumes:
         return None
-    logged = _exclusions_in_log(view, restore.guest, backups[-1]) if backups else None
+    logged = _exclusions_in_log(view, restore.guest, backup) if backup else None
     excluded = logged or _exclusions_in_configuration(view, restore)
     return excluded if excluded.keys else None
 
