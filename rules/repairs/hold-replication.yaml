@@ -23,7 +23,14 @@ steps:
     command: pvesr disable {item}
   - role: protect
     each: enabled_jobs
+    when: ran_back_by
     unless: is_blocked
+    text: Disable replication, because the newer data may still be on {target}.
+    on: "{any_node}"
+    command: pvesr disable {item}
+  - role: protect
+    each: enabled_jobs
+    unless: [is_blocked, ran_back_by]
     text: "Disable replication, because its next run[[, due at {next_run},]] overwrites the disks on {target}."
     on: "{any_node}"
     command: pvesr disable {item}

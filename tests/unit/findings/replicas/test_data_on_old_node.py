@@ -2,6 +2,7 @@
 
 import msgspec
 import pytest
+from msgspec.structs import replace
 from support.bundles.pve import EPOCH, case, job, snap, tree, vm
 
 from pveforensics.case.document import case_document, make_document
@@ -288,13 +289,13 @@ def test_a_run_back_is_likely_only_if_it_was_due_logged_in_and_did_not_fail(name
 
 
 def decisions(files):
-    """Return all that logins must not decide."""
+    """Return all that logins must not decide. They choose the reason that the first step gives."""
     report = case(files)
     reading = TeamReading(tell_report(make_document(report)))
     return (
         report.summary.status,
         [(finding.rule, finding.criticality) for finding in report.findings],
-        [(repair.precaution, repair.steps) for repair in report.repairs],
+        [(repair.precaution, replace(repair.steps[0], text=""), repair.steps[1:]) for repair in report.repairs],
         (reading.story.outcome.status, reading.is_repair_folded, reading.is_repair_urgent),
     )
 
@@ -305,6 +306,18 @@ def test_logins_decide_no_status_fold_or_step(name):
     lines = files["alpha/var/log/syslog"].splitlines(keepends=True)
     of_others = "".join(line.replace("192.0.2.2", "192.0.2.3") for line in lines)
     assert decisions(files) == decisions({**files, "alpha/var/log/syslog": of_others})
+
+
+@pytest.mark.parametrize(
+    ("files", "reason"),
+    [(LIKELY_RUNS["due"], "the newer data may still be on alpha"), (after_return(""), "its next run overwrites")],
+    ids=["likely gone", "no sign of a run"],
+)
+def test_the_job_is_disabled_first_for_a_reason_that_fits_the_state_of_the_data(files, reason):
+    (repair,) = case(files).repairs
+    assert repair.steps[0].command == "pvesr disable 100-0"
+    assert reason in repair.steps[0].text
+    assert [step.command for step in repair.steps].count("pvesr disable 100-0") == 1
 
 
 UNTIL_THE_END = """\
