@@ -17,13 +17,17 @@ from pveforensics.setup.earlier.guests import DISK_MOVES, RESTORES, disks_at, ta
 from pveforensics.setup.earlier.storages import storages_at
 from pveforensics.setup.parts import Disk, Replica, ReplicationJob, replication_snapshot_time
 from pveforensics.setup.versions.file_times import written_at
-from pveforensics.timebase import DAY, HOUR, Instant
+from pveforensics.timebase import DAY, HOUR, MINUTE, Instant
 
 _NEVER_SHARED_TYPES = ("zfspool", "lvmthin", "btrfs")  # These are local even if storage.cfg marks them as shared.
 _ACTIVE_US = 2 * DAY
 """A job that is no longer configured counts as active for this long after a run."""
 _OLDEST_RUN_US = 90 * DAY
 """An older run is a leftover from an earlier setup, not the data that a guest started with."""
+_LINES_OF_WRITES = {"tid": ("task.end",), "vmid": ("backup.guest_end", "backup.guest_failed", "guest.updated")}
+"""The kinds of line that accompany a write to the file of a guest, by the field with its VMID."""
+_WRITE_LOGGED_US = MINUTE
+"""A task unlocks its guest, and so writes that file, just before it ends."""
 
 
 class _Trace(NamedTuple):
@@ -228,7 +232,7 @@ class ReplicaSearch:
             is_replaced = self._disks.rewritten is not None
             return self._last_copy() is not None if is_replaced else job is not None
         is_local = job is not None or self._has_local_storage()
-        return is_local and (self._disks.is_shown or run is not None or self._may_assume_disks())
+        return is_local and (self._disks.is_shown or run is not None or self._may_assume_disks(job))
 
     def _are_disks_shared(self) -> bool:
         return bool(self._storages) and all(storage and storage.shared for storage in self._storages)
@@ -249,15 +253,30 @@ class ReplicaSearch:
         is_logged = any(logged_runs(self._view, node, name) for node in nodes for name in self._traces)
         return is_logged or any(own.snapshots for own in self._traces.values())
 
-    def _may_assume_disks(self) -> bool:
+    def _may_assume_disks(self, job: ReplicationJob | None) -> bool:
         """Return whether the collected disks can stand for the earlier ones, although nothing from that time shows them."""
         listed = {self._is_on_target(disk) for disk in self._disks.or_else(())}
-        if self._disks.rewritten is None:
+        rewritten = self._disks.rewritten
+        if rewritten is None or (job and not self._may_be_set_up_by_hand(rewritten)):
             return bool(self._traces) or listed != {False}
         # The task list would have a later move of the disks. Until the next sync, data may be at risk even without it.
         has_task_list = bool(self._view.snapshots_of(self._target, "task_list"))
         is_at_risk = not _has_synced_since(self._view, self._vmid, self._arrived)
         return (bool(self._traces) or True in listed) and (has_task_list or is_at_risk)
+
+    def _may_be_set_up_by_hand(self, rewritten: Instant) -> bool:
+        """Return whether the last write to the guest's file can have put its disks on ZFS, for a job that came later.
+
+        Every migration and backup writes that file too. Only an editor does so without a line.
+        """
+        jobs_written = self._jobs.rewritten
+        if self._jobs.is_shown or (jobs_written is not None and jobs_written.us < rewritten.us):
+            return False
+        return not any(
+            abs(at.us - rewritten.us) <= _WRITE_LOGGED_US
+            for field, kinds in _LINES_OF_WRITES.items()
+            for at, _ in self._view.events_of_all_with(field, self._vmid, *kinds)
+        )
 
     def _is_on_target(self, disk: Disk) -> bool | None:
         if any(volume == disk.name for _, volume in self._configuration.volumes.get(self._target, {})):
