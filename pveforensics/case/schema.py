@@ -560,6 +560,7 @@ class ImpactRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     newer_data_possibly_on: str = ""
     data_lost_earlier: bool = False
     lost_by_restore: bool = False
+    lost_by_failover: bool = False
     restarted_by: str = ""
     pool: str = ""
     tags: list[str] = []

@@ -328,6 +328,8 @@ class ImpactRow(Struct, frozen=True):
     """True if `data_age_s` is a period of lost changes, and not the age of the data with which the guest last started."""
     lost_by_restore: bool = False
     """True if the restore of a backup discarded newer changes."""
+    lost_by_failover: bool = False
+    """True if the guest was started on a replica, even if `data_age_s` is unknown."""
     restarted_by: str = ""
     """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
     pool: str = ""

@@ -147,12 +147,15 @@ def data_loss_cell(row: schema.ImpactRow) -> str:
         return f"Up to {upper_bound_words(row.data_age_s)}"
     if row.lost_by_restore:
         return "Changes since the restored backup"
+    if row.lost_by_failover:
+        return "Any writes after the last sync"
     return "Yes" if row.effect == "data_lost" else UNKNOWN
 
 
 def has_lost_data(row: schema.ImpactRow) -> bool:
     """Return whether a guest lost writes or was rolled back."""
-    return bool(row.newer_data_on or row.data_age_s or row.lost_by_restore) or row.effect == "data_lost"
+    is_rolled_back = bool(row.newer_data_on or row.data_age_s) or row.lost_by_failover or row.lost_by_restore
+    return is_rolled_back or row.effect == "data_lost"
 
 
 def lower_first(cell: str) -> str:

@@ -29,7 +29,7 @@ def lines_of_loss(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding])
         return [line for action in actions if action.verb is Verb.RESTORE for line in lines_of_result(index, action)]
     if row.effect == "data_lost":
         return lines_of(each for each in findings if each.impact.effect == "data_lost" and row.guest in each.guests)
-    if row.end is None or not (row.newer_data_on or row.data_age_s):
+    if row.end is None or not (row.lost_by_failover or row.data_age_s):
         return []
     recoveries = lines_of_recoveries(index, row.guest, row.start_us, row.end_us)[-1:]
     return [*recoveries, *lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]

@@ -153,6 +153,7 @@ def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[Gue
 
 def with_newer_data(row: ImpactRow, rollbacks: Sequence[Mapping[str, str]]) -> ImpactRow:
     """Return the row with the node that has the newer data. After several rollbacks, that would be only part of it."""
+    row = replace(row, lost_by_failover=bool(rollbacks))
     if len(rollbacks) != 1:
         return row
     (rollback,) = rollbacks

@@ -171,7 +171,9 @@ def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> Downti
     )
     row = row_of_outage(index, replace(stop, caused_by=next(iter(outage.ended_by), None), node_after=""))
     until = "the boot left it off" if outage.stays_down == "no_onboot" else "its start failed"
-    return replace(row, text=f"Stopped on request, until {until}", restarted_by="", lost_by_restore=False)
+    return replace(
+        row, text=f"Stopped on request, until {until}", restarted_by="", lost_by_restore=False, lost_by_failover=False
+    )
 
 
 def order_of_time(row: ImpactRow) -> tuple[bool, int]:

@@ -136,9 +136,16 @@ def _row_of_stopped_guest(
     down = row_of_outages(index, stops)
     if not impairments or down.start is None:
         return down
-    was_only_restarted = all(stop.is_repair and stop.down_to for stop in stops) and not down.data_age_s
+    was_only_restarted = (
+        all(stop.is_repair and stop.down_to for stop in stops) and not down.lost_by_failover and not down.data_age_s
+    )
     if was_only_restarted or impairments[-1].ongoing:
-        return replace(impairments[-1], data_age_s=down.data_age_s, lost_by_restore=down.lost_by_restore)
+        return replace(
+            impairments[-1],
+            data_age_s=down.data_age_s,
+            lost_by_restore=down.lost_by_restore,
+            lost_by_failover=down.lost_by_failover,
+        )
     if impairments[0].start_us < down.start_us and not down.lost_network_first:
         text = f"{impairments[0].effect.capitalize()}, then {down.text[:1].lower()}{down.text[1:]}"
         return replace(down, text=text, lost_network_first=True)
