@@ -1324,6 +1324,16 @@
   within: 2h
   because: a guest cannot start on a node that does not have its disk
 
+- causes: ha_replication_mismatch
+  cause_rules: started-without
+  effects: ha_replication_mismatch
+  effect_rules: [came-back, newer-data]
+  shared: guest
+  within: 24h
+  after_recovery: 1m
+  only_related: true
+  because: the guest was started on its replica once the missing disk no longer prevented that
+
 # Only a logged failure shows that replication failed before the recovery. A failing status can be its result.
 # A job that keeps failing is retried, and so logs its error, at least every 30 minutes.
 - causes: replication_failure

@@ -281,6 +281,7 @@ states:
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
     restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data interval allowed returned overwritten newer_data was_due ran_back_by maybe_copied_at migrated_at blocked outlook saved saved_in volumes_listed shared_disks job_basis diverged_at closed_by, seen_by: any}
     ran_on_replica: {fields: guest vmid name node_before node_after age data jobid diverged_at closed_by, seen_by: any}
+    on_current_replica: {fields: guest node_before node_after, seen_by: any}
     on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
     left_over: {fields: guest vmid name node_before node_after age data, seen_by: any}
     kept_apart: {fields: guest other rule, shown_by: ha_rules}
@@ -379,7 +380,7 @@ states:
     unfinished: {fields: guest operation}
     partial: {fields: guest error}
     left_guest_off: {fields: left_stopped restart_reason guest reason error}
-    failed: {fields: type how guest error reason further_reason volume named_volume helper lacks lacked_name left_on left_storage left_why unreplicated_disk detached_as started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume named_volume helper lacks lacked_name left_on left_storage left_why unreplicated_disk detached_as dropped started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

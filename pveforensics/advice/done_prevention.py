@@ -6,6 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.prevention import BONDED_UPLINK, SECOND_LINK
 from pveforensics.advice.states.context import StateContext
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.model import Case, Finding, Remedy, join_names
 from pveforensics.model.advice import DoneMeasure
 from pveforensics.model.wording import list_guests, list_nodes
@@ -61,7 +62,9 @@ def _second_link(context: StateContext, _: Finding) -> str:
 
 def _disks_on_all_targets(context: StateContext, finding: Finding) -> str:
     placements = [context.placements.get(guest, ()) for guest in finding.guests]
-    if not placements or not all(placements):
+    # A guest that gave up its disk can start anywhere, but the next local disk stops it again.
+    has_dropped_disk = any(start.fields.get("dropped") for start in matches_of([finding], "start"))
+    if has_dropped_disk or not placements or not all(placements):
         return ""
     guests = list_guests(finding.guests, _MOST_NAMED)
     unproven = [each for of_guest in placements for each in of_guest if each.verdict not in ("ok", "stale")]

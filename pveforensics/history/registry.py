@@ -191,7 +191,6 @@ _FIELD_FINDERS = (
     services.find_sdn_users,
     find_use_of_imported_pools,
     find_unreplicated_disks,
-    failed_tasks.find_detached_disks,
     container_disks.find_subvolumes_of_full_storages,
     removed_storages.find_failed_cleanups,
     lost_votes.find_failed_qdevice_clients,

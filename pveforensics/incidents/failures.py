@@ -4,6 +4,7 @@ import errno
 from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lock_holders import lock_in_error
 from pveforensics.model import Course, Criticality, Ending, Evidence, FailureHarm, Finding, Interval
@@ -209,3 +210,9 @@ def interrupts_web_interface(failure: Finding) -> bool:
 def has_left_data(finding: Finding) -> bool:
     """Return whether a guest was started on an older replica, and its newer data is not known to be saved or gone."""
     return finding.rule == "came-back-with-old-data"
+
+
+def has_left_disk(finding: Finding) -> bool:
+    """Return whether HA moved a guest away from a disk, which somebody then took out of its configuration."""
+    starts = matches_of([finding], "start") if finding.rule == "started-without-its-disk" else []
+    return any(start.fields.get("dropped") for start in starts)

@@ -8,7 +8,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event
+from pveforensics.model import Event, Evidence
 from pveforensics.rulepack.reasons import ssh_target
 from pveforensics.timebase import SECOND, Instant
 
@@ -32,6 +32,7 @@ class FinishedTransfer(NamedTuple):
     target: str
     started: Instant
     ended: Instant
+    evidence: tuple[Evidence, ...]
 
 
 def instants_of_epochs(epochs: Iterable[int]) -> list[Instant]:
@@ -57,7 +58,9 @@ def finished_transfers(view: TimelineIndex, node: str) -> list[FinishedTransfer]
         command = event.fields.get("command", "")
         if event.at and (cleanup := _CLEANUP.search(command)):
             (started,) = instants_of_epochs([int(cleanup["start"])])
-            transfers.append(FinishedTransfer(cleanup["job"], ssh_target(command), started, event.at))
+            transfers.append(
+                FinishedTransfer(cleanup["job"], ssh_target(command), started, event.at, event.evidence[:1])
+            )
     return transfers
 
 

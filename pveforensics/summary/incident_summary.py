@@ -27,7 +27,7 @@ from pveforensics.summary.fix import word_fix
 from pveforensics.summary.headline import finish_headline, write_onset
 from pveforensics.summary.headline_parts import HeadlinePart, plain_text, title_without_reason
 from pveforensics.summary.known_problems import write_own_headline
-from pveforensics.summary.newer_data import describe_left_data
+from pveforensics.summary.newer_data import describe_hazard
 from pveforensics.summary.recent_changes import lines_of_change
 from pveforensics.summary.response import add_response
 from pveforensics.summary.times import TimePhrases
@@ -76,7 +76,7 @@ def summarize_incident(
         long_standing=incident.long_standing,
         is_of_unknown_age=incident.is_of_unknown_age,
         outcome=incident.outcome,
-        hazard=describe_left_data(view.findings),
+        hazard=describe_hazard(view.findings),
         lines=IncidentLines(cite_sentences(phrases), change=first_lines(lines_of_change(incident))),
     )
     if incident.response is None:

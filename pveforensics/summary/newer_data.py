@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.incidents.failures import has_left_data
+from pveforensics.incidents.failures import has_left_data, has_left_disk
 from pveforensics.model import Finding, SentenceBasis
 from pveforensics.model.hedges import hedge
 from pveforensics.model.newer_data import IN_DOUBT, NewerData
@@ -34,10 +34,29 @@ _BLOCKED_IN_DOUBT = (
 )
 
 
+def describe_hazard(findings: Sequence[Finding]) -> str:
+    """Return the sentences on the disks and the writes that the failovers among these findings left behind."""
+    dropped = dict.fromkeys(_describe_dropped_disks(findings))
+    return " ".join((*dropped, describe_left_data(findings))).strip()
+
+
 def describe_left_data(findings: Sequence[Finding]) -> str:
     """Return the sentences on the data that the failovers among these findings left behind, if any did."""
     recoveries = [match.fields for match in matches_of(list(filter(has_left_data, findings)), "back")]
     return " ".join((*_describe_starts(recoveries), *_describe_fates(recoveries)))
+
+
+def _describe_dropped_disks(findings: Sequence[Finding]) -> Iterator[str]:
+    for match in (match for failure in filter(has_left_disk, findings) for match in failure.facts):
+        start, move = match.steps["start"].fields, match.steps["moved"].fields
+        if not start.get("dropped"):
+            continue
+        guest = list_guests([start["guest"]])
+        name = start["volume"] or start["named_volume"] or f"on storage {start['lacked_name']}"
+        yield (
+            f"{guest} no longer has its disk {name}, which {move['to']} lacked. "
+            f"Unless it was copied, the data of that disk is missing from {guest}, but may still be on {move['from']}."
+        )
 
 
 def _describe_starts(recoveries: Sequence[_Recovery]) -> Iterator[str]:

@@ -21,6 +21,7 @@ from pveforensics.history.guests.data_ages import (
     RecoveredGuest,
     Recovery,
     find_recovery,
+    find_restart_on_copy,
     find_takeover,
     follow_returns,
     name_of_guest,
@@ -252,6 +253,16 @@ def _exceeded_interval(job: ReplicationJob, age_s: float | None) -> str:
     if interval_s is None or age_s is None or age_s <= INTERVALS * interval_s + GRACE_S:
         return ""
     return duration_words(interval_s)
+
+
+def track_current_replicas(view: TimelineIndex, _: Configuration, intervals: Sequence[Interval]) -> Iterator[Interval]:
+    """Yield the state `on_current_replica` of `guest:<sid>@<new node>` for each start on a replica that lost nothing."""
+    for down in intervals:
+        found = find_restart_on_copy(view, down)
+        if found and found.synced_by:
+            fields = {"guest": found.sid, "node_before": found.before, "node_after": found.after}
+            subject = f"guest:{found.sid}@{found.after}"
+            yield Interval(subject, "on_current_replica", down.end, down.end, fields, found.synced_by)
 
 
 def track_unused_replicas(

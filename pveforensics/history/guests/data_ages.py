@@ -58,6 +58,8 @@ class RecoveredGuest(NamedTuple):
     """Whether this move is such a return."""
     away_s: float | None = None
     """After a return to intact disks, how long it ran on the replica. It lacks only those writes."""
+    synced_by: tuple[Evidence, ...] = ()
+    """The lines that prove that the old node replicated the guest after it went down, so that it lacks nothing."""
 
     @property
     def age(self) -> float | None:
@@ -166,6 +168,12 @@ def _guest_of_downtime(interval: Interval) -> str:
 
 def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
     """Return the older local data on which a guest was restarted, or None for any other interval."""
+    found = find_restart_on_copy(view, down)
+    return found if found and not found.synced_by else None
+
+
+def find_restart_on_copy(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
+    """Return the replica or leftover disk on which a downtime ended, even if its data was current."""
     sid = _guest_of_downtime(down)
     move = moves_of(view, sid).during(down) if sid else None
     if move is None or move.replica is None or move.replica.value is None:
@@ -183,12 +191,12 @@ def find_recovery(view: TimelineIndex, down: Interval) -> RecoveredGuest | None:
         is_by_hand=move.kind is MoveKind.BY_HAND,
     )
     found = _with_times(view, found, replica, down)
-    is_current = _was_synced_while_down(view, found, move) or _was_transferred_after_boot(view, found, down)
-    return None if is_current else found
+    proof = _prove_sync_while_down(view, found, move) or _prove_transfer_after_boot(view, found, down)
+    return found._replace(synced_by=proof)
 
 
-def _was_synced_while_down(view: TimelineIndex, found: RecoveredGuest, move: Move) -> bool:
-    """Return whether the old node logged that it replicated the stopped guest between its failure and the recovery.
+def _prove_sync_while_down(view: TimelineIndex, found: RecoveredGuest, move: Move) -> tuple[Evidence, ...]:
+    """Return the line in which the old node replicated the stopped guest between its failure and the recovery.
 
     A node that boots before HA has moved its guest still runs the job, so the replica then lacks nothing.
     """
@@ -198,32 +206,34 @@ def _was_synced_while_down(view: TimelineIndex, found: RecoveredGuest, move: Mov
         or found.left_over
         or not _is_job_certain(view, found)
     ):
-        return False
+        return ()
     node, job = found.before, found.job.id
     states = view.events_with(node, "jobid", job, "replication.run_guest")
     successes = view.events_with(node, "jobid", job, "replication.run_ok")
     if not states or not successes:
-        return False
+        return ()
     started, state = states[-1]
-    ended, _ = successes[-1]
+    ended, success = successes[-1]
     if state.fields["running"] != "0" or not found.lost < started <= ended < move.at:
-        return False
+        return ()
     # The name of a snapshot has the time in UTC, whereas the log of a job has no time zone.
     has_snapshot = any(found.lost < run < move.at for run in logged_runs(view, node, job))
     # Only an unbroken log shows that the guest did not run there again.
-    return has_snapshot and view.covered(node, ended, move.at)
+    return success.evidence[:1] if has_snapshot and view.covered(node, ended, move.at) else ()
 
 
-def _was_transferred_after_boot(view: TimelineIndex, found: RecoveredGuest, down: Interval) -> bool:
-    """Return whether the old node booted and then copied the disks to the new one, all while the guest was down."""
+def _prove_transfer_after_boot(view: TimelineIndex, found: RecoveredGuest, down: Interval) -> tuple[Evidence, ...]:
+    """Return the line which shows that the old node booted and then copied the disks, all while the guest was down."""
     booted = view.starts_of_boots(found.before).after(found.lost.us) if found.lost else None
     # A guest that was merely seen on the new node can have started there before the transfer.
     if booted is None or down.end is None or down.fields["end_basis"] != "start_logged":
-        return False
-    transfers = (each for each in finished_transfers(view, found.before) if each.target == found.after)
-    is_copied = any(each.job == found.job.id and booted < each.started and each.ended < down.end for each in transfers)
+        return ()
     # Only an unbroken log shows that the guest did not run there again.
-    return is_copied and view.covered(found.before, booted, down.end)
+    if not view.covered(found.before, booted, down.end):
+        return ()
+    transfers = (each for each in finished_transfers(view, found.before) if each.target == found.after)
+    of_job = (each for each in transfers if each.job == found.job.id)
+    return next((each.evidence for each in of_job if booted < each.started and each.ended < down.end), ())
 
 
 def _is_job_certain(view: TimelineIndex, found: RecoveredGuest) -> bool:

@@ -32,7 +32,7 @@ from pveforensics.history.jobs.tasks import (
 )
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.row_times import is_after_window, newest_time
+from pveforensics.index.row_times import is_after_window
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
@@ -452,17 +452,6 @@ def find_unreplicated_disks(view: TimelineIndex, intervals: Sequence[Interval]) 
         disks = disks or [disk for disk in configured if disk.name in named]
         if len(disks) == 1 and not disks[0].replicated:
             yield position, {"unreplicated_disk": disks[0].key}
-
-
-def find_detached_disks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the key of the disk that a failed start lacked, if its guest has it only as an unused one in the end."""
-    for position, task in enumerate(intervals):
-        if task.qualified_state != "task.failed" or task.fields["how"] != "start" or not task.fields["volume"]:
-            continue
-        guest = setup_of(view).guest(task.fields["guest"], newest_time(view)).value
-        for disk in guest.disks if guest else ():
-            if disk.kind == "unused" and f"{disk.storage}:{disk.volume}" == task.fields["volume"]:
-                yield position, {"detached_as": disk.key}
 
 
 _ARCHIVE_WRITER = LazyPattern(r"(?:\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar: -): |/dump/vzdump-).*No space left")

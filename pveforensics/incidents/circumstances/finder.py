@@ -1,6 +1,6 @@
 """Finds the circumstances that need the settings, command output and metrics of a bundle, and not only its case."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import cached_property
 
 from msgspec import Struct
@@ -20,7 +20,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Finding
+from pveforensics.model import Event, Finding, Interval
 from pveforensics.model.guest_logs import GuestLog
 from pveforensics.setup.collected.build import configuration_of_view
 from pveforensics.setup.dated import Setup
@@ -34,6 +34,7 @@ class Circumstances(Struct, frozen=True):
     removals_from_ha: Mapping[str, Event] = {}
     full_storages: Sequence[FullStorage] = ()
     unaffected_clients: UnaffectedClients | None = None
+    current_replicas: Sequence[Interval] = ()
 
 
 class SignsFromInside(Struct, frozen=True):
@@ -62,6 +63,7 @@ class CircumstanceFinder:
             removals_from_ha=find_removals_from_ha(setup, incident),
             full_storages=list(find_full_storages(index, incident, self._view)),
             unaffected_clients=find_unaffected_clients(incident, self._view),
+            current_replicas=list(_find_current_replicas(index, incident)),
         )
 
     def signs_from_inside(self, index: CaseIndex, match: TicketMatch) -> SignsFromInside:
@@ -85,3 +87,10 @@ class CircumstanceFinder:
     def _managed_guests(self) -> set[str]:
         resources = None if self._view is None else configuration_of_view(self._view).resources
         return {resource.sid for resource in resources or ()}
+
+
+def _find_current_replicas(index: CaseIndex, incident: AssessedIncident) -> Iterator[Interval]:
+    """Yield the starts on a replica that ended a downtime without a loss of data."""
+    for down in incident.guests:
+        starts = index.series(f"guest:{down.guest}@{down.node_after}", "on_current_replica")
+        yield from starts.starting_at(down.interval.end)

@@ -1,14 +1,15 @@
-"""Finds the failed starts whose disk stayed on the node from which the guest was migrated."""
+"""Finds the failed starts whose disk stayed on another node, or was then taken out of the guest."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.guests.moves import MIGRATION_TASKS, MoveKind, moves_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Interval
 from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.parts import ALWAYS_SHARED
+from pveforensics.setup.earlier.guests import DISK_MOVES, RESTORES, tasks_since
+from pveforensics.setup.parts import ALWAYS_SHARED, Disk
 from pveforensics.timebase import Instant
 
 
@@ -51,3 +52,47 @@ def _downtime_since_migration(
         if any(move.source == source and move.target in ("", node) for move in migrations):
             return down
     return None
+
+
+def find_dropped_disks(
+    view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]
+) -> Iterator[tuple[int, dict[str, str]]]:
+    """Yield `dropped` for each failed start whose guest no longer uses the disk that it lacked.
+
+    `detached_as` is the key under which the configuration still lists that disk as unused.
+    """
+    for index, task in enumerate(intervals):
+        if task.qualified_state != "task.failed" or task.fields["how"] != "start":
+            continue
+        guest = configuration.guests.get(task.fields["guest"])
+        is_named = task.fields.get("lacks") == "storage" or (task.fields.get("lacks") and task.fields["named_volume"])
+        if guest is None or not is_named or setup_of(view).guest(guest.sid, task.start).is_shown:
+            continue
+        disks = [disk for disk in guest.disks if _is_lacked(configuration, disk, task.fields)]
+        if any(disk.kind != "unused" for disk in disks) or _may_be_renamed(view, guest.vmid, task):
+            continue
+        yield index, {"dropped": "yes"}
+        if disks:
+            yield index, {"detached_as": disks[0].key}
+
+
+def _is_lacked(configuration: Configuration, disk: Disk, failure: Mapping[str, str]) -> bool:
+    """Return whether the error of a start can mean a disk. Disks on different storages can have the same name."""
+    if failure["lacks"] == "storage":
+        return disk.storage == failure["lacked_name"]
+    if failure["named_volume"] not in (part.partition(".")[0] for part in disk.volume.split("/")):
+        return False
+    storage_id, has_storage, _ = failure["volume"].partition(":")
+    if has_storage:
+        return disk.storage == storage_id
+    storage = configuration.storage(disk.storage)
+    pool = storage and (storage.options.get("pool") or storage.options.get("vgname"))
+    return not (pool and failure["volume"]) or failure["volume"].startswith(f"{pool}/")
+
+
+def _may_be_renamed(view: TimelineIndex, vmid: str, start: Interval) -> bool:
+    """Return whether a later task can have given the guest the data of the missing disk under another name."""
+    migrations = tasks_since(view, vmid, start.start, *MIGRATION_TASKS)
+    # A migration from the node that lacked the disk cannot take it along.
+    has_taken_disk = bool(migrations) and migrations[0].node != start.node
+    return has_taken_disk or bool(tasks_since(view, vmid, start.start, *DISK_MOVES, *RESTORES))

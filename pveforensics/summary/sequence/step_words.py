@@ -101,13 +101,20 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
         yield _what_followed(steps, _word_reason(deeds)) or _explain_replication_run(steps, others)
     if deeds.output:
         yield f"The task had logged {quote_message(deeds.output.text)}."
-    if key := agreed_fields(matches_of(deeds.failures[:1], "task")).get("detached_as"):
-        yield f"That disk is now detached, and the configuration lists it as {key}."
+    yield _describe_dropped_disk(deeds)
     if stopped := {stop.guest for stop in deeds.stopped_guests}:
         effect = "began to stop" if steps[0].action.is_unconfirmed_reboot else "stopped"
         yield f"The shutdown {effect} {list_guests(stopped)}."
     if harm := deeds.aggravation:
         yield _HARMS.get(harm.harm, "").format(guest=guest_label(harm.guest), node=harm.node)
+
+
+def _describe_dropped_disk(deeds: Deeds) -> str:
+    """Return what became of the disk that a failed start lacked, unless the guest still uses it."""
+    task = agreed_fields(matches_of(deeds.failures[:1], "task"))
+    if key := task.get("detached_as"):
+        return f"That disk is now detached, and the configuration lists it as {key}."
+    return "The guest no longer has that disk." if task.get("dropped") and task.get("named_volume") else ""
 
 
 def _describe_deed(actions: Sequence[Action], *, had_effect: bool) -> str:

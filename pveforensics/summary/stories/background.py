@@ -20,7 +20,7 @@ from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import LIKELY, Event, Finding
+from pveforensics.model import LIKELY, Event, Finding, Interval
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.scope import UnloggedLinkLoss
 from pveforensics.model.wording import list_guests, list_nodes, without_parentheses
@@ -84,6 +84,17 @@ def tell_old_replica(logs: LogContext, incident: AssessedIncident, covered: Coll
             elif match.first.fields.get("maybe_copied_at"):
                 text = _describe_possible_copy(match.first.fields)
                 yield Statement(kinds.OLD_DATA, text, lines_of([failover]), at=failover.start)
+
+
+def tell_current_replicas(starts: Sequence[Interval]) -> Iterator[Statement]:
+    """Yield that a guest was restarted on a replica, and why that cost no data."""
+    for start in starts:
+        fields = start.fields
+        text = (
+            f"{list_guests([fields['guest']])} was started on {fields['node_after']} from its replica. "
+            f"No writes were lost, because {fields['node_before']} had replicated the guest again while it was down."
+        )
+        yield Statement(kinds.OLD_DATA, text, start.evidence, "replicated", start.start)
 
 
 def _describe_possible_copy(recovery: Mapping[str, str]) -> str:

@@ -170,6 +170,7 @@ class _Narration:
         delays += background.tell_removals_from_ha(found.removals_from_ha)
         delays += clues.tell_left_out(index, incident)
         delays += background.tell_old_replica(index, incident, self._covered)
+        delays += background.tell_current_replicas(found.current_replicas)
         preludes = [
             [*tell_earlier_disk_errors(index, incident, self._covered)],
             [*tell_new_kernels(index, incident)],

@@ -32,7 +32,10 @@ find:
   - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}
   - {as: excluded, state: task.failed, where: {guest: "{start.fields.guest}", unreplicated_disk: {not: ""}}, on: same, between: [start.start, start.start], optional: true}
 guests: "{start.fields.guest}"
-diagnose: []
+diagnose:
+  - text: "Look for the removed disk of {start.fields.guest} on {moved.fields.from}, and keep it until you know that its data is not needed"
+    on: "{moved.fields.from}"
+    where: {start.fields.dropped: "yes"}
 avoid: []
 fix: []
 prevent:

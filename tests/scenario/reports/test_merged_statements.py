@@ -80,4 +80,10 @@ def test_requested_downtime_has_no_sum_while_a_guest_is_still_stopped(name, has_
 
 def test_a_sync_between_the_reset_and_the_failover_loses_no_data():
     """blr-n2 was back in time to replicate at 11:43:06. Only the cleanup after that transfer failed."""
-    assert not leading_impact(recording_case("fenced-after-corosync-stop-plain"))["vm:2020"].data_age_s
+    case = recording_case("fenced-after-corosync-stop-plain")
+    row = leading_impact(case)["vm:2020"]
+    assert not row.data_age_s
+    assert not row.lost_by_failover
+    (told,) = (sentence for sentence in leading_incident(case).narrative if sentence.kind == "old_data")
+    assert "from its replica" in told.text
+    assert "finalize-local-job 2020-0" in told.evidence[0].text

@@ -281,6 +281,7 @@ def test_no_data_is_lost_if_the_old_node_replicated_the_stopped_guest_before_the
     files |= {"alpha/var/log/syslog": rebooted, "beta/var/log/syslog": CAME_BACK, **run_on_old_node(**run)}
     states = {state.state for state in case(files, rules=False).history.intervals}
     assert ("restored" in states) == has_lost_data
+    assert ("on_current_replica" in states) != has_lost_data
 
 
 @pytest.mark.parametrize(
