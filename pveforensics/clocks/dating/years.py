@@ -24,6 +24,7 @@ from pveforensics.clocks.dating.file_stamps import (
 )
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import YearSource
+from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.readings import ScannedLog, TimeHint, WrittenStamp
 from pveforensics.timebase import DAY, FOREVER_US, SECOND, local_us
 
@@ -103,6 +104,14 @@ class _YearWalk(Struct):
     source: YearSource = YearSource.UNKNOWN
 
 
+class _YearEstimate(NamedTuple):
+    """The local time of a file's last timestamp without a year, and how its year was determined."""
+
+    at: int | None
+    basis: str
+    source: YearSource
+
+
 def infer_years(
     rotated: Sequence[Sequence[ScannedLog]],
     dates: NewestDates,
@@ -113,6 +122,34 @@ def infer_years(
 
     If the year of a log is unknown, its places are None and its basis is empty.
     """
+    books = _walk_logs(rotated, dates, node_of_path, stated_year, {})
+    ends = _ends_of_nodes(books, node_of_path)
+    if len(ends) > 1 and any(book.source is YearSource.FILE_TIME for book in books.values()):
+        return _walk_logs(rotated, dates, node_of_path, stated_year, ends)
+    return books
+
+
+def _ends_of_nodes(books: Mapping[str, StampYears], node_of_path: Mapping[str, str]) -> dict[str, _YearEstimate]:
+    """Return the last timestamp of each node. A log that has only its file time counts if the node has no other."""
+    ends = group_by_key(
+        (node_of_path.get(path, UNKNOWN), _YearEstimate(max(places), book.basis, book.source))
+        for path, book in books.items()
+        if (places := [at for at in book.places if at is not None])
+    )
+    ends.pop(UNKNOWN, None)
+    return {
+        node: max(own, key=lambda end: (end.source is not YearSource.FILE_TIME, end.at)) for node, own in ends.items()
+    }
+
+
+def _walk_logs(
+    rotated: Sequence[Sequence[ScannedLog]],
+    dates: NewestDates,
+    node_of_path: Mapping[str, str],
+    stated_year: int | None,
+    ends: Mapping[str, _YearEstimate],
+) -> dict[str, StampYears]:
+    """Return the years of every log by path. `ends` has the last timestamp of each node, once that is known."""
     books: dict[str, StampYears] = {}
     for series in rotated:
         newer: _YearWalk | None = None
@@ -123,8 +160,12 @@ def infer_years(
                 if has_no_year(mark.stamp) or local_us_with_year(mark.stamp) is not None
             ]
             walk = _YearWalk(scan, marks, _known_places(scan, marks), [None] * len(marks))
-            node = dates.of_node.get(node_of_path.get(scan.path, ""), NewestDate())
-            _walk_file(walk, *_estimate_last_stamp(walk, newer, node, dates.of_all, stated_year))
+            node = node_of_path.get(scan.path, "")
+            own_dates = dates.of_node.get(node, NewestDate())
+            estimate = _estimate_last_stamp(walk, newer, own_dates, dates.of_all, stated_year)
+            if newer is None and estimate.source is YearSource.FILE_TIME:
+                estimate = _follow_peers(walk, estimate, {peer: end for peer, end in ends.items() if peer != node})
+            _walk_file(walk, *estimate)
             lines = tuple(mark.line for mark in marks)
             books[scan.path] = StampYears(lines, tuple(walk.places), walk.basis, walk.source)
             if any(at is not None for at in walk.places):
@@ -184,14 +225,6 @@ def _time_below_heading(hint: TimeHint, at: int, stamp: WrittenStamp) -> int | N
     return nearest if nearest is not None and abs(nearest - at) <= MONTHS_US else None
 
 
-class _YearEstimate(NamedTuple):
-    """The local time of a file's last timestamp without a year, and how its year was determined."""
-
-    at: int | None
-    basis: str
-    source: YearSource
-
-
 def _estimate_last_stamp(
     walk: _YearWalk, newer: _YearWalk | None, node: NewestDate, bundle: NewestDate, stated_year: int | None
 ) -> _YearEstimate:
@@ -223,6 +256,21 @@ def _estimate_last_stamp(
     return _estimate_by_last_resort(last, mtime, _later_of(node.built, bundle.built))
 
 
+def _follow_peers(walk: _YearWalk, by_file_time: _YearEstimate, ends: Mapping[str, _YearEstimate]) -> _YearEstimate:
+    """Move the end of a log to the earlier year in which the logs of another node end, if there is one.
+
+    A file time is only an upper bound, because a copy that was made a year later fits the last line as well.
+    """
+    last = next(mark.stamp for mark in reversed(walk.marks) if has_no_year(mark.stamp))
+    for peer, end in sorted(ends.items()):
+        if end.at is None or by_file_time.at is None:
+            continue
+        at = nearest_year(last, end.at)
+        if at is not None and at < by_file_time.at and abs(at - end.at) <= MONTHS_US:
+            return _YearEstimate(at, f"logs of {peer} ({end.basis})", _source_of_derived(end.source))
+    return by_file_time
+
+
 def _later_of(one: int | None, other: int | None) -> int:
     """Return the later of two times, or 0 if both are unknown."""
     return max(one or 0, other or 0)
@@ -247,10 +295,10 @@ def _estimate_by_rotation(
     newer_start = next(at for at in newer.places if at is not None)
     at = latest_before(last, newer_start + SLACK_US)
     if by_file_time is None:
-        return _YearEstimate(at, f"rotation ({newer.basis})", _source_of_rotated(newer))
+        return _YearEstimate(at, f"rotation ({newer.basis})", _source_of_derived(newer.source))
     if at is None or by_file_time < at:
         return _YearEstimate(by_file_time, "rotation and file time", _source_of_file_time(by_file_time, bundle))
-    return _YearEstimate(at, "rotation and file time", _source_of_rotated(newer))
+    return _YearEstimate(at, "rotation and file time", _source_of_derived(newer.source))
 
 
 def _estimate_by_lower_bound(last: WrittenStamp, marks: Sequence[StampAtLine], bound: int) -> _YearEstimate:
@@ -281,9 +329,9 @@ def _source_of_file_time(at: int | None, bundle: NewestDate) -> YearSource:
     return YearSource.OTHER_DATES if is_confirmed else YearSource.FILE_TIME
 
 
-def _source_of_rotated(newer: _YearWalk) -> YearSource:
-    """Return the source of a year taken from the next newer file. It is that file's source, but never `STATED`."""
-    return YearSource.OTHER_DATES if newer.source is YearSource.STATED else newer.source
+def _source_of_derived(source: YearSource) -> YearSource:
+    """Return the source of a year taken from another file. It is that file's source, but never `STATED`."""
+    return YearSource.OTHER_DATES if source is YearSource.STATED else source
 
 
 def _walk_file(walk: _YearWalk, head: int | None, basis: str, source: YearSource) -> None:

@@ -192,3 +192,32 @@ def test_an_excerpt_that_reaches_back_for_years_does_not_push_an_earlier_one_int
     records = [bsd("Feb 1 10:00:00"), *map(bsd, LONG_EXCERPT)]
     session = log("alpha/session.txt", *records, mtime="2026-02-09T12:00:00", whole=False, prompt_lines=(2,))
     assert [moment[:7] for moment in moments(run(session))] == [*YEARS_OF_LONG_EXCERPT, "2026-02"]
+
+
+COPIED = "2027-03-10T09:00:00"
+TASK_US = utc("2026-03-07T08:00:00") * 1_000_000
+
+
+def test_a_member_takes_the_year_of_its_peer_although_the_time_of_the_copy_fits():
+    task = Document("alpha/task", "task_log", 1, "", node_hint="alpha", hints=(TimeHint(1, "task", None, TASK_US),))
+    alpha = log("alpha/syslog", bsd("Mar 7 09:00:00"), mtime=COPIED)
+    beta = log("beta/syslog", line(1, bsd("Mar 10 08:00:00"), host="beta"), mtime=COPIED, node="beta")
+    older = log("beta/syslog.1", line(1, bsd("Mar 1 08:00:00"), host="beta"), mtime=COPIED, node="beta")
+    timeline = run(task, alpha, beta, older)
+    assert moments(timeline) == ["2026-03-01T08:00:00", "2026-03-07T09:00:00", "2026-03-10T08:00:00"]
+    assert timeline.clocks["beta"].year_sources == ("other_dates",)
+
+
+def test_members_stay_in_one_year_if_only_one_log_ends_after_the_day_of_the_copy():
+    alpha = log("alpha/syslog", bsd("Mar 13 09:00:00"), mtime=COPIED)
+    beta = log("beta/syslog", line(1, bsd("Mar 10 08:00:00"), host="beta"), mtime=COPIED, node="beta")
+    timeline = run(alpha, beta)
+    assert moments(timeline) == ["2026-03-10T08:00:00", "2026-03-13T09:00:00"]
+    assert any("beta/syslog have no year" in note for note in timeline.notes)
+
+
+@pytest.mark.parametrize("end_of_peer", ["2026-09-01T09:00:00", "2028-03-10T09:00:00"])
+def test_the_file_time_decides_if_the_peer_stopped_in_another_season_or_ran_on(end_of_peer):
+    alpha = log("alpha/syslog", iso(f"{end_of_peer}+00:00"))
+    beta = log("beta/syslog", line(1, bsd("Mar 10 08:00:00"), host="beta"), mtime=COPIED, node="beta")
+    assert moments(run(alpha, beta)) == sorted([end_of_peer, "2027-03-10T08:00:00"])
