@@ -32,8 +32,8 @@ from pveforensics.model.evidence import describe_broken_archives
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.errors import using_errors
 from pveforensics.sources.guest_logs import separate_guest_logs
-from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import Sources
+from pveforensics.sources.unplaced_files import place_files
 from pveforensics.sources.unrelated_hosts import GivenHosts
 from pveforensics.stages.read import DatedInput, Progress, check_guest_logs, date_input, read_bundles
 
@@ -110,12 +110,11 @@ def make_case(
     ids = SharedIds(pack)
     with using_errors(pack.added_errors), _naming_broken_archives(sources.not_read):
         pack, entries = ids.prepare_pack(pack), ids.prepare_entries(entries)
-        sources = separate_guest_logs(sources)
-        names = name_nodes(sources.logs, sources.documents)
+        sources, names = place_files(separate_guest_logs(sources))
         options = resolve_clock_options(options, names)
         dated = date_events(sources, names, options, keeps_earlier=True)
         if not is_one_cluster:
-            GivenHosts(sources, names, dated.common.coverage).require_one_case()
+            GivenHosts(sources, names, dated.common).require_one_case()
         if any(log.routine for log in sources.logs):
             # The routine lines that matter are now events, and the others take more memory than the rest of the logs.
             sources = sources._replace(logs=tuple(replace(log, routine=None) for log in sources.logs))
@@ -187,9 +186,9 @@ def predict_failures(
     sources = read_bundles(paths, pack, replace(options, logs=False), limits, progress, redactor, show_bytes)
     findings = make_case(sources, pack, options, entries).findings if entries else ()
     accepted = [finding for finding in findings if finding.accepted]
-    names = name_nodes(sources.logs, sources.documents)
+    sources, names = place_files(sources)
     given = DatedInput(sources, names, date_events(sources, names, options).common)
-    GivenHosts(sources, names, given.timeline.coverage).require_one_case()
+    GivenHosts(sources, names, given.timeline).require_one_case()
     document = simulate(given, pack, options, fail, accepted)
     if redactor is None:
         return document

@@ -60,7 +60,10 @@ def mount_table(view: TimelineIndex, node: str) -> Snapshot | None:
     """Return the node's complete mount table. Neither fstab nor a pasted excerpt shows what is mounted."""
     for dump in reversed(view.snapshots_of(node, "mounts")):
         is_from_kernel = any(line.path.endswith("proc/self/mounts") for line in dump.evidence)
-        if is_from_kernel and "is_cut" not in dump.fields:
+        # A copy that has lost its directory still has the name, and the file systems that nobody would select.
+        has_its_name = any(line.path.rpartition("/")[2] == "mounts" for line in dump.evidence)
+        is_whole_copy = has_its_name and {"/", "/proc"} <= set(map(mount_point_of, dump.rows))
+        if (is_from_kernel or is_whole_copy) and "is_cut" not in dump.fields:
             return dump
     return None
 

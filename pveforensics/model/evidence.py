@@ -55,6 +55,9 @@ REMARK = "note: "
 GUESSED_DATES = f"{REMARK}the order of day and month is unknown"
 """Begins the remark on a file with dates such as 03/12/2026, if nothing in the bundle settles their order."""
 
+UNPLACED = "it does not show which node it comes from"
+"""This is the reason of a `NotRead` entry for a file that any of several nodes can have written."""
+
 EMPTY_ARCHIVE, TRUNCATED_ARCHIVE = "the archive is empty", "the archive is truncated"
 """These begin the reason of a `NotRead` entry for an archive that has to be copied again."""
 

@@ -4,8 +4,9 @@ from collections.abc import Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import CauseBasis, NotRead, Status
-from pveforensics.model.evidence import LIMIT, is_unfinished_query
+from pveforensics.model import CauseBasis, NotRead, Status, join_names
+from pveforensics.model.evidence import LIMIT, UNPLACED, is_unfinished_query
+from pveforensics.model.wording import count_words
 from pveforensics.summary.gaps import can_show_failure
 from pveforensics.summary.missing_logs import LOGS_TO_COLLECT, MISSING_LOGS
 
@@ -65,3 +66,15 @@ def has_only_reached_limits(doc: schema.Document) -> bool:
     """Return whether the bundle is intact, and the report is incomplete only because of its own limits."""
     damaged = [entry for entry in doc.not_read if entry.damage]
     return bool(damaged) and all(entry.reason.startswith(LIMIT) for entry in damaged)
+
+
+def describe_unplaced_files(doc: schema.Document) -> str:
+    """Return the sentences on the files whose node is unknown, or an empty string."""
+    paths = [entry.path for entry in doc.not_read if entry.reason == UNPLACED]
+    if not paths:
+        return ""
+    return (
+        f"{count_words(len(paths), 'file')} could not be attributed to a node ({join_names(paths, most=3)}), "
+        "so this report may be incomplete. "
+        "Provide the original archive, or put each file into a directory that is named after its node."
+    )

@@ -1,5 +1,7 @@
 """Knows which files are exactly as `pveforensics collect` wrote them, so that nothing is guessed about their form."""
 
+import re
+
 from pveforensics.bundle.member import HEAD
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import is_saved_again
@@ -8,6 +10,7 @@ from pveforensics.sources.members import MadeMember, TextMember
 from pveforensics.sources.readings import Document
 
 _STORED_OUTPUT = LazyPattern(r"(?:^|/)commands/[^/]+\.txt$")
+_HEADING_OF_LOG = re.compile(rb"### \[[^]]+\] (?:journalctl|dmesg)(?! --list-boots)")
 _SPLIT_LINE = LazyPattern(r"(?<=.)(?P<errors>(?:Unit [\w-]+\.service could not be found\.\n)+)(?P<rest>.*\n)")
 
 
@@ -31,9 +34,11 @@ class CollectedFiles:
 def is_collected_output(path: str, head: bytes) -> bool:
     """Return whether a file is the unchanged output of a command that `collect` ran.
 
-    The path and the heading show this, so it also holds for an archive that has its manifest after the file.
+    The heading shows this, so it also holds for a file that precedes its manifest or has lost its directory. Outside
+    that directory, a log may have been copied from a terminal, and several outputs may have been joined.
     """
-    if not _STORED_OUTPUT.search(path) or is_saved_again(head):
+    may_be_pasted = _HEADING_OF_LOG.match(head) or b"\n### [" in head or not path.endswith(".txt")
+    if (may_be_pasted and not _STORED_OUTPUT.search(path)) or is_saved_again(head):
         return False
     first_lines = head.split(b"\n", 2)[:2]
     return collect_manifest.is_heading([line.decode(errors="replace") for line in first_lines])

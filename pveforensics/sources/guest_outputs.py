@@ -78,7 +78,8 @@ class _Origins:
         for directory, name in reversed(list(_directories_of(path))):
             if name in self._nodes:
                 break
-            guest = self._by_name.get(name) or self._by_vmid.get(name) or self._guest_with_id(name)
+            numbered = "" if self._has_counted_directories else self._by_vmid.get(name)
+            guest = self._by_name.get(name) or numbered or self._guest_with_id(name)
             if guest and directory not in self._directories_of_nodes:
                 return guest
         return self._guest_with_id(path.rpartition("/")[2].lower())
@@ -119,6 +120,12 @@ class _Origins:
         # A guest has an /etc/hostname too.
         of_proxmox = (document for document in self._documents if not _is_of_any_system(document))
         return names_of_nodes(self._logs, of_proxmox, self._guests)
+
+    @cached_property
+    def _has_counted_directories(self) -> bool:
+        """Whether directories are numbered 1, 2 and so on, so that the hundredth is not that of guest 100."""
+        names = (name for document in self._documents for _, name in _directories_of(document.path))
+        return any(name.isdecimal() and len(name) == 2 for name in names)
 
     @cached_property
     def _directories_of_nodes(self) -> set[str]:

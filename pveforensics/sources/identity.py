@@ -9,9 +9,11 @@ from typing import TypeVar
 
 from msgspec.structs import replace
 
+from pveforensics.bundle.layouts import ROOTS
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Member
 from pveforensics.sources.clusters import find_cluster
+from pveforensics.sources.documents.dumps.tasks.task_files import upid_of_file
 from pveforensics.sources.host_names import (
     find_former_names,
     find_machines,
@@ -393,6 +395,7 @@ class _FolderEvidence:
     """What the files with one node hint reveal about their node.
 
     `stated` counts the documents that name a node as their own, and `logged` counts log lines by host.
+    `writers` has the main host of each log.
     `is_confirmed` is true if most lines of one of the logs come from the host that the hint names.
     """
 
@@ -400,6 +403,7 @@ class _FolderEvidence:
     first_path: str
     stated: Counter[str] = field(default_factory=Counter)
     logged: Counter[str] = field(default_factory=Counter)
+    writers: set[str] = field(default_factory=set)
     has_dated_log: bool = False
     has_evidence: bool = False
     """Whether it has a log, or a document that the analysis reads. Any machine has a file such as /etc/os-release."""
@@ -454,6 +458,7 @@ def _gather_folder_evidence(
         folder = folders.setdefault(scan.node_hint, _FolderEvidence(scan.node_hint, scan.path))
         own = _count_lines_by_host(scan.hosts, aliases)
         folder.logged.update(own)
+        folder.writers |= {_host_of_most_lines(own)} - {""}
         folder.has_evidence = True
         if scan.runs:
             folder.has_dated_log = True
@@ -484,7 +489,7 @@ def _node_of_folder(folder: _FolderEvidence, aliases: Mapping[str, str], members
     member = aliases.get(hint.lower()) or aliases.get(short_host_name(hint).lower(), "")
     is_member = member in members
     is_generic = not is_member and bool(_NOT_A_NODE.fullmatch(hint))
-    if not is_member and _holds_several_machines(folder, is_generic=is_generic):
+    if not is_member and _holds_several_machines(folder, members, is_generic=is_generic):
         return ""
     stated_name = next(iter(folder.stated)) if len(folder.stated) == 1 else ""
     name = stated_name or _host_of_most_lines(folder.logged)
@@ -499,12 +504,15 @@ def _contradicts(names: Collection[str], hint: str) -> bool:
     return bool(names) and all(name.lower() != hint.lower() for name in names)
 
 
-def _holds_several_machines(folder: _FolderEvidence, *, is_generic: bool) -> bool:
+def _holds_several_machines(folder: _FolderEvidence, members: Collection[str], *, is_generic: bool) -> bool:
     """Return whether the hint is the name of an archive or a log server that holds files of several machines."""
-    hosts = _hosts_of_central_log(folder.logged)
+    # Outside the directories of a system, even the shortest log of a second node shows that the files are mixed.
+    are_loose = ROOTS.isdisjoint(folder.first_path.split("/"))
+    writers = folder.writers.intersection(members) if members else folder.writers
+    hosts = _hosts_of_central_log(folder.logged, writers if are_loose else ())
     if is_generic and (len(folder.stated) > 1 or hosts):
         return True
-    return len(folder.stated) != 1 and _contradicts(hosts, folder.hint)
+    return (are_loose or len(folder.stated) != 1) and _contradicts(hosts, folder.hint)
 
 
 def _choose_folder_name(
@@ -572,17 +580,23 @@ def _name_files_without_host(
 ) -> None:
     """Give a node to each log that still has none in `node_of_path`, and add that node to `nodes_with_logs`.
 
-    The candidates are the nodes with logs and the `named` ones. A single candidate gets all these logs, and with
-    several the node is `unknown`. Without any, the name guessed from the log's path (`hints`) is used, if it has one.
+    The candidates are the nodes with logs and the `named` ones. A single candidate gets all these logs. With
+    several, only the name of a task log shows its node, and that of other logs is `unknown`. Without any, the name
+    guessed from the log's path (`hints`) is used, if it has one.
     """
     nodes_with_logs.pop("", None)
+    has_several_logged = len(nodes_with_logs) > 1
     candidates = {*nodes_with_logs, *named} - {""}
     default = next(iter(candidates)) if len(candidates) == 1 else UNKNOWN
     for path, node in node_of_path.items():
         if not node:
-            only = default if candidates else hints[path] or UNKNOWN
+            of_task = upid_of_file(path).get("node", "")
+            fallback = default if candidates else hints[path] or UNKNOWN
+            only = of_task if of_task in candidates else fallback
             node_of_path[path] = only
             nodes_with_logs[only] = None
+    if has_several_logged:
+        nodes_with_logs.pop(UNKNOWN, None)  # Such a log is from one of them, and shows no further node.
 
 
 def name_said(node: str, aliases: Mapping[str, str]) -> str:

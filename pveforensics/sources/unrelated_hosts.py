@@ -11,13 +11,14 @@ from functools import cached_property
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import Coverage
+from pveforensics.model import Coverage, Timeline
 from pveforensics.sources.clusters import DifferentClustersError
 from pveforensics.sources.host_names import JOURNAL_DIRECTORY, short_host_name
 from pveforensics.sources.host_traits import gather_traits
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.logfiles import rotation_of
 from pveforensics.sources.logs.coverage import HOLE_US
+from pveforensics.sources.namesakes import find_namesakes
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import NodeNames
 
@@ -36,10 +37,11 @@ class _Installation:
 class GivenHosts:
     """The hosts of the bundles that are about to be analyzed together. Each check raises DifferentClustersError."""
 
-    def __init__(self, sources: Sources, names: NodeNames, coverage: Sequence[Coverage]) -> None:
+    def __init__(self, sources: Sources, names: NodeNames, timeline: Timeline) -> None:
         self._sources = sources
         self._names = names
-        self._coverage = coverage
+        self._timeline = timeline
+        self._coverage = timeline.coverage
         self._configured = [(cluster, each.path) for each in sources.documents for cluster in each.clusters]
         self._traits = gather_traits(sources.logs, sources.documents, names) if len(names.nodes) > 1 else {}
         self._clustered = sorted(node for node, own in self._traits.items() if own.shows_cluster)
@@ -111,6 +113,11 @@ class GivenHosts:
                         f"{one.coverage[0].path} and {other.coverage[0].path} are from two hosts named {node}, "
                         "because their machine IDs differ and their logs overlap in time"
                     )
+        if spans := find_namesakes(self._timeline):
+            raise _disagreement(
+                f"{spans[0].path} and {spans[1].path} are from two hosts named {spans[0].node}, "
+                "because their logs overlap in time and show different boots"
+            )
 
     @cached_property
     def _outsiders(self) -> list[str]:

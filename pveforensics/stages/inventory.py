@@ -20,8 +20,8 @@ from pveforensics.model import Options
 from pveforensics.model.known_secrets import KnownSecrets
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.sources.identity import name_nodes
 from pveforensics.sources.read import read_sources
+from pveforensics.sources.unplaced_files import place_files
 from pveforensics.stages.read import Progress
 from pveforensics.stages.reconstruct import reconstruct_boots
 
@@ -44,7 +44,7 @@ def make_inventory_of(
         sources = read_sources(bundle, signatures, progress, workers=options.jobs)
     if redactor:  # An error about an unknown node lists the nodes.
         redactor.learn_sources(sources)
-    names = name_nodes(sources.logs, sources.documents)
+    sources, names = place_files(sources)
     options = resolve_clock_options(options, names)
     timeline, _ = date_stamps(sources.logs, sources.documents, names, options)
     timeline = apply_manual_offsets(timeline, options)

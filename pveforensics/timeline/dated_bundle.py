@@ -54,7 +54,7 @@ class DatedBundle:
         self._names = name_nodes(intake.logs, intake.documents)
         self._dated = date_events(intake, self._names, options)
         common = self._dated.common
-        GivenHosts(intake, self._names, common.coverage).require_one_cluster()
+        GivenHosts(intake, self._names, common).require_one_cluster()
         self.events = _select_kinds(common.events, request, pack, options)
         self._zone = zone_of_cluster(common.clocks)
         moments = (

@@ -1,5 +1,7 @@
 """Hosts that do not belong together are refused, whereas a node stays in its cluster through every change."""
 
+import datetime as dt
+
 import pytest
 
 import pveforensics
@@ -20,6 +22,21 @@ SYSTEM = ("kernel: vmbr0: port 2(tap100i0) entered forwarding state", "systemd[1
 def task(kind="qmstart", guest=100, pid=1):
     upid = f"UPID:{{host}}:{pid:08X}:00001000:69B4C000:{kind}:{guest}:root@pam:"
     return f"pvedaemon[900]: <root@pam> end task {upid} OK"
+
+
+def started(hour, uptime_s, pid):
+    """Return the line of a task that began at a full hour of the day of the logs."""
+    start_s = int(dt.datetime(2026, 3, 14, hour, tzinfo=dt.UTC).timestamp())
+    upid = f"UPID:{{host}}:{pid:08X}:{uptime_s * 100:08X}:{start_s:08X}:qmstart:100:root@pam:"
+    return f"pvedaemon[900]: <root@pam> starting task {upid}"
+
+
+def day_log(*timed, host="pve", has_zone=True):
+    """Return a log without a gap from 00:17 to 09:17, with each message at its hour."""
+    lines = [(f"{hour:02}:00", text.replace("{host}", host)) for hour, text in timed]
+    lines += [(f"{hour:02}:17", "CRON[50]: (root) CMD (run-parts --report /etc/cron.hourly)") for hour in range(10)]
+    stamp = "2026-03-14T{}:00+00:00" if has_zone else "Mar 14 {}:00"
+    return "".join(f"{stamp.format(time)} {host} {text}\n" for time, text in sorted(lines))
 
 
 def log(host, *messages, hours=(1, 2)):
@@ -50,6 +67,8 @@ def member(name, *messages, cluster="marsh", **options):
 PAIR = ("egret", "heron")
 CLUSTER = member("egret", task(), members=PAIR) | member("heron", members=PAIR)
 LATER = (5, 6)
+HOUR_S, WEEK_S = 3600, 7 * 24 * 3600
+STEPPED = "chronyd[600]: System clock was stepped by 7200.000000 seconds"
 
 UNRELATED = {
     "one guest ID on standalone hosts": (
@@ -67,6 +86,22 @@ UNRELATED = {
     "one guest ID on a host that the configuration lacks": (CLUSTER | host("shop", task()), "each have a guest 100"),
     "one name with two machine IDs": (
         host("pve", task(), root="shop", machine_id=ID) | host("pve", task(pid=2), root="barn", machine_id=OTHER_ID),
+        "two hosts named pve",
+    ),
+    "one name with two uptimes": (
+        {"shop.log": day_log((2, started(2, WEEK_S, 1))), "barn.log": day_log((5, started(5, 3 * WEEK_S, 2)))},
+        "barn.log and shop.log are from two hosts named pve",
+    ),
+    "one name with an uptime that does not grow": (
+        {"a/syslog": day_log((2, started(2, WEEK_S, 1))), "b/syslog": day_log((3, started(3, WEEK_S, 2)))},
+        "two hosts named pve",
+    ),
+    "one name with different reboots": (
+        {"a/var/log/syslog": day_log((2, BOOT[0])), "b/var/log/syslog": day_log((5, BOOT[0]))},
+        "two hosts named pve",
+    ),
+    "one name with a reboot within the uptime of the other": (
+        {"shop.log": day_log((2, BOOT[0])), "barn.log": day_log((5, started(5, WEEK_S, 2)))},
         "two hosts named pve",
     ),
     "a host that reports no cluster": (CLUSTER | host("shop", is_standalone=True), "shop is a standalone host"),
@@ -99,6 +134,26 @@ RELATED = {
     "a node with a new machine ID": (
         host("egret", task(), root="old", machine_id=ID) | host("egret", task(), root="new", machine_id=OTHER_ID)
     ),
+    "two logs of one boot with different tasks": {
+        "syslog": day_log((2, started(2, WEEK_S, 1))),
+        "journal.txt": day_log((5, started(5, WEEK_S + 3 * HOUR_S, 2))),
+    },
+    "two logs with the tasks before and after a reboot": {
+        "syslog": day_log((2, started(2, WEEK_S, 1))),
+        "journal.txt": day_log((4, BOOT[0]), (7, started(7, 3 * HOUR_S, 2))),
+    },
+    "two logs with the tasks before and after a logged step of the clock": {
+        "syslog": day_log((2, started(2, WEEK_S, 1))),
+        "journal.txt": day_log((4, STEPPED), (5, started(5, WEEK_S + HOUR_S, 2))),
+    },
+    "two logs with the tasks before and after a small step that was not logged": {
+        "syslog": day_log((2, started(2, WEEK_S, 1))),
+        "journal.txt": day_log((5, started(5, WEEK_S + 2 * HOUR_S, 2))),
+    },
+    "one reboot in UTC and in an unknown time zone": {
+        "syslog": day_log((5, BOOT[0]), has_zone=False),
+        "journal.txt": day_log((2, BOOT[0])),
+    },
     "a renamed standalone host": (
         host("shop", task(), machine_id=ID, is_standalone=True)
         | host("barn", task(), machine_id=ID, is_standalone=True, hours=LATER)
