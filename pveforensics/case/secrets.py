@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.common.command_lines import shorten_command
 from pveforensics.common.masking import collect_secrets, mask_secrets
-from pveforensics.common.raw_lines import shown_fields, shown_with_context, withhold_from_message
+from pveforensics.common.raw_lines import services_in, shown_fields, shown_with_context, withhold_from_message
 from pveforensics.common.structure_masking import change_texts, mask_texts
 from pveforensics.model.known_secrets import KnownSecrets
 
@@ -62,11 +62,20 @@ def _shortened_commands(lines: Iterable[schema.Evidence]) -> Iterator[tuple[str,
 def remove_secrets(document: schema.Document, secrets: Iterable[str]) -> schema.Document:
     """Return the report without these secrets, also where nothing marks them."""
     # A password that is the name of a node would be given away by the holes that it leaves.
-    known = KnownSecrets(set(secrets) - {node.name for node in document.nodes})
+    known = KnownSecrets(set(secrets) - {node.name for node in document.nodes}, services_in_report(document))
     if not known:
         return document
     cleaned: schema.Document = known.remove_everywhere(replace(document, evidence={}))
     return replace(cleaned, evidence=remove_from_lines(document.evidence, known))
+
+
+def services_in_report(document: schema.Document) -> Iterator[str]:
+    """Yield the programs and units in the log lines of a report."""
+    for cited in document.evidence.values():
+        yield from services_in((*cited.before, cited.text, *cited.after))
+    for excerpt in document.log_excerpts:
+        yield from (line.program for line in excerpt.lines)
+        yield from services_in(line.text for line in excerpt.lines)
 
 
 def remove_from_lines(evidence: Mapping[str, schema.Evidence], known: KnownSecrets) -> dict[str, schema.Evidence]:

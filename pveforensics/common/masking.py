@@ -221,6 +221,8 @@ _DIRECTORY_OF_SUDO = " PWD=/"
 _NAME = LazyPattern(_with_parts("(?i){name}"))
 _URL_PATH = LazyPattern(_with_parts("{url_path}"))
 _FAILED_NOTIFICATION = LazyPattern(_with_parts("{failed_notification}"))
+UNIT = LazyPattern(_with_parts("{unit}"))
+STANDARD_SERVICES: tuple[str, ...] = tuple(_TABLE["standard_services"].split())
 
 
 def forms_for_collector() -> Iterator[tuple[str, str, str]]:
@@ -233,6 +235,8 @@ def forms_for_collector() -> Iterator[tuple[str, str, str]]:
         needed = "|".join(_WORDS if form.has_name else sorted(form.needed))
         yield masked, needed, expression.replace("(?P<value>", rf"{lookahead}\K(?P<value>")
     yield "part", "url_path", _URL_PATH.pattern
+    yield "part", "unit", UNIT.pattern
+    yield "services", "|".join(STANDARD_SERVICES), ""
     notes = _TABLE["notes"]
     later_options = notes["later_options"].replace("{listed_key}", listed_key_expression())
     yield "part", "rest_of_note", notes["rest_of_note"].replace("{later_options}", later_options)

@@ -15,7 +15,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from pveforensics.common.command_lines import is_composed_command, shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.marks import MASK, WITHHELD
-from pveforensics.common.masking import mask_lines, mask_notification_urls, mask_secrets
+from pveforensics.common.masking import UNIT, mask_lines, mask_notification_urls, mask_secrets
 from pveforensics.common.setting_values import holds_user_text, shown_value
 from pveforensics.common.typed_input import omit_typed_input
 from pveforensics.resources import read_table
@@ -64,6 +64,14 @@ def trust_in(program: str) -> ProgramTrust:
     if _FIXED_PROGRAM.fullmatch(name):
         return ProgramTrust.FIXED
     return ProgramTrust.STANDARD if not name or _STANDARD_PROGRAM.fullmatch(name) else ProgramTrust.UNKNOWN
+
+
+def services_in(lines: Iterable[str]) -> Iterator[str]:
+    """Yield the programs that wrote these log lines, and the systemd units that the lines name."""
+    for line in lines:
+        yield from UNIT.compiled.findall(line)
+        if header := _HEADER.match(line):
+            yield from filter(None, header.groups())
 
 
 def shown_line(line: str) -> str:

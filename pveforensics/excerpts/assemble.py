@@ -3,6 +3,7 @@
 from bisect import bisect_left, bisect_right
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import chain
 from typing import NamedTuple
 
 from pveforensics.clocks import DatedEvents
@@ -31,7 +32,7 @@ from pveforensics.model import (
     is_id_name,
     join_names,
 )
-from pveforensics.model.known_secrets import KnownSecrets
+from pveforensics.model.known_secrets import KnownSecrets, services_of
 from pveforensics.rulepack import RulePack
 from pveforensics.rulepack.alarms import TROUBLE
 from pveforensics.rulepack.routine import routine_messages
@@ -96,7 +97,8 @@ def make_excerpts(
         excerpts = tuple(excerpt for incident, extent in incidents for excerpt in writer.write(incident, extent))
     # The line that marks a secret may be one that no excerpt shows, or a line of a configuration file.
     found |= secrets_in(list({setting.text for document in sources.documents for setting in document.settings}))
-    cleaned: tuple[LogExcerpt, ...] = KnownSecrets(found - set(names.nodes)).remove_everywhere(excerpts)
+    services = chain(services_of(case.events), *(log.programs for log in sources.logs))
+    cleaned: tuple[LogExcerpt, ...] = KnownSecrets(found - set(names.nodes), services).remove_everywhere(excerpts)
     return cleaned
 
 

@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 from urllib.parse import quote, quote_plus, unquote
 
-from pveforensics.common.masking import MASK, secrets_in_line
+from pveforensics.common.masking import MASK, STANDARD_SERVICES, secrets_in_line
+from pveforensics.common.raw_lines import services_in
 from pveforensics.common.structure_masking import change_texts
 from pveforensics.model import Event
 from pveforensics.model.repeated_events import without_repeats
@@ -54,6 +55,19 @@ def secrets_near(events: Iterable[Event]) -> set[str]:
     return set().union(*map(secrets_in_line, lines))
 
 
+def services_of(events: Iterable[Event]) -> Iterator[str]:
+    """Yield the programs and units in the first evidence line of each event."""
+    yield from services_in(event.evidence[0].text for event in without_repeats(events) if event.evidence)
+
+
+def _parts_of_services(spellings: set[str], services: Iterable[str]) -> set[str]:
+    """Return the spellings that would tear a hole into the name of a service, from its start or from a hyphen on."""
+    if not spellings:
+        return set()
+    names = "\n".join(f"-{name.translate(_LOWER)}" for name in {*STANDARD_SERVICES, *services})
+    return {spelling for spelling in spellings if f"-{spelling}" in names}
+
+
 def _is_distinctive(secret: str) -> bool:
     """Return whether a secret is long and unusual enough to be removed everywhere without damaging ordinary text."""
     return len(secret) >= _SHORTEST and not _ORDINARY.fullmatch(secret)
@@ -89,15 +103,18 @@ def _encoded(secret: str) -> Iterator[str]:
 class KnownSecrets:
     """The secrets of one run. It is false if there is none to look for."""
 
-    def __init__(self, secrets: Iterable[str]) -> None:
+    def __init__(self, secrets: Iterable[str], services: Iterable[str] = ()) -> None:
         """Index every spelling of the distinctive secrets by its first characters, with the longest spelling first.
 
         The beginning of a secret counts as a spelling too, because `ps` and `last` truncate their columns.
+        `services` are the units and programs of the logs. A command can have such a name in the place of a secret, as in
+        `--key pve-cluster`, and removing it everywhere would destroy the evidence and the repair.
         """
         values = {value for secret in secrets for value in _decoded(secret) if _is_distinctive(value)}
         spellings = {each.translate(_LOWER) for value in values for each in _encoded(value) if len(each) >= _SHORTEST}
         self._cut = {value[:_CUT].translate(_LOWER) for value in values if _is_cut_distinctive(value)} - spellings
         self._spellings = spellings | self._cut
+        self._spellings -= _parts_of_services(self._spellings, services)
         lengths: dict[str, set[int]] = {}
         for spelling in self._spellings:
             lengths.setdefault(spelling[:_SHORTEST], set()).add(len(spelling))

@@ -26,14 +26,15 @@ def _readings(text: str) -> Iterator[str]:
 class LeakCheck:
     """Searches with its own index of the map, so that it does not depend on what the redaction has done."""
 
-    def __init__(self, name_map: NameMap, secrets: Iterable[str], *, shows_value: bool) -> None:
+    def __init__(self, name_map: NameMap, secrets: Iterable[str], services: Iterable[str] = (), *, shows_value: bool) -> None:
         self._finder = Replacer(name_map)
         self._pseudonyms = {each.lower() for names in name_map.names.values() for each in names.values()}
         self._shows_value = shows_value
         # A password can equal a pseudonym or a term of the program, which any output may contain.
-        self._secrets = KnownSecrets(
+        telling = (
             each for each in secrets if not self._is_in_pseudonym(each.lower()) and not words.is_own_text(each.lower())
         )
+        self._secrets = KnownSecrets(telling, services)
 
     def check(self, output: str, text: str) -> None:
         """Raise LeakError if the text contains a secret or an original. The message names its place in the map."""

@@ -15,8 +15,9 @@ from pveforensics.bundle.names import stem
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case, restore_excerpts
-from pveforensics.case.secrets import remove_secrets
+from pveforensics.case.secrets import remove_secrets, services_in_report
 from pveforensics.common.masking import collect_secrets
+from pveforensics.common.raw_lines import services_in
 from pveforensics.common.structure_masking import mask_texts
 from pveforensics.errors import PveForensicsError
 from pveforensics.model import Case, Event, Evidence
@@ -64,6 +65,8 @@ class Redactor:
         self._has_configuration = False
         self._neighbors = NeighborFilter()
         self._found_secrets: list[set[str]] = []
+        self.services: set[str] = set()
+        """The units and programs of the logs, which stay even if a command has one in the place of a secret."""
         self._writers: list[Callable[[Marker], object]] = []
 
     @contextmanager
@@ -76,6 +79,8 @@ class Redactor:
     def learn_sources(self, sources: Sources) -> None:
         """Learn the names in the files of the bundles."""
         self._has_configuration = any(each.clusters or each.aliases or each.settings for each in sources.documents)
+        for log in sources.logs:
+            self.services.update(log.programs, services_in(record.text for record in log.records))
         with self.learning_secrets():
             collect_from_sources(sources, name_nodes(sources.logs, sources.documents), self.collector)
 
@@ -117,6 +122,7 @@ class Redactor:
             return document
         if document.stories:  # They are written again from the redacted record.
             document = replace(document, stories=[])
+        self.services.update(services_in_report(document))
         document = remove_secrets(keep_known_lines(_without_typed_paths(document), events), self._secrets())
         collect_from_report(document, self.collector)
         return self._rewrite_document(document)
@@ -183,7 +189,7 @@ class Redactor:
     @functools.cached_property
     def known_secrets(self) -> KnownSecrets:
         """What removes the unmarked copies of the secrets that were learned."""
-        return KnownSecrets(self._secrets())
+        return KnownSecrets(self._secrets(), self.services)
 
     @functools.cached_property
     def rewriter(self) -> Rewriter:
@@ -199,4 +205,4 @@ class Redactor:
 
     @functools.cached_property
     def _leak_check(self) -> LeakCheck:
-        return LeakCheck(self.name_map, self._secrets(), shows_value=self._shows_leaks)
+        return LeakCheck(self.name_map, self._secrets(), self.services, shows_value=self._shows_leaks)

@@ -10,7 +10,7 @@ import pyarrow as pa
 import pyarrow.compute as pc
 
 from pveforensics.model import Event
-from pveforensics.model.known_secrets import KnownSecrets
+from pveforensics.model.known_secrets import KnownSecrets, services_of
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_times import BASES, DATING_COLUMNS, LineCalendar
 from pveforensics.timeline.rows import kinds_by_line
@@ -70,7 +70,7 @@ class LineMerger:
         # For equal times, the file that began earlier comes first, such as the older file of a rotated log.
         dated.sort(key=lambda blocks: (min(block.marks[0] for block in blocks), files[blocks[0].file].path))
         self._blocks = list(itertools.chain.from_iterable(dated))
-        self._known = KnownSecrets(self._secrets())
+        self._known = KnownSecrets(self._secrets(), itertools.chain(collector.programs, services_of(events)))
         nodes: dict[str, int] = {}
         self._nodes = [
             np.array([nodes.setdefault(node, len(nodes)) for node in calendar.nodes(file)], np.int32) for file in files

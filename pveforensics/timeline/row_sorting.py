@@ -10,7 +10,7 @@ import numpy as np
 from pveforensics.common.structure_masking import secrets_in
 from pveforensics.errors import UsageError
 from pveforensics.model import Event
-from pveforensics.model.known_secrets import KnownSecrets
+from pveforensics.model.known_secrets import KnownSecrets, services_of
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import NumberedFile, WrittenLine, decode_lines
@@ -67,7 +67,8 @@ class LineDatabase:
             self._date_files(calendar, chosen)
             # An unmarked copy of a secret can precede the line that marks it.
             messages = self._database.execute("SELECT message FROM lines JOIN files USING (file)")
-            known = KnownSecrets(secret for block in _blocks(messages) for secret in secrets_in(block))
+            secrets = (secret for block in _blocks(messages) for secret in secrets_in(block))
+            known = KnownSecrets(secrets, itertools.chain(self._programs, services_of(events)))
             lines = self._database.execute(_IN_TIME_ORDER)
         except sqlite3.OperationalError as error:
             raise _out_of_space(error) from error

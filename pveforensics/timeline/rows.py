@@ -9,7 +9,7 @@ import msgspec
 from pveforensics.common.masking import KEY_EDGE, MAY_HOLD_SECRET, mask_fields, mask_lines, mask_secrets
 from pveforensics.common.raw_lines import withhold_continuations, withhold_from_message
 from pveforensics.model import Event
-from pveforensics.model.known_secrets import KnownSecrets, secrets_near
+from pveforensics.model.known_secrets import KnownSecrets, secrets_near, services_of
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import message_of
 from pveforensics.timeline.selection import RowSelection
@@ -31,7 +31,7 @@ KEY_LINES = 80
 
 def event_rows(events: Sequence[Event], grep: str = "") -> Iterator[list[TimelineRow]]:
     """Yield the events that `grep` finds as batches of rows, with secrets masked."""
-    known = KnownSecrets(secrets_near(events))
+    known = KnownSecrets(secrets_near(events), services_of(events))
     for begin in range(0, len(events), BATCH_ROWS):
         rows = [_row_of_event(event, known) for event in events[begin : begin + BATCH_ROWS]]
         yield shown_rows(rows, known, RowSelection(grep=grep))

@@ -71,11 +71,15 @@ class RowSelection(Struct, frozen=True):
 
     def has_message(self, row: Mapping[str, Any], logged: str) -> bool:
         """Return whether `grep` and `guest` select a plain row. `logged` is its message with nothing withheld."""
-        if self.grep and not (re.search(self.grep, row["message"]) or re.search(self.grep, logged)):
+        if not self.greps(row["program"] or "", row["message"], logged):
             return False
         if self.guest is None or (row["path"], row["line"]) in self.guest.lines:
             return True
         return re.search(self.guest.pattern, logged, re.ASCII) is not None
+
+    def greps(self, *texts: str) -> bool:
+        """Return whether `grep` finds something in one of the texts of a row."""
+        return not self.grep or any(re.search(self.grep, text) for text in texts)
 
     def has_node(self, node: str) -> bool:
         """Return whether the rows of this node are selected."""

@@ -12,7 +12,7 @@ from pveforensics.common.raw_lines import CONTINUATION, MAY_HOLD_COMMAND, Progra
 from pveforensics.common.structure_masking import secrets_in
 from pveforensics.errors import UsageError
 from pveforensics.model import Event
-from pveforensics.model.known_secrets import KnownSecrets, secrets_near
+from pveforensics.model.known_secrets import KnownSecrets, secrets_near, services_of
 from pveforensics.timebase import SECOND
 from pveforensics.timeline.line_parts import message_of
 from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, fields_as_json, shown_messages
@@ -108,7 +108,7 @@ def event_table(events: Sequence[Event]) -> pa.Table:
 
 def event_batches(events: Sequence[Event], grep: str = "") -> Iterator[pa.RecordBatch]:
     """Yield the events that `grep` finds as batches of rows, which limits the memory use."""
-    known = KnownSecrets(secrets_near(events))
+    known = KnownSecrets(secrets_near(events), services_of(events))
     for begin in range(0, len(events), BATCH_ROWS):
         yield _batch_of_events(events[begin : begin + BATCH_ROWS], known, grep)
 
@@ -164,9 +164,11 @@ def check_pattern(pattern: str) -> None:
 
 
 def select_rows(batch: pa.RecordBatch, logged: pa.Array, grep: str, guest: GuestRows | None = None) -> pa.RecordBatch:
-    """Return the rows about the guest whose message matches `grep`, either as it is shown or as it was `logged`."""
+    """Return the rows about the guest in which `grep` finds the program, or the message as shown or as `logged`."""
     if grep:
-        matches = pc.or_(pc.match_substring_regex(batch["message"], grep), pc.match_substring_regex(logged, grep))
+        in_message = pc.or_(pc.match_substring_regex(batch["message"], grep), pc.match_substring_regex(logged, grep))
+        programs = batch["program"].cast(pa.string()).fill_null("")
+        matches = pc.or_(in_message, pc.match_substring_regex(programs, grep))
         batch = batch.filter(matches)
         logged = logged.filter(matches)
     return _rows_about(batch, logged, guest) if guest else batch

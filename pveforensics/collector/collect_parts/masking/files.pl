@@ -186,6 +186,7 @@ sub main {
     my @logs = map { /^(\d+) (.*)/s ? { last_kib => $1, path => $2, name => $2 } : () } lines_in($log_list);
     my $deadline = time + $seconds;
     try_step($_, $deadline, \&mask_log) for @logs;
+    forget_names_of_services();
     if (%known) {
         my ($in_settings, $in_logs) = map { known_secret_masker($_) } $SETTING_MASK, $MASK;
         change_file("$work/masked/$_", sub { $in_settings }) for @gathered;

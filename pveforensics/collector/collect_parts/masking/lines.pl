@@ -9,15 +9,16 @@ my ($work, $log_list, $room_kib, $seconds, $node) = @ARGV;
 # --- the forms of secrets --------------------------------------------------------------------------
 
 # Each row after __DATA__ has a kind, the lowercase strings of which a match has one, and an expression.
-my (@hints, @forms, @notes, %part);
+my (@hints, @forms, @notes, %part, %is_service);
 while (my $row = <DATA>) {
     chomp $row;
     my ($kind, $needed, $expression) = split /\t/, $row, 3;
     my $form = { kind => $kind, needed => [length $needed ? split(/\|/, $needed) : ''], expression => $expression };
-    if    ($kind eq 'hint') { push @hints, $form }
-    elsif ($kind eq 'note') { push @notes, $form }
-    elsif ($kind eq 'part') { $part{$needed} = qr/$expression/aa }
-    else                    { push @forms, $form }
+    if    ($kind eq 'hint')     { push @hints, $form }
+    elsif ($kind eq 'note')     { push @notes, $form }
+    elsif ($kind eq 'part')     { $part{$needed} = qr/$expression/aa }
+    elsif ($kind eq 'services') { $is_service{$_} = 1 for @{ $form->{needed} } }
+    else                        { push @forms, $form }
 }
 
 # Most forms are never needed, so each is compiled at its first use.
@@ -62,7 +63,7 @@ sub masked_match {
 
 sub masked_url {
     my ($host, $path) = @_;
-    remember_secret($path, substr($host, length '://')) if index($path, $MASK) < 0;
+    remember_secret($path, $host =~ s{^://}{}r) if index($path, $MASK) < 0;
     return $host . $MASK;
 }
 
@@ -99,6 +100,24 @@ sub remember_names {
     my ($text) = @_;
     $text =~ s/^\s*(?:#|(?:description|comment|args)\b).*//gm;
     $is_name{$_} = 1 for $text =~ /[\w.-]{6,}/g;
+}
+
+# Lines that differ only in their digits are examined once, so the names of services are kept and compared without digits.
+my $MOST_SERVICES = 10_000;
+my $PROGRAM_OF_LINE = qr/\d:\d\d:\d\d\S* \S+ \K[^\s\[:]+(?=(?:\[\d+\])?: )/;
+
+# Note the program of a masked line or row, and the units that it names.
+sub remember_services {
+    my ($line, $file) = @_;
+    return if keys %is_service >= $MOST_SERVICES;
+    my @programs = $file->{is_journal} ? grep { defined } (split /\t/, $line)[6, 7] : $line =~ /($PROGRAM_OF_LINE)/;
+    $is_service{tr/1-9/0/r} = 1 for @programs, $line =~ /($part{unit})/g;
+}
+
+# A command can have the name of a service in the place of a secret, as in `--key pve-cluster`. It is masked only there.
+sub forget_names_of_services {
+    my $names = join "\n", map { "-$_" } keys %is_service;
+    delete @known{ grep { index($names, '-' . tr/1-9/0/r) >= 0 } keys %known };
 }
 
 # Return a function that masks the known secrets, also as URLs, the audit log and the table of a journal write them.
@@ -197,6 +216,7 @@ sub block_masker {
             next if !$is_open && $clean->{ $shapes[$number] };
             my ($line, $was_open) = ($lines[$number], $is_open);
             $lines[$number] = $mask->($line, \%file);
+            remember_services($lines[$number], \%file);
             $is_open = $file{key_lines} || $file{in_note};
             # After these signs, a digit can decide, as in %40 or $6$.
             next if $was_open || $is_open || $lines[$number] ne $line || ($line =~ /[%\$]\w?\d/ && has_hint($line));
