@@ -54,7 +54,9 @@ class _TextChange(NamedTuple):
         return self._apply_to_fields(value) if isinstance(value, Struct) else value
 
     def _apply_to_fields(self, value: Struct) -> Struct:
-        fields = ((name, getattr(value, name)) for name in value.__struct_fields__ if name not in self.spared)
+        every_field = ((name, getattr(value, name)) for name in value.__struct_fields__)
+        # A struct is never spared: `cause` is an ID in one place, and has a sentence in another.
+        fields = ((name, old) for name, old in every_field if name not in self.spared or isinstance(old, Struct))
         changes = {name: new for name, old in fields if (new := self.apply(old)) is not old}
         return replace(value, **changes) if changes else value
 
