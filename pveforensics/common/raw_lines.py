@@ -69,7 +69,7 @@ def trust_in(program: str) -> ProgramTrust:
 def services_in(lines: Iterable[str]) -> Iterator[str]:
     """Yield the programs that wrote these log lines, and the systemd units that the lines name."""
     for line in lines:
-        yield from UNIT.compiled.findall(line)
+        yield from UNIT.findall(line)
         if header := _HEADER.match(line):
             yield from filter(None, header.groups())
 

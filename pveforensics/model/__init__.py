@@ -28,6 +28,7 @@ from pveforensics.model.changes import Change
 from pveforensics.model.evidence import (
     LAPSED_AT,
     LIMIT,
+    NO_SPACE_TO_COLLECT,
     NOT_COLLECTED,
     REMARK,
     STEADY_FROM,
@@ -146,6 +147,7 @@ __all__ = [
     "NODE_ENDING_CLASSES",
     "NOT_COLLECTED",
     "NO_FIELDS",
+    "NO_SPACE_TO_COLLECT",
     "POSSIBLE",
     "REMARK",
     "STEADY_FROM",

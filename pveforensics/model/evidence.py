@@ -63,7 +63,8 @@ EMPTY_ARCHIVE, TRUNCATED_ARCHIVE = "the archive is empty", "the archive is trunc
 
 TIME_LIMIT = "the command was stopped at its time limit, so its output is incomplete"
 NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
-"""This begins the remark on a manifest of `collect` that lists shortened or omitted logs."""
+NO_SPACE_TO_COLLECT = f"{REMARK}the free space was too small, so "
+"""These begin the remark on a manifest of `collect` that lists shortened or omitted logs."""
 
 
 def is_unfinished_query(path: str, reason: str) -> bool:

@@ -15,6 +15,7 @@ from pveforensics.model import (
     CONFIRMED,
     LIKELY,
     LIMIT,
+    NO_SPACE_TO_COLLECT,
     NOT_COLLECTED,
     CauseBasis,
     Finding,
@@ -113,14 +114,22 @@ def _votes_without_logs(index: CaseIndex) -> list[str]:
 
 
 def _uncollected_logs(index: CaseIndex) -> list[str]:
-    """Return the sentences on logs that `collect` shortened or left out. They name the logs of the first such node."""
-    remarks = [entry for entry in index.case.not_read if entry.reason.startswith(NOT_COLLECTED)]
+    """Return the sentences on logs that `collect` shortened or left out. Each limit has its own."""
+    return [
+        *_logs_beyond_limit(index, NOT_COLLECTED, "reached its size limit (`--max-size`)"),
+        *_logs_beyond_limit(index, NO_SPACE_TO_COLLECT, "had too little space in `TMPDIR` or the output directory"),
+    ]
+
+
+def _logs_beyond_limit(index: CaseIndex, beginning: str, predicate: str) -> list[str]:
+    """Return the sentences on the remarks with this beginning. They name the logs of the first such node."""
+    remarks = [entry for entry in index.case.not_read if entry.reason.startswith(beginning)]
     if not remarks:
         return []
     nodes = {source.path: source.node for source in index.case.sources}
     first, *others = (nodes.get(remark.path) or remark.path for remark in remarks)
-    lack = remarks[0].reason.removeprefix(NOT_COLLECTED)
-    sentences = [f"The collection on {first} reached its size limit (`--max-size`), so {lack}."]
+    lack = remarks[0].reason.removeprefix(beginning)
+    sentences = [f"The collection on {first} {predicate}, so {lack}."]
     if others:
         sentences.append(f"The logs of {list_nodes(others)} are incomplete for the same reason.")
     return sentences

@@ -6,7 +6,7 @@ import random
 from types import SimpleNamespace
 
 import pytest
-from fake_node import QUIET, build
+from fake_node import QUIET, build, df_stub
 from journal_files import INDEX, REMOTE, START, entry, needs_remote, random_entries, real, written
 from msgspec.structs import replace
 from support.command_line import run
@@ -117,12 +117,51 @@ def test_a_damaged_size_does_not_carry_the_next_field_into_the_table(make_node):
 
 def test_a_journal_beyond_the_size_limit_keeps_its_newest_entries(make_node):
     path = f"{DIRECTORY}/system.journal"
-    node = make_node(files={path: written([entry(n, message=f"line {n}") for n in range(4000)])}, stubs=QUIET)
+    node = make_node(
+        files={path: written([entry(n, message=f"{'x' * 300}\tline {n}") for n in range(4000)])}, stubs=QUIET
+    )
     files = members(node.bundle("alpha.tgz", "--max-size=1"))
     scan, _ = read(files[f"alpha/{path}.tsv"])
-    assert b"\tline 3999\n" in files[f"alpha/{path}.tsv"]
+    assert b"line 3999\n" in files[f"alpha/{path}.tsv"]
     assert (0 < scan.lines < 4000, scan.problems) == (True, ())
     assert manifest(files)[f"{path}.tsv"][0] == "cut"
+
+
+@pytest.mark.parametrize(("options", "stubs"), [(["--max-size=2"], {}), ([], {"df": df_stub({"*": 4096})})])
+def test_journals_count_toward_the_limits_with_the_size_of_their_tables(make_node, options, stubs):
+    allocated = written([entry(n, message=f"line {n}") for n in range(500)]).ljust(8 << 20, b"\0")
+    paths = [f"{DIRECTORY}/{name}.journal" for name in ("system", "system@1", "user-1000")]
+    files = members(make_node(files=dict.fromkeys(paths, allocated), stubs=QUIET | stubs).bundle("alpha.tgz", *options))
+    assert [manifest(files)[f"{path}.tsv"][0] for path in paths] == ["taken"] * 3
+    assert [read(files[f"alpha/{path}.tsv"])[0].lines for path in paths] == [500] * 3
+
+
+def test_a_table_that_outgrows_the_free_space_is_cut_and_that_limit_is_named(make_node):
+    path = f"{DIRECTORY}/system.journal"
+    repeated = written([entry(n, message="again " * 2000) for n in range(400)])
+    node = make_node(files={path: repeated}, stubs=QUIET | {"df": df_stub({"*": 4096})})
+    done = node.collect("-o", "alpha.tgz")
+    files = members(node.home / "alpha.tgz")
+    assert 1 << 19 < len(files[f"alpha/{path}.tsv"]) <= 1 << 20
+    assert manifest(files)[f"{path}.tsv"][0] == "cut"
+    assert "the free space limits them to 2 MiB" in done.stderr.decode()
+    report = " ".join(run("analyze", "alpha.tgz", "--json", "-", cwd=node.home).stdout.split())
+    assert "too little space in `TMPDIR`" in report
+    assert "--max-size" not in report
+
+
+def test_a_log_that_cannot_be_masked_counts_with_its_own_size(make_node):
+    paths = [f"{DIRECTORY}/system{name}.journal" for name in ("", "@1")]
+    files = members(make_node(files=dict.fromkeys(paths, b"x" * 700_000), stubs=QUIET).bundle("a.tgz", "--max-size=1"))
+    assert [manifest(files)[path][0] for path in paths] == ["private", "left out"]
+
+
+def test_a_secret_that_equals_a_boot_id_leaves_the_table_readable(make_node):
+    boot = "5f0c9d41e7a3b2860d1c4f7e9a8b3c2d"
+    entries = [entry(n, "app", text, boot=boot) for n, text in enumerate((f"send --token {boot}", f"sent {boot}"))]
+    files = members(make_node(files={f"{DIRECTORY}/system.journal": written(entries)}, stubs=QUIET).bundle("a.tgz"))
+    _, lines = read(files[f"alpha/{DIRECTORY}/system.journal.tsv"])
+    assert [line.rpartition(b": ")[2] for line in lines] == [b"send --token ********", b"sent ********"]
 
 
 def report_of(bundle):

@@ -13,7 +13,7 @@ import tarfile
 import pytest
 from fake_node import QUIET, SHELL, SYSLOG, build
 from journal_files import entry, written, zstd
-from support.bundles.secret_forms import CLEAN, SECRETS
+from support.bundles.secret_forms import CLEAN, SECRETS, TYPED_URLS
 from support.command_line import run
 from test_cluster import leftovers, make_cluster
 from test_script import manifest, members
@@ -27,7 +27,7 @@ SUDO = "sudo[8]:      ops : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND=/usr/sbi
 TASK = "var/log/pve/tasks/1/UPID:alpha:00001235:00005678:69B65701:qmconfig:100:root@pam:"
 JOURNAL = f"var/log/journal/{'a' * 32}/system.journal"
 # Each example gets a value of its own, or it would be removed because another example revealed it.
-FORMS = [text.replace("Xk7pLq92", f"Xk7pL{number:03}") for number, text in enumerate(SECRETS)]
+FORMS = [text.replace("Xk7pLq92", f"Xk7pL{number:03}") for number, text in enumerate(SECRETS + TYPED_URLS)]
 NOTES = [
     UPDATE + "-description ‹Login: tulip›",
     UPDATE + "-cores 2 -description ‹Login#012tulip -pin 1234› -memory 4096 -net0 virtio,bridge=vmbr0 -tags a b",
@@ -79,6 +79,10 @@ LOGS = {
             "app[3]: vm-100-disk-0 is busy",
             "perl[4]: could not notify via target `a`: https://push.example/«alerts»: Dns Failed",
             "CRON[5]: (root) CMD (curl -d alerts push.example/«alerts»)",
+            "CRON[6]: (root) CMD (zabbix_sender --key «pve-ha-lrm» || systemctl restart pve-ha-lrm)",
+            "CRON[6]: (root) CMD (zabbix_sender --key «db-dump2» && send --token «site-sync» --password «Oak-Leaf-7»)",
+            "systemd[1]: nightly-db-dump2.service: Failed with result 'exit-code'.",
+            "site-sync[7]: no login with «Oak-Leaf-7» for rclone@«Oak-Leaf-7».service",
         ]
     ),
     "var/log/kern.log": f"{HEAD}app[1]: \t\r\n\n{chr(0) * 3000}{HEAD}app[1]: password=«tulip»\r\n{HEAD}app[1]: cut",
@@ -92,6 +96,8 @@ MESSAGES = [
     *KEY,
     "<root@pam> update VM 100: -description ‹Logins› -force 1\n‹tulip› -memory 512",
     "the next entry",
+    "zabbix_sender --key «mail-relay»",
+    "mail-relay.service: Deactivated successfully.",
     f"{'a long line, ' * 60}password=«tulip» \\t\tand more",
 ]
 

@@ -334,6 +334,7 @@ collect_cluster() {
     fit_logs "$work" "$count"
     [ -z "$part" ] || fit_logs "$part" "$count"
     node_options="--since @$since --limit $total --command-limit $longest --max-size $((most / 1024))${access:+ --access-logs}"
+    [ "$limited_by" != "$FREE_SPACE" ] || node_options="$node_options --short-of-space"
     say "Collecting evidence from $(joined <"$work/asked"). The commands take up to $total seconds on each node."
     read_ssh_settings
     fetch_all

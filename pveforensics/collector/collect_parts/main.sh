@@ -22,8 +22,9 @@ A log that cannot be masked goes into a second archive, *.PRIVATE.tgz.
                        Time limit for each command (default: 60). Many commands
                        have a shorter built-in limit.
       --max-size MIB   Maximum size of the uncompressed logs and metrics
-                       (default: 2048). The size is also limited to half of
-                       the free space in the output directory and in $TMPDIR.
+                       (default: 2048). A journal counts as the table that is
+                       made of it. The size is also limited to half of the free
+                       space in the output directory and in $TMPDIR.
       --cluster        Collect all nodes in corosync.conf over ssh into one
                        archive (default: ./<cluster>-evidence-<time>.tgz).
                        The options above apply to each node.
@@ -47,7 +48,7 @@ END
 }
 
 options() {
-    output='' since='14 days ago' access='' total=300 longest=60 most=2048
+    output='' since='14 days ago' access='' total=300 longest=60 most=2048 limited_by=--max-size
     cluster='' chosen='' at_once=8 node_limit=1800 login_limit=40 cluster_option='' as_part='' heartbeat='' own_metrics_kib=''
     while [ $# -gt 0 ]; do
         case $1 in
@@ -58,6 +59,7 @@ options() {
         --access-logs) access=yes ;;
         --cluster) cluster=yes ;;
         --as-part) as_part=yes heartbeat=2 ;; # This is how --cluster runs the program on each node.
+        --short-of-space) limited_by=$FREE_SPACE ;; # --cluster has lowered --max-size to its own free space.
         --own-metrics=*) own_metrics_kib=${1#*=} ;; # --cluster gives this to each node but the recorder.
         --heartbeat)
             # `pveforensics analyze` skips empty lines before the archive. A shared ssh connection hides a closed standard error.

@@ -171,13 +171,12 @@ END_OF_MASKING
 }
 
 # mask_files LIST: Mask the gathered files into $work/masked, and the logs of the list into $work/copies.
-# Each line of the list has the last KiB to take, or 0 for all, and a path. $work/results gets a row for each of them.
+# Each line of the list has a size and a path. $work/results gets a row for each of them.
 mask_files() {
     cp -R "$gathered/." "$work/masked" || return
-    room=$(free_kib "$work")
     deadline=$(($(now) + 2 * MASKING_SECONDS))
     bounded $((2 * MASKING_SECONDS)) "$work/results" /dev/null \
-        "$PERL" "$work/mask.pl" "$work" "$1" $((${room:-999999999} * 3 / 4)) "$MASKING_SECONDS" "$node"
+        "$PERL" "$work/mask.pl" "$work" "$1" $((most - taken)) "$MASKING_SECONDS" "$node"
     [ "$code" = 0 ]
 }
 
@@ -469,53 +468,38 @@ add_in_place() {
     note taken "${1#./}" "$2 bytes"
 }
 
-# add_for_masking ./PATH: Select a log, of which the archive gets a masked copy.
-add_for_masking() { printf '0 %s\n' "${1#./}" >>"$work/chosen-logs"; }
-
-# take_end ./PATH: Select the newest lines of a current text log or a system journal that exceeds the size limit. Fail for any other file.
-# They take half of what is left of the limit, so that the following logs still have room.
-take_end() {
-    case $1 in
-    */syslog | */messages | *.log) ;;
-    */system*.journal | */system*.journal~)
-        # The end of each older journal would be a shorter scrap between gaps.
-        cut_journals=$((${cut_journals:-0} + 1))
-        [ "$cut_journals" -le 3 ] || return
-        ;;
-    *) return 1 ;;
-    esac
-    kib=$(((most - taken) / 2))
-    [ "$kib" -ge 16 ] || return
-    taken=$((taken + kib))
-    printf '%s %s\n' "$kib" "${1#./}" >>"$work/chosen-logs"
-}
-
-# choose FIND-ARGUMENTS...: Select logs for the archive, newest first, up to the size limit.
+# choose FIND-ARGUMENTS...: Select logs for the archive, newest first. The size limit favors those that are selected early.
+# The program that masks them applies that limit, because only it learns the size of a journal's table.
 choose() {
     bounded 30 "$work/found" /dev/null find "$@" -xdev -type f ! -path '*[[:cntrl:]]*' -printf '%T@ %s ./%p\n'
     [ -s "$work/found" ] || return 0
     sort -rn "$work/found" >"$work/sorted"
     while read -r _ size path; do
-        if [ $((taken + size / 1024)) -gt "$most" ]; then
-            take_end "$path" || note 'left out' "${path#./}" 'the size limit was reached (--max-size)'
-        else
-            taken=$((taken + size / 1024))
-            case $path in
-            # Login records have no free text, and the nightly check has already masked its baselines.
-            */wtmp | */wtmp.db | *.baseline) add_in_place "$path" "$size" ;;
-            *) add_for_masking "$path" ;;
-            esac
-        fi
+        case $path in
+        # Login records have no free text, and the nightly check has already masked its baselines.
+        # They are counted before all logs, so they must leave room for those.
+        */wtmp | */wtmp.db | *.baseline) take_room "${path#./}" "$size" $((most / 2)) && add_in_place "$path" "$size" ;;
+        *) printf '%s %s\n' "$size" "${path#./}" >>"$work/chosen-logs" ;;
+        esac
     done <"$work/sorted"
 }
 
-# keep_private PATH WHY: Put a log that could not be masked into the private archive. One that was rotated away is only noted.
+# take_room PATH BYTES MOST_KIB: Count a file toward the size limit. If it does not fit, note that and fail.
+take_room() {
+    if [ $((taken + $2 / 1024)) -gt "$3" ]; then
+        note 'left out' "$1" "the size limit was reached ($limited_by)"
+        return 1
+    fi
+    taken=$((taken + $2 / 1024))
+}
+
+# keep_private PATH BYTES WHY: Put a log that could not be masked into the private archive. One that was rotated away is only noted.
 keep_private() {
-    if [ -r "$1" ]; then
-        printf './%s\0' "$1" >>"$work/private"
-        note private "$1" "the log could not be masked, because $2"
-    else
+    if ! [ -r "$1" ]; then
         note failed "$1" 'the log could not be read'
+    elif take_room "$1" "$2" "$most"; then
+        printf './%s\0' "$1" >>"$work/private"
+        note private "$1" "the log could not be masked, because $3"
     fi
 }
 
@@ -525,16 +509,22 @@ list_logs() {
         sed 's/^\([0-9]*\) \(.*\)/private\t\1\t\2\tPerl failed/' "$work/chosen-logs" >"$work/results"
     fi
     tab=$(printf '\t')
-    while IFS=$tab read -r outcome kib path detail; do
-        [ "$outcome" = private ] || printf './%s\0' "$path" >>"$work/copied-logs"
-        case $outcome,$kib in
-        private,0) keep_private "$path" "$detail" ;;
-        private,*) note 'left out' "$path" 'the size limit was reached (--max-size)' ;;
-        taken,0) note taken "$path" "$detail bytes" ;;
-        masked,0) note masked "$path" "$detail bytes, in which passwords, keys, tokens or notes were masked" ;;
-        *) note cut "$path" "only the newest $kib KiB were collected because the size limit was reached (--max-size)" ;;
+    while IFS=$tab read -r outcome size path problem; do
+        case $outcome in
+        private) keep_private "$path" "$size" "$problem" ;;
+        'left out') note 'left out' "$path" "the size limit was reached ($limited_by)" ;;
+        taken) add_copy taken "$path" "$size" "$size bytes" ;;
+        masked) add_copy masked "$path" "$size" "$size bytes, in which passwords, keys, tokens or notes were masked" ;;
+        cut) add_copy cut "$path" "$size" "only the newest $((size / 1024)) KiB were collected because the size limit was reached ($limited_by)" ;;
         esac
     done <"$work/results"
+}
+
+# add_copy OUTCOME PATH BYTES WHY: Add the masked copy of a log to the archive.
+add_copy() {
+    printf './%s\0' "$2" >>"$work/copied-logs"
+    taken=$((taken + $3 / 1024))
+    note "$1" "$2" "$4"
 }
 
 # Print the first day of each boot whose clock began on an earlier day than the boot before it had reached.
@@ -811,6 +801,9 @@ logs_and_metrics() {
     require_space
     deadline=$(($(now) + 120))
     logs
+    mask_gathered
+    list_logs
+    deadline=$(($(now) + 120))
     metrics
 }
 
@@ -822,6 +815,16 @@ warn_of_timeouts() {
     [ -z "$unfinished" ] || say "Warning: These commands timed out or were skipped after a timeout: $unfinished."
 }
 
+# Say which limit has cost logs, and how to raise it.
+warn_of_size_limit() {
+    grep -q "/log/.*($limited_by)\$" "$base/collect/manifest.tsv" || return 0
+    if [ "$limited_by" = "$FREE_SPACE" ]; then
+        say "Warning: Some logs were left out, because the free space limits them to $((most / 1024)) MiB. Set TMPDIR and -o to directories with more space."
+    else
+        say "Warning: Some logs were left out, because --max-size limits them to $((most / 1024)) MiB."
+    fi
+}
+
 collect_node() {
     open_output "$node"
     fit_logs "$work" 1
@@ -829,7 +832,7 @@ collect_node() {
     base=$work/archive/$node
     gathered=$work/gathered
     most_bytes=$OUTPUT_BYTES
-    readonly work root node base gathered output since access most total longest
+    readonly work root node base gathered output since access most limited_by total longest
     mkdir -p "$base/collect" "$base/commands" "$gathered/commands" "$work/masked" "$work/copies"
     : >"$work/gathered.list"
     cd "$root" || fail 1 "Cannot change to the directory $root."
@@ -842,12 +845,8 @@ collect_node() {
     etc_pve
     commands
     logs_and_metrics
-    mask_gathered
-    list_logs
     printf '# ended %s\n' "$(stamp)" >>"$base/collect/manifest.tsv"
-    if grep -q '/log/.*(--max-size)$' "$base/collect/manifest.tsv"; then
-        say "Warning: Some logs were left out, because --max-size or the free space limits them to $((most / 1024)) MiB."
-    fi
+    warn_of_size_limit
     warn_of_timeouts
     require_space
     write_archive pack_node

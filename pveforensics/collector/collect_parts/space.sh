@@ -3,6 +3,8 @@
 # A directory with less than AMPLE_KIB is used only if no other has that much, and one with less than LEAST_KIB is never used.
 AMPLE_KIB=65536
 LEAST_KIB=4096
+# The manifest names this or --max-size as the reason for the size limit.
+FREE_SPACE='free space'
 
 # briefly COMMAND...: Print the output and errors of a command, and fail only if it hangs. Unlike bounded, this needs no file.
 # A process that cannot be killed keeps only the pipe to cat open, so nothing waits for it.
@@ -84,5 +86,5 @@ require_space() {
 fit_logs() {
     free=$(free_kib "$1")
     if [ -z "$free" ] || [ $((free / 2 / $2)) -ge "$most" ]; then return; fi
-    most=$((free / 2 / $2))
+    most=$((free / 2 / $2)) limited_by=$FREE_SPACE
 }

@@ -2,7 +2,10 @@
 
 my ($BLOCK_BYTES, $LONGEST_LINE) = (1 << 18, 64 << 20);
 my %PROGRAM_OF_MAGIC = ("\x1f\x8b" => 'gzip', "\xfd7zXZ\0" => 'xz', "\x28\xb5\x2f\xfd" => 'zstd', 'BZh' => 'bzip2', "\x04\x22\x4d\x18" => 'lz4');
+# What is left of the size limit, and what the copy that is being written may take.
 my $room_bytes = $room_kib * 1024;
+my $most_copy_bytes;
+my $TOO_LARGE = "its copy is too large\n";
 
 sub open_file {
     open(my $file, '<', $_[0]) or die "it could not be opened ($!)\n";
@@ -18,11 +21,15 @@ sub create_file {
 
 sub close_file { close $_[0] or die "its copy could not be written\n" }
 
-# A journal stores a repeated message once, so its table can be larger than the size for which the log was chosen.
 sub append {
     my ($file, @texts) = @_;
     print {$file} @texts or die "its copy could not be written ($!)\n";
-    die "its copy did not fit into the temporary directory\n" if tell($file) > $room_bytes;
+}
+
+sub append_to_copy {
+    my ($copy, @texts) = @_;
+    append($copy, @texts);
+    die $TOO_LARGE if tell($copy) > $most_copy_bytes;
 }
 
 sub write_file {
@@ -120,16 +127,53 @@ sub require_text {
     return $block;
 }
 
-# Make the masked copy of a log, and note whether it has changed.
+# A shorter end of a log is not worth keeping. The end of each older journal would be a shorter scrap between gaps.
+my $LEAST_END_BYTES = 16 << 10;
+my $journals_to_cut = 3;
+
+# Copy a text log, or else the end of a current one. Return `taken`, `cut` or `left out`.
+# An end takes at most half of the room, so that the following logs still have some.
+sub copy_text {
+    my ($original, $log) = @_;
+    my $fits = (-s $original || 0) <= $room_bytes;
+    my $can_be_cut = $log->{path} =~ m{/syslog$|/messages$|\.log$} && $room_bytes / 2 >= $LEAST_END_BYTES;
+    return 'left out' if !$fits && !$can_be_cut;
+    copy_log($original, $log->{copy}, $fits ? 0 : int($room_bytes / 2));
+    return $fits ? 'taken' : 'cut';
+}
+
+# Return whether the table of a journal's last bytes, or with 0 of all, fits into this many bytes.
+sub fits_as_table {
+    (my ($original, $log, $last_bytes), $most_copy_bytes) = @_;
+    return 1 if eval { export_journal($original, $log->{copy}, $last_bytes); 1 };
+    die $@ if $@ ne $TOO_LARGE;
+    unlink $log->{copy};
+    return 0;
+}
+
+# Do for a journal what copy_text does. Only writing a table shows its size, which is usually a fraction of the journal's.
+sub copy_journal {
+    my ($original, $log) = @_;
+    return 'taken' if fits_as_table($original, $log, 0, $room_bytes);
+    return 'left out' if $log->{path} !~ m{/system[^/]*$} || $room_bytes / 2 < $LEAST_END_BYTES || $journals_to_cut-- <= 0;
+    my $last_bytes = -s $original;
+    while (($last_bytes = int($last_bytes * 3 / 4)) >= $LEAST_END_BYTES) {
+        return 'cut' if fits_as_table($original, $log, $last_bytes, $room_bytes / 2);
+    }
+    return 'left out';
+}
+
+# Make the masked copy of a log as far as it fits, and note whether it has changed.
 sub mask_log {
     my ($log) = @_;
     my $original = open_file($log->{path});
-    my $is_journal = $log->{path} =~ m{/log/journal/.*\.journal~?$};
+    my $is_journal = $log->{is_journal} = $log->{path} =~ m{/log/journal/.*\.journal~?$};
     my $is_task_log = $log->{path} =~ m{/log/pve/tasks/};
     $log->{name} .= '.tsv' if $is_journal;
     $log->{copy} = "$work/copies/$log->{name}";
     $log->{modified} = (stat $original)[9];
-    ($is_journal ? \&export_journal : \&copy_log)->($original, $log->{copy}, $log->{last_kib} * 1024);
+    $log->{outcome} = ($is_journal ? \&copy_journal : \&copy_text)->($original, $log);
+    return if $log->{outcome} eq 'left out';
     my $continues = $is_journal ? qr/^/ : $is_task_log ? qr/^(?!TASK )/ : $INDENTED;
     my %file = (mask => $MASK, continues => $continues, is_journal => $is_journal, is_task_log => $is_task_log);
     my $new_masker = sub {
@@ -140,10 +184,11 @@ sub mask_log {
     $room_bytes -= -s $log->{copy} || 0;
 }
 
-# Run a step on a log, unless an earlier one has failed. A failure or the time limit costs only the copy of this log.
+sub has_copy { return !$_[0]{problem} && $_[0]{outcome} ne 'left out' }
+
+# Run a step on a log. A failure or the time limit costs only the copy of this log.
 sub try_step {
     my ($log, $deadline, $step) = @_;
-    return if $log->{problem};
     my $is_done = eval {
         local $SIG{ALRM} = sub { die "the time limit was reached\n" };
         my $left = $deadline - time;
@@ -166,13 +211,14 @@ sub mask_setting {
     change_file($path, sub { block_masker(mask => $SETTING_MASK, keeps_notes => $keeps_notes, continues => $INDENTED) });
 }
 
-# Print the outcome, the last KiB that were asked for, the name in the archive and the size or the problem of a log.
+# Print the outcome, the size, the name in the archive and the problem of a log.
 sub print_result {
     my ($log) = @_;
-    my @result = ('private', $log->{last_kib}, $log->{path}, $log->{problem});
-    if (!$log->{problem}) {
+    my @result = ($log->{problem} ? 'private' : 'left out', $log->{size}, $log->{path}, $log->{problem} // '');
+    if (has_copy($log)) {
         utime($log->{modified}, $log->{modified}, $log->{copy});
-        @result = ($log->{is_masked} ? 'masked' : 'taken', $log->{last_kib}, $log->{name}, -s $log->{copy} || 0);
+        my $outcome = $log->{is_masked} && $log->{outcome} eq 'taken' ? 'masked' : $log->{outcome};
+        @result = ($outcome, -s $log->{copy} || 0, $log->{name}, '');
     }
     print join("\t", @result), "\n";
 }
@@ -183,15 +229,22 @@ sub main {
     mask_setting("$work/masked/$_") for grep { !m{^commands/} } @gathered;
     remember_names(join "\n", lines_in("$work/masked/$_")) for grep { m{^etc/} } @gathered;
     mask_setting("$work/masked/$_") for grep { m{^commands/} } @gathered;
-    my @logs = map { /^(\d+) (.*)/s ? { last_kib => $1, path => $2, name => $2 } : () } lines_in($log_list);
+    my @logs = map { /^(\d+) (.*)/s ? { size => $1, path => $2, name => $2 } : () } lines_in($log_list);
     my $deadline = time + $seconds;
-    try_step($_, $deadline, \&mask_log) for @logs;
+    for my $log (@logs) {
+        try_step($log, $deadline, \&mask_log);
+        $room_bytes -= $log->{size} if $log->{problem} && $log->{size} <= $room_bytes;    # It goes into the private archive.
+    }
     forget_names_of_services();
     if (%known) {
         my ($in_settings, $in_logs) = map { known_secret_masker($_) } $SETTING_MASK, $MASK;
         change_file("$work/masked/$_", sub { $in_settings }) for @gathered;
-        my $mask_again = sub { $_[0]{is_masked} = 1 if change_file($_[0]{copy}, sub { $in_logs }) };
-        try_step($_, $deadline + $seconds / 2, $mask_again) for @logs;
+        my $in_tables = sub { mask_fields_of_rows($_[0], $in_logs) };
+        my $mask_again = sub {
+            my ($log) = @_;
+            $log->{is_masked} = 1 if change_file($log->{copy}, sub { $log->{is_journal} ? $in_tables : $in_logs });
+        };
+        try_step($_, $deadline + $seconds / 2, $mask_again) for grep { has_copy($_) } @logs;
     }
     print_result($_) for @logs;
     close STDOUT or die "The results could not be written: $!\n";

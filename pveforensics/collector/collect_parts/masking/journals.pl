@@ -187,7 +187,7 @@ sub write_rows {
         @waiting = @found ? $found[-1] : ();
         push @entries, @waiting if $window_start + $WINDOW_BYTES >= $journal_bytes;
         my @rows = rows_of(@entries);
-        append($copy, @rows);
+        append_to_copy($copy, @rows);
         $rows += @rows;
         $shapes += @entries;
     }

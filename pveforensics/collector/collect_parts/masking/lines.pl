@@ -104,13 +104,13 @@ sub remember_names {
 
 # Lines that differ only in their digits are examined once, so the names of services are kept and compared without digits.
 my $MOST_SERVICES = 10_000;
-my $PROGRAM_OF_LINE = qr/\d:\d\d:\d\d\S* \S+ \K[^\s\[:]+(?=(?:\[\d+\])?: )/;
+my $PROGRAM_OF_LINE = qr/\d:\d\d:\d\d\S* \S+ ([^\s\[:]+)(?:\[\d+\])?: /;
 
 # Note the program of a masked line or row, and the units that it names.
 sub remember_services {
     my ($line, $file) = @_;
     return if keys %is_service >= $MOST_SERVICES;
-    my @programs = $file->{is_journal} ? grep { defined } (split /\t/, $line)[6, 7] : $line =~ /($PROGRAM_OF_LINE)/;
+    my @programs = $file->{is_journal} ? grep { defined } (split /\t/, $line)[6, 7] : $line =~ $PROGRAM_OF_LINE;
     $is_service{tr/1-9/0/r} = 1 for @programs, $line =~ /($part{unit})/g;
 }
 
@@ -187,6 +187,13 @@ sub mask_row {
     my @lines = map { mask_line($_, $file) } split /\n/, unescaped(substr($row, $start)), -1;
     $file->{in_note} = 0;
     return substr($row, 0, $start) . escaped(join "\n", @lines);
+}
+
+# Apply a mask to the rows of a table. Their times and boot IDs stay, because a row without them cannot be read.
+sub mask_fields_of_rows {
+    my ($rows, $mask) = @_;
+    return $rows if $mask->($rows) eq $rows;
+    return $rows =~ s/^(?:[^\t\n]*\t){5}\K(.*)/$mask->("$1")/gmer;
 }
 
 # Most lines differ from an earlier one only in their digits, and share its verdict.

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from pveforensics.bundle.names import printable
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.stored_formats import require_known_format, stated_schema
-from pveforensics.model import LIMIT, NOT_COLLECTED, NotRead, join_names
+from pveforensics.model import LIMIT, NO_SPACE_TO_COLLECT, NOT_COLLECTED, NotRead, join_names
 from pveforensics.model.evidence import TIME_LIMIT
 from pveforensics.sources.documents.cut_lists import mark_cut
 from pveforensics.sources.documents.dumps.command_output import prompt_command
@@ -98,22 +98,30 @@ def _describe_missing_end(rows: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
     current = [row for row in rows if _CURRENT_LOG.fullmatch(row["what"])]
     if not current or not all(row["outcome"] == "left out" and _is_over_size_limit(row) for row in current):
         return ()
-    return (f"{LIMIT}the newest log, {current[0]['what']}, was not collected because it exceeded --max-size",)
+    limit = "the free space" if _lacked_space(current[0]) else "--max-size"
+    return (f"{LIMIT}the newest log, {current[0]['what']}, was not collected because it exceeded {limit}",)
+
+
+def _lacked_space(row: Mapping[str, str]) -> bool:
+    return row["why"].endswith("(free space)")
 
 
 def _is_over_size_limit(row: Mapping[str, str]) -> bool:
     """Return whether a row is about a log that was shortened or left out because the archive was full."""
-    return row.get("outcome") in ("cut", "left out") and row.get("why", "").endswith("(--max-size)")
+    return row.get("outcome") in ("cut", "left out") and row.get("why", "").endswith(("(--max-size)", "(free space)"))
 
 
 def _describe_missing_logs(rows: Iterable[Mapping[str, str]]) -> tuple[str, ...]:
     """Return one remark on the logs that did not fit into the archive. Task logs are many, so they are named last."""
     missing = sorted(filter(_is_over_size_limit, rows), key=lambda row: "/pve/tasks/" in row["what"])
+    if not missing:
+        return ()
     clauses = []
     for outcome, prefix in (("cut", "the older lines of "), ("left out", "")):
         if paths := [row["what"] for row in missing if row["outcome"] == outcome]:
             clauses.append(prefix + join_names(paths, _MOST_NAMED_LOGS))
-    return (f"{NOT_COLLECTED}the bundle lacks {', as well as '.join(clauses)}",) if clauses else ()
+    reason = NO_SPACE_TO_COLLECT if _lacked_space(missing[0]) else NOT_COLLECTED
+    return (f"{reason}the bundle lacks {', as well as '.join(clauses)}",)
 
 
 def _manifest_row(outcome: str, what: str, why: str) -> dict[str, str]:
