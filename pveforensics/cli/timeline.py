@@ -4,7 +4,7 @@ import enum
 import os
 import sys
 from collections import deque
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from contextlib import ExitStack
 from pathlib import Path
 from typing import TYPE_CHECKING, Annotated, Any
@@ -40,12 +40,21 @@ def timeline(
             "--important", help="Leave out routine events, such as logins and the details of a service start."
         ),
     ] = False,
+    journal: Annotated[
+        bool,
+        typer.Option(
+            "--journal",
+            help="Write the whole system log of one node as journalctl -o short-iso-precise does. "
+            "Secrets and notes are masked, but command arguments are not withheld.",
+        ),
+    ] = False,
     output: Annotated[
         str | None,
         arguments.output_option(
             "-o",
             "--output",
-            text="Write the timeline to FILE. The extension selects the format: .parquet, .csv or .jsonl (for Timesketch).",
+            text="Write the timeline to FILE. The extension selects the format: .parquet, .csv or .jsonl (for Timesketch). "
+            "With --journal, FILE is text.",
         ),
     ] = None,
     json: arguments.Json = None,
@@ -76,7 +85,8 @@ def timeline(
         str,
         typer.Option(
             metavar="REGEX",
-            help="Show only messages that match this regular expression. Prefix it with (?i) to ignore case.",
+            help="Show only entries whose message or program matches this regular expression. "
+            "Prefix it with (?i) to ignore case.",
             show_default=False,
         ),
     ] = "",
@@ -100,11 +110,16 @@ def timeline(
     from pveforensics.model import Options
     from pveforensics.rulepack import load_pack
     from pveforensics.sources.workers import cores
-    from pveforensics.timeline.engine import choose_engine
+    from pveforensics.timeline.engine import choose_engine, journal_engine
 
-    engine = choose_engine()
+    engine = journal_engine() if journal else choose_engine()
     from pveforensics.timeline.selection import TimelineRequest
 
+    if journal:
+        selections = {"--important": important, "--kind": kind, "--guest": guest}
+        _check_journal(
+            output, selections | {"--json": json, "--time-format": time_format, "--clock-offset": clock_offset}
+        )
     output = _check_table(engine, output, json)
     target = output or json
     redaction = Redaction(bundles, redact_map, target, redact=redact, verbose=verbose)
@@ -134,13 +149,28 @@ def timeline(
     raise typer.Exit(0 if stream.complete else outputs.EXIT_PARTIAL)
 
 
+def _check_journal(output: str | None, other_options: Mapping[str, object]) -> None:
+    """Raise UsageError if --journal comes with the name of a table, or with one of the other options."""
+    from pveforensics.timeline.notation import TABLE_SUFFIXES
+
+    if given := [name for name, value in other_options.items() if value]:
+        raise UsageError(f"--journal cannot be combined with {given[0]}. Filter with --since, --until or --grep.")
+    if output and output.lower().endswith(TABLE_SUFFIXES):
+        raise UsageError(f"{output}: --journal writes text. Use a name such as journal.txt, or --all for a table.")
+
+
 def _check_table(engine: "TimelineEngine", output: str | None, json: str | None) -> str | None:
     """Return the path of the table, if there is one. Raises UsageError for a format that cannot be written."""
     if output == STDOUT and json:
         raise UsageError("-o - prints the timeline as text, which cannot be combined with --json.")
     table = None if output == STDOUT else output
     if table is not None:
-        engine.writer_for(table)
+        try:
+            engine.writer_for(table)
+        except UsageError as error:
+            if not table.lower().endswith((".txt", ".log")):
+                raise
+            raise UsageError(f"{error} To write the log of one node as text, add --journal.") from None
     return table
 
 

@@ -237,11 +237,24 @@ def forms_for_collector() -> Iterator[tuple[str, str, str]]:
     yield "part", "url_path", _URL_PATH.pattern
     yield "part", "unit", UNIT.pattern
     yield "services", "|".join(STANDARD_SERVICES), ""
-    notes = _TABLE["notes"]
-    later_options = notes["later_options"].replace("{listed_key}", listed_key_expression())
-    yield "part", "rest_of_note", notes["rest_of_note"].replace("{later_options}", later_options)
-    for needed, expression in notes["forms"]:
-        yield "note", needed, expression.replace("{later_options}", later_options)
+    yield "part", "rest_of_note", rest_of_note()
+    for needed, expression in forms_of_notes():
+        yield "note", needed, expression
+
+
+def forms_of_notes() -> list[tuple[str, str]]:
+    """Return the strings that each form of a note needs, and its expression in the syntax of Perl."""
+    return [(needed, _with_later_options(expression)) for needed, expression in _TABLE["notes"]["forms"]]
+
+
+def rest_of_note() -> str:
+    """Return the expression for a further line of a note, in the syntax of Perl."""
+    return _with_later_options(_TABLE["notes"]["rest_of_note"])
+
+
+def _with_later_options(expression: str) -> str:
+    later_options = _TABLE["notes"]["later_options"].replace("{listed_key}", listed_key_expression())
+    return expression.replace("{later_options}", later_options)
 
 
 def _exceptions_as_lookaheads() -> dict[str, str]:
@@ -290,6 +303,11 @@ def mask_secrets(text: str) -> str:
 def mask_notification_urls(line: str) -> str:
     """Return a line without the paths of its URLs if it is about a failed notification. Only the whole line shows that."""
     return _FAILED_NOTIFICATION.sub(_mask_urls, line) if "://" in line else line
+
+
+def mask_forms(line: str) -> str:
+    """Return a line without its secrets, but with the arguments of commands and the names of failed logins."""
+    return _apply_forms(line)[0] if len(line) >= _SHORTEST_TEXT and _may_hold_secret(line) else line
 
 
 def secrets_in_line(line: str) -> frozenset[str]:

@@ -26,7 +26,9 @@ def _readings(text: str) -> Iterator[str]:
 class LeakCheck:
     """Searches with its own index of the map, so that it does not depend on what the redaction has done."""
 
-    def __init__(self, name_map: NameMap, secrets: Iterable[str], services: Iterable[str] = (), *, shows_value: bool) -> None:
+    def __init__(
+        self, name_map: NameMap, secrets: Iterable[str], services: Iterable[str] = (), *, shows_value: bool
+    ) -> None:
         self._finder = Replacer(name_map)
         self._pseudonyms = {each.lower() for names in name_map.names.values() for each in names.values()}
         self._shows_value = shows_value

@@ -65,9 +65,14 @@ class DatedBundle:
         chosen = make_selection(request, max(moments, default=None), self._names.nodes, self._zone, first)
         self.chosen = replace(chosen, guest=_rows_of_guest(intake, pack, options))
 
-    def calendar(self) -> LineCalendar:
-        """Return the calendar that dates all other lines in the same way as the events."""
-        return LineCalendar(self._dated.clocks, self._names, self._dated.shifts, self._dated.common.events)
+    def calendar(self, *, is_aligned: bool = True) -> LineCalendar:
+        """Return the calendar that dates all other lines like the events, or else by the clock of their own node."""
+        shifts = self._dated.shifts if is_aligned else {}
+        return LineCalendar(self._dated.clocks, self._names, shifts, self._dated.common.events)
+
+    def zone_of(self, node: str) -> dt.tzinfo:
+        """Return the time zone of a node, or UTC if it is unknown."""
+        return zone_of_cluster({name: clock for name, clock in self._dated.common.clocks.items() if name == node})
 
     def chosen_events(self) -> list[Event]:
         """Return the events that pass all filters except `grep`, which applies to their rows."""

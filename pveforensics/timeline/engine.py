@@ -20,6 +20,16 @@ class TimelineEngine(NamedTuple):
     text_lines: Callable[..., Iterable[bytes | memoryview]]
 
 
+def journal_engine() -> TimelineEngine:
+    """Return the engine that writes the log of one node as journalctl does. It needs no pyarrow."""
+    require_cpu_for_numpy()
+    from pveforensics.timeline import journal_text, row_stream  # noqa: PLC0415 - These import numpy.
+
+    return TimelineEngine(
+        journal_text.open_timeline, row_stream.write_events, lambda _: journal_text.write_text, journal_text.text_lines
+    )
+
+
 def choose_engine() -> TimelineEngine:
     """Return the fastest engine that runs here. Raises UsageError if the CPU is too old even for numpy."""
     if can_use("pyarrow"):

@@ -23,7 +23,7 @@ _MARKS = {
 }
 """The letter after a time that the log does not state as it is shown, with its meaning."""
 
-_SUFFIXES = (".parquet", ".csv", ".jsonl")
+TABLE_SUFFIXES = (".parquet", ".csv", ".jsonl")
 _BLANKS = str.maketrans("\n\t", "  ")
 _SECONDS = "\0"
 _BOLD, _PALE = 1, 2
@@ -33,8 +33,8 @@ _COLOURS = (36, 33, 32, 35, 34, 96, 93, 92, 95, 94)
 def table_suffix(path: str) -> str:
     """Return the suffix that selects the format of a file. Raises UsageError for an unknown one."""
     suffix = PurePath(path).suffix.lower()
-    if suffix not in _SUFFIXES:
-        raise UsageError(f"{path}: The file name must end in {', '.join(_SUFFIXES[:-1])} or {_SUFFIXES[-1]}.")
+    if suffix not in TABLE_SUFFIXES:
+        raise UsageError(f"{path}: The file name must end in {', '.join(TABLE_SUFFIXES[:-1])} or {TABLE_SUFFIXES[-1]}.")
     return suffix
 
 

@@ -39,7 +39,7 @@ def open_timeline(
     Raises UsageError for an invalid request or a full disk, and InputError if nothing could be read.
     """
     make_selection(request, None, request.nodes)  # This rejects an invalid request before the slow part.
-    _check_pattern(request.grep)
+    check_pattern(request.grep)
     with closing(LineDatabase()) as database:
         with open_bundles(paths, Limits(), by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
             sinks = database.open if request.every_line else None
@@ -54,7 +54,7 @@ def open_timeline(
             yield dated.stream(columns, shown)
 
 
-def _check_pattern(pattern: str) -> None:
+def check_pattern(pattern: str) -> None:
     """Raise UsageError if the pattern of `--grep` is invalid, or if Python would misread RE2 syntax."""
     try:
         with warnings.catch_warnings(action="error", category=FutureWarning):
@@ -63,7 +63,8 @@ def _check_pattern(pattern: str) -> None:
         raise UsageError(f"--grep {pattern}: Invalid regular expression: {error}") from error
     except FutureWarning as error:
         raise UsageError(
-            f"--grep {pattern}: Classes such as [[:digit:]] need pyarrow. Write the characters instead, as in [0-9]."
+            f"--grep {pattern}: Classes such as [[:digit:]] need pyarrow, and never work with --journal. "
+            "Write the characters instead, as in [0-9]."
         ) from error
 
 

@@ -20,7 +20,7 @@ TABLE_ENDS = b"# pveforensics.journal/1 "
 _TABLE_BEGINS = re.compile(rb"\d{15,16}\t\d{1,16}\t[0-9a-f]{32}\t|" + re.escape(TABLE_ENDS))
 _LINES = 400
 _JOURNAL_MAGIC = b"LPKSHHRH"
-_BY_NAME = ("kern.log", "auth.log", "daemon.log", "messages", "user.log", "cron.log", "mail.log", "debug")
+SYSLOG_NAMES = ("kern.log", "auth.log", "daemon.log", "messages", "user.log", "cron.log", "mail.log", "debug")
 _MARKS = re.compile(r"^-- (?:Boot [0-9a-f]{32}|Reboot|(?:Logs|Journal) begins? at )", re.MULTILINE)
 _STATUS = LazyPattern(r"^\s*(?:Active: \w+ .*|Loaded: \w+ \(.*)$", re.MULTILINE)
 
@@ -88,5 +88,5 @@ def _kind(kind: str, text: str, path: str) -> str:
         if ("-- " in text and _MARKS.search(text)) or "journal" in name:
             return "journal"
         if kind == "syslog":
-            return next((word for word in _BY_NAME if name.startswith(word.removesuffix(".log"))), kind)
+            return next((word for word in SYSLOG_NAMES if name.startswith(word.removesuffix(".log"))), kind)
     return kind

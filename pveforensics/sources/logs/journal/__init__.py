@@ -16,6 +16,7 @@ from pveforensics.sources.logs.journal.buffer import JournalBuffer
 from pveforensics.sources.logs.journal.carve import COMPACT, REGULAR, JournalObjects, as_words, best_layout
 from pveforensics.sources.logs.journal.entries import (
     EntryColumns,
+    EntrySink,
     FieldValues,
     JournalClockStep,
     JournalContent,
@@ -57,7 +58,10 @@ def scan_journal(path: str, chunks: Iterable[bytes], index: SignatureIndex, **ho
         problems.append(f"limit: only the newest {MOST_CLOCK_STEPS} of {len(stepped):,} clock steps were examined")
     derived = [*_clock_step_records(entries, fields, stepped[-MOST_CLOCK_STEPS:]), *find_origins(entries, fields)]
     name = f"{content.form} {content.header.features}".rstrip() if content.header is not None else content.form
+    entry_sink = how.pop("sink") if isinstance(how.get("sink"), EntrySink) else None
     scan = scan_log(path, write_lines(entries, fields), index, recognition=FileKind((name,), 1.0, "journal"), **how)
+    if entry_sink is not None:
+        entry_sink.journal(entries, fields)
     records = tuple(sorted((*derived, *scan.records), key=lambda record: record.line))
     parts = tuple(find_boot_parts(entries))
     return replace(scan, format=name, records=records, boot_parts=parts, problems=(*problems, *scan.problems))

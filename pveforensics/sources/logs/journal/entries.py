@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterator
-from typing import NamedTuple, Protocol
+from typing import NamedTuple, Protocol, runtime_checkable
 
 import numpy as np
 
@@ -45,8 +45,19 @@ class FieldValues(Protocol):
     def texts(self, offsets: Indexes) -> list[str]:
         """Return the value at each position as one line."""
 
+    def whole_texts(self, offsets: Indexes) -> list[str]:
+        """Return the value at each position with all its lines, however long it is."""
+
     def numbers(self, offsets: Indexes) -> Indexes:
         """Return the value at each position as an integer, or `NO_NUMBER`."""
+
+
+@runtime_checkable
+class EntrySink(Protocol):
+    """A sink that takes the entries of a journal in place of their lines, which are joined and shortened."""
+
+    def journal(self, entries: EntryColumns, fields: FieldValues) -> None:
+        """Receive all entries."""
 
 
 class JournalContent(NamedTuple):

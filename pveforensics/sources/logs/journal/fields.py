@@ -3,6 +3,7 @@
 They are identified in bulk by the first bytes of their payload.
 """
 
+import re
 from collections.abc import Iterator
 from typing import Any
 
@@ -10,11 +11,14 @@ import numpy as np
 import numpy.typing as npt
 
 from pveforensics.sources.logs.journal.carve import JournalObjects, entry_blocks
-from pveforensics.sources.logs.journal.payload import FieldUnpacker
+from pveforensics.sources.logs.journal.payload import LONGEST, FieldUnpacker
 from pveforensics.sources.logs.scan.log_page import Indexes, Mask
 
 _REACH = 9_000
 """The number of bytes of a message that are read. Signatures examine 2,048 characters, and time hints 4,096."""
+
+_LONGEST_WHOLE = 64 << 20
+"""The number of bytes of a message that are exported, as in `collect`."""
 
 _CUT_MARK = " … [cut]"
 
@@ -30,6 +34,7 @@ NAMES = (
     b"_SOURCE_REALTIME_TIMESTAMP=",
 )
 NO_NUMBER = -1
+_OBJECT_HEAD = re.compile(rb"[\x01-\x07][\0-\x04]\0{6}[^\0].{2}\0{5}", re.DOTALL)
 _OTHER_FIELD, _FIRST_NAME = 1, 2
 _WORD = 8
 LONGEST_NUMBER = 17
@@ -67,7 +72,7 @@ class JournalFields:
             if (name := payload[: payload.find(b"=") + 1]) in NAMES:
                 self._classes[offset] = _FIRST_NAME + NAMES.index(name)
 
-    def _payloads(self, offsets: Indexes) -> Iterator[bytes]:
+    def _payloads(self, offsets: Indexes, reach: int = _REACH) -> Iterator[bytes]:
         """Return the beginning of the payload at each position, or empty bytes for position 0 or an unreadable one."""
         cells = self._found.cells
         starts = offsets * _WORD
@@ -75,12 +80,13 @@ class JournalFields:
         # The first word of an object holds its flags in the second byte, and the next word holds its size.
         all_flags = np.where(offsets, cells.take(offsets).astype(np.int64) >> 8 & 0xFF, 0)
         ends = np.where(offsets, starts + cells.take(offsets + 1).astype(np.int64), 0)
-        ends = np.where(all_flags, ends, np.minimum(ends, begins + _REACH + 1))
+        ends = np.where(all_flags, ends, np.minimum(ends, begins + reach + 1))
         payloads = (self._buffer[begin:end] for begin, end in zip(begins.tolist(), ends.tolist(), strict=True))
         if not all_flags.any():
             return payloads
         flagged = zip(payloads, all_flags.tolist(), strict=True)
-        return (self._unpacker.unpack(stored, flags) if flags else stored for stored, flags in flagged)
+        longest = max(reach + 1, LONGEST)
+        return (self._unpacker.unpack(stored, flags, longest) if flags else stored for stored, flags in flagged)
 
     def texts(self, offsets: Indexes) -> list[str]:
         """Return the value of the field at each position as one line.
@@ -90,6 +96,17 @@ class JournalFields:
         # journald stores equal fields once, so most positions repeat.
         distinct, choices = np.unique(offsets, return_inverse=True)
         values = _as_lines(list(self._payloads(distinct)))
+        return list(map(values.__getitem__, choices.tolist()))
+
+    def whole_texts(self, offsets: Indexes) -> list[str]:
+        """Return the value of the field at each position with all its lines. One that cannot be read whole is marked."""
+        distinct, choices = np.unique(offsets, return_inverse=True)
+        values = []
+        for offset, payload in zip(distinct.tolist(), self._payloads(distinct, _LONGEST_WHOLE), strict=True):
+            # A damaged size can reach into the next objects, which may be fields that are not for others to see.
+            value = _OBJECT_HEAD.split(payload.partition(b"=")[2], maxsplit=1)[0].decode("utf-8", "backslashreplace")
+            is_whole = not offset or 0 < len(payload) <= _LONGEST_WHOLE
+            values.append(value if is_whole else value + _CUT_MARK)
         return list(map(values.__getitem__, choices.tolist()))
 
     def numbers(self, offsets: Indexes) -> Indexes:

@@ -43,27 +43,27 @@ class FieldUnpacker:
         self._budget = max(_LEAST_BUDGET, _BUDGET_RATIO * size)
         self._options: dict[Any, int] = {zstd.DecompressionParameter.window_log_max: _WINDOW}
 
-    def unpack(self, data: bytes, flags: int) -> bytes:
+    def unpack(self, data: bytes, flags: int, longest: int = LONGEST) -> bytes:
         """Return the first bytes of a compressed field, or nothing if it is damaged, too large or over budget."""
         if self._budget <= 0:
             self.skipped += 1
             return b""
         try:
             if flags == ZSTD:
-                found = self._streamed(zstd.ZstdDecompressor(options=self._options), data)
+                found = self._streamed(zstd.ZstdDecompressor(options=self._options), data, longest)
             elif flags == XZ:
-                found = self._streamed(lzma.LZMADecompressor(lzma.FORMAT_XZ, memlimit=_MEMORY), data)
+                found = self._streamed(lzma.LZMADecompressor(lzma.FORMAT_XZ, memlimit=_MEMORY), data, longest)
             else:
-                found = self._lz4(data)
+                found = self._lz4(data)[:longest]
         except _ERRORS:
             self.failed += 1
             return b""
         self._budget -= len(found) + len(data)
         return found
 
-    def _streamed(self, decoder: lzma.LZMADecompressor | zstd.ZstdDecompressor, data: bytes) -> bytes:
-        """Return at most `LONGEST` decompressed bytes, without decompressing the rest of the field."""
-        found = decoder.decompress(data, max_length=LONGEST)
+    def _streamed(self, decoder: lzma.LZMADecompressor | zstd.ZstdDecompressor, data: bytes, longest: int) -> bytes:
+        """Return at most `longest` decompressed bytes, without decompressing the rest of the field."""
+        found = decoder.decompress(data, max_length=longest)
         # A truncated field counts as damaged, but its beginning is used.
         self.failed += not decoder.eof and decoder.needs_input
         return found
@@ -78,4 +78,4 @@ class FieldUnpacker:
             raise ValueError("invalid size")
         self._budget -= size
         unpacked: bytes = lz4.block.decompress(data[8:], uncompressed_size=size)
-        return unpacked[:LONGEST]
+        return unpacked

@@ -61,6 +61,10 @@ class TableValues:
         lines = [as_line(b"MESSAGE=" + _unescaped(self._values[position])) for position in distinct.tolist()]
         return list(map(lines.__getitem__, choices.tolist()))
 
+    def whole_texts(self, offsets: Indexes) -> list[str]:
+        """Return the value at each position with all its lines."""
+        return [_unescaped(self._values[position]).decode("utf-8", "backslashreplace") for position in offsets.tolist()]
+
     def numbers(self, offsets: Indexes) -> Indexes:
         """Return the number at each position, or `NO_NUMBER`."""
         return offsets + NO_NUMBER
