@@ -15,7 +15,7 @@ from pveforensics.advice.heavy_reads import ReadHazards, guard_heavy_reads
 from pveforensics.advice.needs import Need
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
-from pveforensics.advice.plan.drafts import RepairDraft, uses_table, write_goal
+from pveforensics.advice.plan.drafts import RepairDraft, uses_table, without_row, write_goal
 from pveforensics.advice.plan.order import order_drafts
 from pveforensics.advice.plan.repeats import remove_repeated_steps
 from pveforensics.advice.plan.review import review_plan, start_checker
@@ -192,7 +192,7 @@ class _Plan:
         return [by_subject[subject] for subject in self._context.in_startup_order(by_subject)]
 
     def _split(self, procedure: Procedure, needs: list[Need]) -> Iterable[list[Need]]:
-        """Return the groups that share a repair. The rows of a table must all need the same steps."""
+        """Return the groups that share a repair. The rows of a table must all need the same commands."""
         # A check that stands alone becomes a step, which must not take on the findings of other subjects.
         if not procedure.goal_many or is_lone_check(procedure.id, needs[0].stage or procedure.stage):
             return [[need] for need in needs]
@@ -201,11 +201,13 @@ class _Plan:
         return group_by_key((self._outline_of(need), need) for need in needs).values()
 
     def _outline_of(self, need: Need) -> tuple[int | str, ...]:
-        """Return the steps that a need gets, and the obstacles to its restart, for which a table has no column."""
+        """Return what a need's row of a table does not show: its steps, their commands and obstacles to a restart."""
         writer = self._new_writer()
         writer.write([need])
         obstacles = names_in(need.facts, "restart_obstacles") if writer.restarts_guests else []
-        return (*writer.template_ids, *obstacles)
+        procedure = self._procedures[need.procedure]
+        commands = (without_row(planned.step.command or "", procedure, need) for planned in writer.steps)
+        return (*writer.template_ids, *commands, *obstacles)
 
     def add_starts(self, starts: Iterable[Need]) -> None:
         """Append the start of each guest to the last repair that it depends on, or else add a repair for it."""

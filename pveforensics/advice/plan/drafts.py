@@ -1,5 +1,6 @@
 """A repair while it is written, ordered and checked."""
 
+import re
 from collections.abc import Callable, Sequence
 
 from pveforensics.advice.needs import Need
@@ -130,6 +131,16 @@ def uses_table(procedure: Procedure, needs: Sequence[Need]) -> bool:
     """Return whether a table stands for all subjects but the first. A repair that protects data omits no command."""
     protects_data = (needs[0].stage or procedure.stage) is RepairStage.DATA
     return bool(procedure.table) and len(needs) > MOST_NAMED and not protects_data
+
+
+def without_row(command: str, procedure: Procedure, need: Need) -> str:
+    """Return a command with a blank for each value that the reader can take from the need's row of the table."""
+    # Only the number of a guest is left to the reader, because its type decides the tool and the paths.
+    facts = ("vmid" if fact == "guest" else fact for fact in procedure.table.values())
+    values = (value for fact in facts for value in names_in(need.facts, fact))
+    for value in sorted(values, key=len, reverse=True):
+        command = re.sub(rf"(?<![^\W_]){re.escape(value)}(?![^\W_])", "…", command)
+    return command
 
 
 def write_goal(procedure: Procedure, needs: Sequence[Need]) -> str:

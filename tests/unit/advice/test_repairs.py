@@ -116,6 +116,32 @@ def test_many_subjects_give_one_procedure_and_a_sorted_table(plan):
     assert [name for (name,) in repair.table] == ["Disk", *names]
 
 
+def test_subjects_share_a_table_only_if_its_values_turn_the_first_command_into_theirs(plan):
+    step = replace(CHANGE, commands=("{tool} set {vmid} --tags {name}",))
+    procedure = replace(FIX, steps=(step,), table={"Guest": "guest", "Tag": "name"})
+    guests = [*(("ct", "pct", vmid) for vmid in range(200, 210)), *(("vm", "qm", vmid) for vmid in range(300, 312))]
+    needs = [
+        Need("fix", f"{kind}:{vmid}", {"guest": f"{kind}:{vmid}", "tool": tool, "vmid": str(vmid), "name": f"t{vmid}"})
+        for kind, tool, vmid in guests
+    ]
+    planned = [repair for repair in plan([procedure], *needs) if repair.procedure == "fix"]
+    assert [(commands(repair), [row[0] for row in repair.table[1:]]) for repair in planned] == [
+        (["pct set 200 --tags t200"], [f"CT {vmid}" for vmid in range(200, 210)]),
+        (["qm set 300 --tags t300"], [f"VM {vmid}" for vmid in range(300, 312)]),
+    ]
+
+
+def test_a_subject_with_a_value_that_its_table_lacks_gets_its_own_commands(plan):
+    procedure = replace(FIX, steps=(replace(CHANGE, commands=("touch {folder}/{name}",)),), table={"Disk": "name"})
+    folders = {f"disk{number}": "/mnt" if number == 7 else "/srv" for number in range(12)}
+    needs = [Need("fix", name, {"name": name, "folder": folder}) for name, folder in folders.items()]
+    planned = [repair for repair in plan([procedure], *needs) if repair.procedure == "fix"]
+    assert [(commands(repair), len(repair.table[1:])) for repair in planned] == [
+        (["touch /srv/disk0"], 11),
+        (["touch /mnt/disk7"], 0),
+    ]
+
+
 def test_a_repair_that_protects_data_has_the_commands_for_all_of_many_subjects(plan):
     names = [f"disk{number}" for number in range(20)]
     repair, _ = plan([replace(FIX, stage=RepairStage.DATA, table={"Disk": "name"})], *map(need, names))
