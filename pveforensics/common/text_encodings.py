@@ -1,4 +1,4 @@
-"""Detects and decodes UTF-8, UTF-16 and UTF-32 as programs save them, for logs and for all other files of users."""
+"""Detects and decodes UTF-8, UTF-16 and UTF-32 as programs save them, for the files of a bundle."""
 
 import codecs
 import re
@@ -104,13 +104,6 @@ def _narrow_pieces(pieces: Iterable[bytes]) -> Iterator[bytes]:
         yield _narrow(waiting[:end])
         waiting = waiting[end:]
     yield _narrow(waiting)
-
-
-def decode_strictly(data: bytes, encoding: str) -> str:
-    """Decode a whole file by the result of `encoding_of`. Raises UnicodeDecodeError, also for a code page."""
-    if encoding == "mixed":
-        return _narrow(data).decode()
-    return data.decode("utf-8" if encoding in ("", "binary", CODE_PAGE) else encoding)
 
 
 def decode_leniently(data: bytes) -> str:

@@ -21,9 +21,9 @@ from pveforensics.case.schema import Document
 from pveforensics.common.masking import mask_secrets
 from pveforensics.errors import (
     NO_MEMORY,
-    AcceptWarning,
     NewerFormatError,
     PveForensicsError,
+    PveForensicsWarning,
     UsageError,
     is_out_of_memory,
 )
@@ -132,7 +132,7 @@ def _analyze_bundle(
 ) -> tuple[Case, Document]:
     analysis = replace(options.analysis, jobs=1, logs=False)
     # The run has already warned about the accept file, which need not be repeated for every bundle.
-    with warnings.catch_warnings(action="ignore", category=AcceptWarning):
+    with warnings.catch_warnings(action="ignore", category=PveForensicsWarning):
         if options.redact_map is None:
             return finish_case(analyze(paths, pack, analysis), None)
         from pveforensics.fleet.redacted_case import analyze_redacted  # noqa: PLC0415 - A plain run does not need it.

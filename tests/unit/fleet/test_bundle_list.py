@@ -10,6 +10,7 @@ from pveforensics.fleet.bundle_list import read_list
 ROW = {"path": "in/may.tgz", "customer": "Höfer AG", "ticket": "7"}
 
 
+@pytest.mark.filterwarnings("ignore:.*code page was guessed")
 @pytest.mark.parametrize("encoding", ["utf-8", "cp1252", "utf-16-be"])
 @pytest.mark.parametrize(
     "text",
