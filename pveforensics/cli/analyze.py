@@ -84,7 +84,7 @@ def analyze(
     from pveforensics.rulepack import load_pack
     from pveforensics.rulepack.parsed_form import forget_loaded_forms
     from pveforensics.sources.logs.scan.short_search import forget_searches
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
 
     output, markdown = reports.sort_by_name(output, markdown)
     texts = reports.TextPaths(markdown, jira, postmortem, downtime, brief)
@@ -92,6 +92,8 @@ def analyze(
     is_redacted = is_redaction_requested(redact_map, redact=redact)
     collection = collecting.plan_collection(bundles, ssh, output, now, local=local, is_redacted=is_redacted)
     bundles = collecting.bundles_to_read(bundles, collection)
+    private = collecting.find_private_archives(bundles)
+    bundles += private
     redaction = Redaction(bundles, redact_map, output, redact=redact, verbose=verbose)
     reports.reject_json_report(bundles)
     report = output or reports.default_report(bundles[0], is_redacted=is_redacted)
@@ -112,7 +114,7 @@ def analyze(
         year=year,
         rules=tuple(rules or ()),
         now=now,
-        jobs=jobs or cores(),
+        jobs=jobs or default_workers(),
         guest=guest,
         accept=accept,
         baseline=baseline,
@@ -156,7 +158,8 @@ def analyze(
         reports.print_summary(
             content, report, redaction, later, is_stdout_taken=is_stdout_taken, verbose=verbose, offers_ticket=True
         )
-        notices.announce_moved_files(files)
+        notices.announce_private_archives(private, is_redacted=is_redacted)
+        notices.announce_moved_files(files.moved_aside)
         collecting.announce_archive(collection, is_stdout_taken=is_stdout_taken)
         accepting.print_wrapped(accept_notice)
         notices.announce_window(options, case)

@@ -173,7 +173,7 @@ Jobs = Annotated[
         metavar="N",
         min=1,
         max=256,
-        help="Number of worker processes (default: the number of CPU cores).",
+        help="Number of worker processes (default: one per CPU core, but at most one per 512 MiB of available memory).",
     ),
 ]
 Year = Annotated[

@@ -37,12 +37,12 @@ def inventory(
     from pveforensics.model import Options
     from pveforensics.report.inventory import inventory_text
     from pveforensics.rulepack import load_pack
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
     from pveforensics.stages.inventory import make_inventory_of as run
 
     redaction = Redaction(bundles, redact_map, json, redact=redact, verbose=verbose)
     check_outputs([json, redaction.map_path], bundles)
-    options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores())
+    options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or default_workers())
     options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     with redaction.reading(quiet=quiet) as hooks:

@@ -107,6 +107,15 @@ def bundles_to_read(bundles: Sequence[str] | None, plan: PlannedCollection | Non
     return [plan.archive] if plan else list(bundles or ())
 
 
+def find_private_archives(bundles: Sequence[str]) -> list[str]:
+    """Return the private archives that `collect` wrote beside these bundles, unless they are among them."""
+    from pveforensics.bundle.names import is_archive_name, private_name_of
+
+    given = set(map(os.path.realpath, bundles))
+    names = dict.fromkeys(private_name_of(bundle) for bundle in bundles if is_archive_name(bundle))
+    return [name for name in names if os.path.isfile(name) and os.path.realpath(name) not in given]  # noqa: PTH113 - A name may be too long for Path.is_file.
+
+
 def collected_bundles(plan: PlannedCollection) -> list[str]:
     """Return the archives that the collection has written."""
     from pveforensics.collector.received_archive import collected_archives

@@ -57,7 +57,7 @@ def compare(
     """
     from pveforensics.compare.summary import regressions
     from pveforensics.model import Options
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
 
     inputs = [old, new]
     arguments.check_inputs(context, inputs)
@@ -70,7 +70,9 @@ def compare(
     protected = [*inputs, *filter(None, [accept])]
     redaction = Redaction(inputs, redact_map, page.path or json or markdown, redact=redact, verbose=verbose)
     check_outputs([output, json, markdown, redaction.map_path], protected, default=page.default)
-    options = Options(since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or cores(), accept=accept)
+    options = Options(
+        since, until, year=year, rules=tuple(rules or ()), now=now, jobs=jobs or default_workers(), accept=accept
+    )
     options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     _warn_about_json_reports(inputs, options)
     comparison = _compare_inputs(inputs, options, redaction, anyway=anyway, quiet=quiet)
@@ -81,7 +83,7 @@ def compare(
             comparison, page.path, redaction, is_stdout_taken=STDOUT in (output, json, markdown), verbose=verbose
         )
         redaction.announce_map()
-        notices.announce_moved_files(files)
+        notices.announce_moved_files(files.moved_aside)
     page.open_if_requested()
     if accepting.report_reached_level(regressions(comparison.rows), fail_on, quiet=quiet):
         raise typer.Exit(outputs.EXIT_FOUND)

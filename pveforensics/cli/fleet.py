@@ -107,7 +107,7 @@ def fleet(
     from pveforensics.fleet.local_engine import LocalEngine
     from pveforensics.fleet.run import make_dask_engine, run_fleet
     from pveforensics.model import Options
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
 
     analysis = Options(
         since, until, year=year, rules=tuple(rules or ()), now=now, accept=accept, skips_absent_nodes=True
@@ -117,7 +117,11 @@ def fleet(
         options = _add_redaction(options, redact_map, request, scheduler)
         jobs = 1  # Each analysis extends the map that the next one reads.
     check_outputs([json], [*request.locations, *filter(None, [listing, accept, options.redact_map])])
-    engine = LocalEngine(jobs or cores()) if scheduler is None else make_dask_engine(scheduler, warn_during_progress)
+    engine = (
+        LocalEngine(jobs or default_workers())
+        if scheduler is None
+        else make_dask_engine(scheduler, warn_during_progress)
+    )
     with cleaning_up(engine.close), show_run_progress(quiet=quiet) as show_progress:
         result = run_fleet(request, options, engine, show_progress)
     if json:
@@ -126,6 +130,7 @@ def fleet(
         _print_summary(result, output)
     if not quiet:
         outputs.print_notices(f"pveforensics: {line}" for line in _list_notices(result, request, options))
+        notices.announce_moved_files(result.moved_aside)
     if show:
         _open_overview(options.output)
     if verbose:

@@ -1,7 +1,7 @@
 """Warnings and notes that the commands print to standard error."""
 
 import warnings
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from datetime import UTC
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -10,7 +10,6 @@ from pveforensics.cli import outputs
 
 if TYPE_CHECKING:
     from pveforensics.model import Case, NodeClock, NodeInfo, NotRead, Options
-    from pveforensics.report.output_files import OutputSet
     from pveforensics.rulepack import RulePack
 
 
@@ -19,9 +18,15 @@ def warn(text: str) -> None:
     outputs.print_notices([f"pveforensics: warning: {text}"])
 
 
-def announce_moved_files(files: "OutputSet") -> None:
+def announce_private_archives(paths: Iterable[str], *, is_redacted: bool) -> None:
+    """Name the archives that were read although the user did not specify them."""
+    names = ("the private archive" if is_redacted else path for path in paths)
+    outputs.print_notices(f"Also analyzed {name}, which has the logs that could not be masked." for name in names)
+
+
+def announce_moved_files(moved: Mapping[str, str]) -> None:
     """Name the earlier files that made room for the outputs."""
-    outputs.print_notices(f"The earlier {name} was kept as {new_name}." for name, new_name in files.moved_aside.items())
+    outputs.print_notices(f"The earlier {name} was kept as {new_name}." for name, new_name in moved.items())
 
 
 def print_warnings_in_one_line() -> None:

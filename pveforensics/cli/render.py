@@ -72,7 +72,7 @@ def render(
         reports.write_reports(files, content, report, texts, is_default=not output)
     if not quiet:
         reports.print_summary(content, report, redaction, is_stdout_taken=STDOUT in (output, *texts), verbose=verbose)
-        notices.announce_moved_files(files)
+        notices.announce_moved_files(files.moved_aside)
         notices.warn_about_pdf_name(report)
     if show:
         reports.open_in_browser(report)

@@ -52,7 +52,7 @@ def serve(
 
     from pveforensics.serve import settings
     from pveforensics.serve.server import open_server
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
 
     host, port = settings.parse_listen(listen)
     wanted = settings.ServerSettings(
@@ -62,7 +62,7 @@ def serve(
         url=settings.parse_url(url, host),
         max_size_bytes=settings.parse_size(max_size),
         given_keep_s=None if keep is None else settings.parse_duration(keep, "--keep"),
-        jobs=jobs or cores(),
+        jobs=jobs or default_workers(),
     )
     _prepare_process()
     with open_server(wanted) as server:

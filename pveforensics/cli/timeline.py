@@ -109,7 +109,7 @@ def timeline(
     """
     from pveforensics.model import Options
     from pveforensics.rulepack import load_pack
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
     from pveforensics.timeline.engine import choose_engine, journal_engine
 
     engine = journal_engine() if journal else choose_engine()
@@ -126,7 +126,7 @@ def timeline(
     check_outputs([output, json, redaction.map_path], bundles)
     nodes, kinds = tuple(node or ()), tuple(kind or ())
     request = TimelineRequest(every_line, since, until, nodes, kinds, grep, important, labeled=not target)
-    options = Options(year=year, rules=tuple(rules or ()), guest=guest, jobs=jobs or cores())
+    options = Options(year=year, rules=tuple(rules or ()), guest=guest, jobs=jobs or default_workers())
     options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack(options.rules, examples=False)
     _warn_about_unknown_kinds(request.kinds, pack)

@@ -59,7 +59,7 @@ def whatif(
     from pveforensics.model import Options
     from pveforensics.pipeline import predict_failures
     from pveforensics.rulepack import load_pack
-    from pveforensics.sources.workers import cores
+    from pveforensics.sources.workers import default_workers
 
     output, markdown = reports.sort_by_name(output, markdown)
     reports.reject_json_name(output)
@@ -69,7 +69,7 @@ def whatif(
     redaction.hide_in_messages(_nodes_in(fail or ()))
     inputs = [*bundles, *filter(None, [accept])]
     check_outputs([output, json, markdown, redaction.map_path], inputs, default=page.default)
-    options = Options(year=year, now=now, jobs=jobs or cores(), accept=accept)
+    options = Options(year=year, now=now, jobs=jobs or default_workers(), accept=accept)
     options = arguments.add_clock_options(options, timezone, clock_offset, redaction)
     pack = load_pack((), examples=False)
     with redaction.reading(quiet=quiet) as hooks:
@@ -81,7 +81,7 @@ def whatif(
     elif not quiet:
         redaction.announce_map()
     if not quiet:
-        notices.announce_moved_files(files)
+        notices.announce_moved_files(files.moved_aside)
     page.open_if_requested()
     if verbose:
         outputs.print_skipped(document.not_read, (), document.notes)

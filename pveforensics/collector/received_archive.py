@@ -6,6 +6,8 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
+from pveforensics.bundle.names import private_name_of
+
 _GZIP_MAGIC = b"\x1f\x8b\x08"
 _GZIP_WINDOW = 16 + zlib.MAX_WBITS
 _TAR_END = bytes(1024)
@@ -77,7 +79,7 @@ class ArchiveReceiver:
 
 def private_archive_of(archive: Path) -> Path:
     """Return the path of the archive with the logs that could not be masked."""
-    return archive.with_name(f"{archive.name.removesuffix('.tgz')}.PRIVATE.tgz")
+    return archive.with_name(private_name_of(archive.name))
 
 
 def collected_archives(archive: Path) -> list[str]:

@@ -3,15 +3,17 @@
 import hashlib
 import shutil
 import tempfile
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
+from typing import NamedTuple
 
 import msgspec
 from msgspec.structs import replace
 
 from pveforensics.case.document import document_json
 from pveforensics.case.fleet_schema import FleetDocument, FleetGenerator
+from pveforensics.common.disk import naming_failures
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.interrupts import cleaning_up
 from pveforensics.compare.identity import ClusterIdentity
@@ -27,7 +29,8 @@ from pveforensics.fleet.tables import replace_tables
 from pveforensics.fleet.tasks import LostTask
 from pveforensics.fleet.update import Workplace, describe_lost_task
 from pveforensics.report.fleet.html import overview_html
-from pveforensics.report.output_files import encode_text
+from pveforensics.report.output_files import encode_text, name_copy
+from pveforensics.report.page_seal import is_edited
 from pveforensics.timebase import parse_moment, rfc3339
 from pveforensics.version import __version__
 
@@ -35,20 +38,27 @@ _RENDERED = f"{STATE}/reports.json"
 """Maps each report that a run wrote to its JSON report. The value is empty while the report is being replaced."""
 
 
-def publish(workplace: Workplace, files: Sequence[FileRow]) -> tuple[FleetDocument, dict[str, str]]:
-    """Return the fleet document, and the reasons why reports could not be rendered by the names of these reports."""
+class ReportChanges(NamedTuple):
+    """Why reports could not be rendered, and the names under which edited ones were kept, each by the report's name."""
+
+    failures: dict[str, str]
+    moved_aside: dict[str, str]
+
+
+def publish(workplace: Workplace, files: Sequence[FileRow]) -> tuple[FleetDocument, ReportChanges]:
+    """Write all results, and return the fleet document and what became of the reports."""
     analysis = workplace.options.analysis
     generator = FleetGenerator(
         version=__version__, rules_sha256=workplace.options.rules_sha256, now=analysis.now, timezone=analysis.timezone
     )
     document = _write_tables(workplace.store, files, generator)
     wanted = {cluster.report: cluster.document for cluster in document.clusters if cluster.report}
-    failures = _update_reports(workplace, wanted)
-    clusters = [replace(each, report="") if each.report in failures else each for each in document.clusters]
+    changes = _update_reports(workplace, wanted)
+    clusters = [replace(each, report="") if each.report in changes.failures else each for each in document.clusters]
     document = replace(document, clusters=clusters)
     workplace.store.write(SUMMARY, document_json(msgspec.to_builtins(document)))
     workplace.store.write(OVERVIEW, encode_text(overview_html(document)))
-    return document, failures
+    return document, changes
 
 
 def _write_tables(store: OutputStore, files: Sequence[FileRow], generator: FleetGenerator) -> FleetDocument:
@@ -70,16 +80,18 @@ def _write_tables(store: OutputStore, files: Sequence[FileRow], generator: Fleet
     return document
 
 
-def _update_reports(workplace: Workplace, wanted: Mapping[str, str]) -> dict[str, str]:
-    """Render the reports that are missing or outdated, delete those no longer wanted, and return the failures."""
+def _update_reports(workplace: Workplace, wanted: Mapping[str, str]) -> ReportChanges:
+    """Render the reports that are missing or outdated, and delete those no longer wanted. No edit is lost."""
     store = workplace.store
     rendered = _read_rendered(store)
     existing = store.list_names(REPORTS)
+    current = {name: each for name, each in wanted.items() if name in existing and rendered.get(name) == each}
+    own = rendered.keys() | wanted.keys()
+    moved_aside = _keep_edited_pages(store, (existing & own) - current.keys(), taken=existing | own)
     for name in existing - wanted.keys():
         is_temporary = name.startswith(f"{REPORTS}/.")
         if name in rendered or is_temporary:
             store.delete(name)
-    current = {name: each for name, each in wanted.items() if name in existing and rendered.get(name) == each}
     orders = [ReportOrder(document, name) for name, document in wanted.items() if name not in current]
     store.write(_RENDERED, msgspec.json.encode(dict.fromkeys(wanted, "") | current))
     failures = {}
@@ -91,7 +103,19 @@ def _update_reports(workplace: Workplace, wanted: Mapping[str, str]) -> dict[str
             store.delete(order.report)
         meter.advance(1)
     store.write(_RENDERED, msgspec.json.encode(wanted))
-    return failures
+    return ReportChanges(failures, moved_aside)
+
+
+def _keep_edited_pages(store: OutputStore, outdated: Iterable[str], taken: set[str]) -> dict[str, str]:
+    """Copy those of the pages that somebody has edited, and return the name of each copy."""
+    copies = {}
+    for name in sorted(outdated):
+        with naming_failures(store.locate(name)):
+            page = store.read(name)
+        if is_edited(page):
+            copies[name] = name_copy(name, taken.__contains__)
+            store.write(copies[name], page)
+    return copies
 
 
 def _read_rendered(store: OutputStore) -> dict[str, str]:

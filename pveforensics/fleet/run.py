@@ -65,6 +65,8 @@ class RunResult(Struct, frozen=True, kw_only=True):
     """The number of cases that each pattern of `--forget` matched."""
     missing_reports: Mapping[str, str]
     """The reason for each report that could not be rendered."""
+    moved_aside: Mapping[str, str]
+    """The new name of each edited page that made room for a newer report, or whose cluster is gone."""
 
 
 def run_fleet(
@@ -90,7 +92,7 @@ def run_fleet(
         if redacted:
             entries = _share_cases(redacted, update)
             workplace = Workplace(redacted.checked_store(), engine, options, show_progress)
-        document, missing_reports = publish(workplace, make_file_rows(entries))
+        document, reports = publish(workplace, make_file_rows(entries))
     results = [entry.result for entry in entries]
     return RunResult(
         document=document,
@@ -98,14 +100,15 @@ def run_fleet(
         examined=update.examined,
         vanished=update.without_files,
         retryable=sum(result.problem in RETRIED_PROBLEMS for result in results),
-        is_complete=not missing_reports and all(result.problem in (None, "no_bundle") for result in results),
+        is_complete=not reports.failures and all(result.problem in (None, "no_bundle") for result in results),
         worst_findings=[
             WorstFinding(entry.source.location, entry.result.severity, entry.result.worst_rule)
             for entry in entries
             if entry.result.severity
         ],
         forgotten=forgotten,
-        missing_reports=missing_reports,
+        missing_reports=reports.failures,
+        moved_aside=reports.moved_aside,
     )
 
 

@@ -1,11 +1,12 @@
 """Finds the bundles of a run in directories and lists. No bundle is opened."""
 
 import posixpath
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from typing import Literal
 
 from msgspec import Struct
 
+from pveforensics.bundle.names import is_archive_name, private_name_of
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet.bundle_list import read_list
@@ -45,8 +46,9 @@ def find_sources(roots: Sequence[SearchRoot], unit: CaseUnit, output: str) -> li
         for file in _list_root(root, output):
             found.setdefault(file.location, (file, root))
     files = [found[location][0] for location in sorted(found)]
+    archives = {private_name_of(location): location for location in found if is_archive_name(location)}
     sources = []
-    for location, members in group_by_key((_locate_case(file, unit), file) for file in files).items():
+    for location, members in group_by_key((_locate_case(file, unit, archives), file) for file in files).items():
         first, root = found[members[0].location]
         customer = root.customer or _first_directory(root, first)
         sources.append(BundleSource(location, tuple(members), customer, root.ticket or None))
@@ -71,9 +73,13 @@ def _list_root(root: SearchRoot, output: str) -> list[StoredFile]:
     return [file for file in files if not file.location.startswith(skipped)]
 
 
-def _locate_case(file: StoredFile, unit: CaseUnit) -> str:
-    """Return the location of a file's case. A file that cannot be examined must not spoil the case of its directory."""
-    return file.location if unit == "file" or file.error else posixpath.dirname(file.location)
+def _locate_case(file: StoredFile, unit: CaseUnit, archives: Mapping[str, str]) -> str:
+    """Return the location of a file's case. `archives` maps each private archive to the one that it completes."""
+    if file.error:  # A file that cannot be examined must not spoil the case of others.
+        return file.location
+    if unit == "folder":
+        return posixpath.dirname(file.location)
+    return archives.get(file.location, file.location)
 
 
 def _first_directory(root: SearchRoot, file: StoredFile) -> str | None:

@@ -265,9 +265,15 @@ def _move_aside(output: StagedOutput) -> str | None:
         earlier = target.read_bytes()
         if not earlier or supersedes(output.temporary.read_bytes(), earlier):
             return None
-    names = (target.with_stem(f"{target.stem}-{number}") for number in itertools.count(1))
     with naming_failures(output.path):
-        return target.rename(next(name for name in names if not os.path.lexists(name))).name
+        return target.rename(name_copy(str(target), is_taken=os.path.lexists)).name
+
+
+def name_copy(name: str, is_taken: Callable[[str], bool]) -> str:
+    """Return the name under which a file is kept when an output takes its place, which has the next free number."""
+    stem, suffix = os.path.splitext(name)  # noqa: PTH122 - The name need not be a local path.
+    numbered = (f"{stem}-{number}{suffix}" for number in itertools.count(1))
+    return next(itertools.filterfalse(is_taken, numbered))
 
 
 def _rename(output: StagedOutput) -> None:

@@ -26,8 +26,15 @@ def supersedes(page: bytes, earlier: bytes) -> bool:
     seal, earlier_seal = _SEAL.search(page), _SEAL.search(earlier)
     if seal is None or earlier_seal is None:
         return False
-    is_unedited = _checksum(earlier.replace(earlier_seal[0], b"", 1)) == earlier_seal["checksum"].decode()
-    return is_unedited and set(earlier_seal["origins"].split()) <= set(seal["origins"].split())
+    return not is_edited(earlier) and set(earlier_seal["origins"].split()) <= set(seal["origins"].split())
+
+
+def is_edited(page: bytes) -> bool:
+    """Return whether a page was changed after it was sealed, or saved from the editor."""
+    seal = _SEAL.search(page)
+    if seal is None:
+        return is_saved_by_editor(page)
+    return _checksum(page.replace(seal[0], b"", 1)) != seal["checksum"].decode()
 
 
 def is_saved_by_editor(head: bytes) -> bool:

@@ -6,9 +6,11 @@ A worker never forks workers of its own, because the main process could not end 
 import contextlib
 import functools
 import os
+import re
 import sys
 import warnings
 from collections.abc import Callable, Generator, Iterator, Sequence
+from pathlib import Path
 from typing import TypeAlias, TypeVar
 
 from pveforensics.bundle.progress import InputProgress
@@ -21,10 +23,21 @@ Result = TypeVar("Result")
 Finish: TypeAlias = Callable[[], Result]
 """Waits for a worker and returns its result."""
 
+MEMORY_INFO = Path("/proc/meminfo")
+_KIB_PER_WORKER = 512 * 1024
+"""This suffices for a large log, or for the whole analysis of a typical bundle in `fleet` and `serve`."""
 
-def cores() -> int:
-    """Return the number of CPUs that this process may use."""
-    return len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+
+def default_workers() -> int:
+    """Return the number of CPUs that this process may use, as far as the available memory suffices for them."""
+    cores = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
+    try:
+        available = re.search(r"MemAvailable:\s*(\d+) kB", MEMORY_INFO.read_text())
+    except OSError:  # Only Linux has that file.
+        return cores
+    if available is None:
+        return cores
+    return max(1, min(cores, int(available[1]) // _KIB_PER_WORKER))
 
 
 def runs_in_parallel(jobs: int, workers: int) -> bool:

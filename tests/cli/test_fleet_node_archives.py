@@ -6,11 +6,13 @@ from pathlib import Path
 
 import pytest
 from pyarrow import parquet
-from support.bundles.fleet_bundles import Fault, Visit, write_bundle
+from support.bundles.fleet_bundles import Fault, Visit, bundle_files, write_bundle
 from support.command_line import run
+from support.simulations.cluster_simulation import tarball
 
 pytestmark = pytest.mark.usefixtures("inline_fleet")
 
+COLLECTED = 1_790_000_000
 NODES = ("alpha", "beta", "gamma")
 CLUSTER = Visit(hours=3, faults=(Fault("disk-errors", "beta"),))
 
@@ -94,3 +96,70 @@ def test_redacted_archives_are_joined_too(tmp_path):
     send(tmp_path, "acme/b.tgz", "beta")
     assert fleet(tmp_path, "--redact")[0] == {"case1": "analyzed"}
     assert failed_disks(tmp_path) == 1
+
+
+def send_with_private_logs(directory, name):
+    """Write a collection whose logs are in its private archive, and return the path of the other archive."""
+    files = bundle_files(CLUSTER)
+    logs = {path: data for path, data in files.items() if "/var/log/" in path}
+    others = {path: data for path, data in files.items() if path not in logs}
+    folder = directory / "in/acme"
+    folder.mkdir(parents=True)
+    (folder / "lab.PRIVATE.tgz").write_bytes(tarball(logs, COLLECTED))
+    (folder / name).write_bytes(tarball(others, COLLECTED))
+    return folder / name
+
+
+@pytest.mark.parametrize("name", ["lab.tgz", "lab.tar.gz"])
+def test_a_private_archive_is_part_of_the_case_of_its_collection(tmp_path, name):
+    send_with_private_logs(tmp_path, name)
+    assert fleet(tmp_path)[0] == {name: "analyzed"}
+    assert failed_disks(tmp_path) == 1
+
+
+def test_the_private_archive_of_another_collection_is_its_own_case(tmp_path):
+    send_with_private_logs(tmp_path, "other.tgz")
+    assert set(fleet(tmp_path)[0]) == {"other.tgz", "lab.PRIVATE.tgz"}
+
+
+@pytest.mark.parametrize(
+    ("name", "more", "is_read", "is_announced"),
+    [("lab.tgz", (), True, True), ("lab.tgz", ("./lab.PRIVATE.tgz",), True, False), ("other.tgz", (), False, False)],
+)
+def test_analyze_finds_the_private_archive_and_says_so(tmp_path, name, more, is_read, is_announced):
+    folder = send_with_private_logs(tmp_path, name).parent
+    done = run("analyze", name, *more, "--json", "r.json", cwd=folder)
+    rules = {finding["rule"] for finding in json.loads((folder / "r.json").read_text())["findings"]}
+    assert ("disk-errors" in rules, "Also analyzed lab.PRIVATE.tgz" in done.stderr) == (is_read, is_announced)
+
+
+EDITS = {
+    "changed in a text editor": lambda page: page.replace(b"</title>", b" for Ann</title>", 1),
+    "saved from the editor": lambda _: (
+        b'<meta name="generator" content="pveforensics"><meta name="pveforensics-format" content="">'
+    ),
+}
+
+
+@pytest.mark.parametrize("edit", EDITS.values(), ids=EDITS)
+def test_an_edited_page_outlasts_a_newer_case_and_its_cluster(tmp_path, edit):
+    write_bundle(tmp_path / "in/acme/a.tgz", CLUSTER)
+    fleet(tmp_path)
+    (page,) = (tmp_path / "fleet/reports").iterdir()
+    first = edit(page.read_bytes())
+    page.write_bytes(first)
+    write_bundle(tmp_path / "in/acme/b.tgz", CLUSTER._replace(day="2026-04-01"))
+    assert f"kept as reports/{page.stem}-1.html" in fleet(tmp_path)[1]
+    assert page.read_bytes() != first
+    second = edit(page.read_bytes()) + b"\n"
+    page.write_bytes(second)
+    assert run("fleet", "--forget", "acme", cwd=tmp_path).returncode == 0
+    kept = {path.name: path.read_bytes() for path in page.parent.iterdir()}
+    assert kept == {f"{page.stem}-1.html": first, f"{page.stem}-2.html": second}
+
+
+def test_a_page_without_edits_leaves_no_copy(tmp_path):
+    for name, day in (("a.tgz", "2026-04-01"), ("b.tgz", "2026-04-08")):
+        write_bundle(tmp_path / "in/acme" / name, CLUSTER._replace(day=day))
+        fleet(tmp_path)
+    assert len(list((tmp_path / "fleet/reports").iterdir())) == 1

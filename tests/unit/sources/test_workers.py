@@ -14,7 +14,7 @@ from pveforensics.bundle.inputs import open_bundles
 from pveforensics.errors import PveForensicsWarning
 from pveforensics.rulepack.signatures import Signature
 from pveforensics.sources.read import LONG, read_sources
-from pveforensics.sources.workers import cores, map_in_processes
+from pveforensics.sources.workers import default_workers, map_in_processes
 
 ALONE = os.getpid()
 
@@ -129,8 +129,22 @@ def test_workers_stopped_in_the_middle_of_a_result_do_not_block_the_run():
     subprocess.run([sys.executable, "-c", STOPPED_IN_A_RESULT], check=True, timeout=60)
 
 
-def test_there_is_at_least_one_core():
-    assert cores() >= 1
+@pytest.mark.parametrize(
+    ("memory", "workers"),
+    [
+        ("MemFree: 9 kB\nMemAvailable: 67108864 kB\n", 16),
+        ("MemTotal: 67108864 kB\nMemAvailable:  1600000 kB\n", 3),
+        ("MemAvailable: 0 kB\n", 1),
+        ("MemFree: 9 kB\n", 16),
+        (None, 16),
+    ],
+)
+def test_the_default_workers_fit_the_cores_and_the_memory(monkeypatch, tmp_path, memory, workers):
+    monkeypatch.setattr(os, "sched_getaffinity", lambda _: set(range(16)), raising=False)
+    monkeypatch.setattr("pveforensics.sources.workers.MEMORY_INFO", tmp_path / "meminfo")
+    if memory:
+        (tmp_path / "meminfo").write_text(memory)
+    assert default_workers() == workers
 
 
 SIGNATURES = [Signature("lost", "lost", "s", "node lost quorum", programs=("pmxcfs",))]
