@@ -101,7 +101,7 @@ class FleetCluster(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     status: str = "unknown"
     """The `summary.status` of the case document."""
     unjudged: bool = False
-    """True if nothing failed in that case, but it has no system log that could have shown an outage."""
+    """True if nothing failed in that case, but logs that could have shown an outage are missing or unread."""
     severity: str = "info"
     headline: str = ""
     ongoing: list[FleetFault] = []

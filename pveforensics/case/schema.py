@@ -836,6 +836,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     other_problems: list[OtherProblem] = []
     selection: str = ""
     news_status: str | None = None
+    unjudged: bool = False
     since_then: str = ""
     citations: list[Citation] = []
     without_cause: str = ""

@@ -93,7 +93,7 @@ def _choose_last_step(content: "ToldReport") -> str:
     """Return what to do with the report. One that found no outage does not answer a ticket."""
     story = content.story
     is_stated = bool(content.quote_statements(content.lead_id))
-    is_new_failure = content.is_failure(content.lead_id) and content.summary.status != "no_failure"
+    is_new_failure = content.is_failure(content.lead_id) and not content.has_found_nothing
     return _ATTACHMENT if is_new_failure or story.impact or is_stated else _DESCRIPTION
 
 

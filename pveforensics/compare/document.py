@@ -137,7 +137,7 @@ def _problem_with_unknown_end(new: ComparedReport) -> str:
     """Return the problem to which a status such as "A recovery could not be confirmed" refers."""
     summary = new.document.summary
     leading = next((finding for finding in new.document.findings if finding.id in summary.findings[:1]), None)
-    return f"{leading.claim}." if leading and summary.status == "unknown" else ""
+    return f"{leading.claim}." if leading and summary.status == "unknown" and not summary.unjudged else ""
 
 
 def _notes(old: ComparedReport, new: ComparedReport, *, is_swapped: bool) -> Iterator[str]:

@@ -14,7 +14,6 @@ from pveforensics.compare.identity import ClusterIdentity
 from pveforensics.compare.reports import parse_spans
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
 from pveforensics.model.outages import RELAPSE_US
-from pveforensics.report.completeness import is_unjudged
 from pveforensics.report.phrases import time_us
 from pveforensics.timebase import HOUR, SECOND, merge_spans
 
@@ -209,7 +208,7 @@ def rows_of_document(document: schema.Document) -> CaseRows:
         periods=tuple((start.us, end.us) for start, end in spans),
         as_of_us=spans[-1][1].us if spans else time_us(document.at_end.at),
         status=document.summary.status,
-        is_unjudged=is_unjudged(document),
+        is_unjudged=document.summary.unjudged,
         severity=document.summary.severity,
         headline=document.summary.headline,
         findings=tuple(_finding_rows(document)),

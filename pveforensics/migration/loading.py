@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import Any
 
 import msgspec
+from msgspec.structs import replace
 
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
@@ -28,6 +29,7 @@ from pveforensics.migration.sentences import (
 )
 from pveforensics.migration.sequences import add_sequences
 from pveforensics.migration.summaries import add_downtimes, add_outages, add_outcomes, complete_summary
+from pveforensics.summary.missing_logs import doubt_all_clear
 
 MOST_BYTES = 1 << 30  # This program never writes a report that unpacks to more.
 
@@ -109,6 +111,7 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
     document = with_one_headline(document)
     if older.summary.without_cause is None:
         document = add_short_headlines(document)
+    document = replace(document, summary=doubt_all_clear(document.summary, document.not_read))
     return add_citations(document) if older.summary.citations is None else document
 
 

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.masking import mask_fields
 from pveforensics.common.raw_lines import shown_line
 from pveforensics.metrics.samples import MetricSample, Quantity
@@ -65,6 +66,8 @@ TIME_LIMIT = "the command was stopped at its time limit, so its output is incomp
 NOT_COLLECTED = f"{REMARK}--max-size was reached, so "
 NO_SPACE_TO_COLLECT = f"{REMARK}the free space was too small, so "
 """These begin the remark on a manifest of `collect` that lists shortened or omitted logs."""
+_LIMIT_OF_RESULTS = LazyPattern(rf"{LIMIT}(?:the rule |only [\d,]+ of )")
+"""The limits on findings, changes and placements apply after everything is read. Reports store only their reasons."""
 
 
 def is_unfinished_query(path: str, reason: str) -> bool:
@@ -84,6 +87,13 @@ class NotRead(Struct, frozen=True):
     def is_internal_error(self) -> bool:
         """Whether the fault is ours, and not that of a file."""
         return self.reason.startswith(INTERNAL_ERROR)
+
+    @property
+    def may_hide_events(self) -> bool:
+        """Whether a log may be among what was not read. A query that was too slow shows only a state."""
+        if not self.damage or self.is_internal_error:
+            return False
+        return not is_unfinished_query(self.path, self.reason) and not _LIMIT_OF_RESULTS.match(self.reason)
 
     @property
     def archive_fault(self) -> str:

@@ -381,6 +381,8 @@ class Summary(Struct, frozen=True):
     """The sentence that says which incident `--at` selected."""
     news_status: Status | None = None
     """The status that people read below the headline, if known problems or other incidents decide `status`."""
+    unjudged: bool = False
+    """Whether that status is `unknown` only because logs that could have shown an outage are missing or unread."""
     since_then: str = ""
     citations: tuple[Citation, ...] = ()
     """The lines of each sentence of the headline."""

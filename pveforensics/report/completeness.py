@@ -3,17 +3,14 @@
 from collections.abc import Sequence
 
 from pveforensics.case import schema
-from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import CauseBasis, NotRead, Status, join_names
 from pveforensics.model.evidence import LIMIT, UNPLACED, is_unfinished_query
 from pveforensics.model.wording import count_words
 from pveforensics.summary.gaps import can_show_failure
-from pveforensics.summary.missing_logs import LOGS_TO_COLLECT, MISSING_LOGS
+from pveforensics.summary.missing_logs import LOGS_TO_COLLECT
 
 _DUPLICATED_OUTPUT = "/unit-properties.txt"
 """Two other commands also show which services have failed."""
-_LIMIT_OF_RESULTS = LazyPattern(rf"{LIMIT}(?:the rule |only [\d,]+ of )")
-"""The limits on findings, changes and placements apply after everything is read. Reports store only their reasons."""
 
 
 def may_hide_something(doc: schema.Document, lead: schema.IncidentSummary | None) -> bool:
@@ -44,22 +41,10 @@ def has_no_system_logs(doc: schema.Document) -> bool:
     return any(fact.topic == LOGS_TO_COLLECT.topic for fact in doc.summary.facts)
 
 
-def is_unjudged(doc: schema.Document) -> bool:
-    """Return whether the status would read as an all-clear, although logs that could show an outage are missing."""
-    lacks_logs = any(fact.topic in (LOGS_TO_COLLECT.topic, MISSING_LOGS) for fact in doc.summary.facts)
-    return lacks_logs and (doc.summary.news_status or doc.summary.status) == Status.NO_FAILURE
-
-
 def may_lack_logs(doc: schema.Document) -> bool:
-    """Return whether a log may be among what could not be read. A query that was too slow shows only a state."""
+    """Return whether a log may be among what could not be read."""
     damaged = [entry for entry in doc.not_read if entry.damage]
-    harmless = (
-        entry.is_internal_error
-        or is_unfinished_query(entry.path, entry.reason)
-        or _LIMIT_OF_RESULTS.match(entry.reason)
-        for entry in damaged
-    )
-    return not doc.complete and not (damaged and all(harmless))
+    return not doc.complete and (not damaged or any(entry.may_hide_events for entry in damaged))
 
 
 def has_only_reached_limits(doc: schema.Document) -> bool:

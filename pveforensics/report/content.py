@@ -33,7 +33,7 @@ from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import clock_of, timestamp
-from pveforensics.report.completeness import is_unjudged, may_hide_something
+from pveforensics.report.completeness import may_hide_something
 from pveforensics.report.guest_groups import GuestGroup, group_guests
 from pveforensics.report.labels import STATEMENTS, STATUSES, UNJUDGED, label_of
 from pveforensics.report.phrases import as_sentence, known_times, time_us
@@ -241,6 +241,11 @@ class ReportContent:
         return [error for error in self.doc.unexplained if not error.background]
 
     @property
+    def has_found_nothing(self) -> bool:
+        """Whether no new failure was found, even if the logs are too incomplete for an all-clear."""
+        return self.summary.status == Status.NO_FAILURE or self.summary.unjudged
+
+    @property
     def has_accepted_failure(self) -> bool:
         """Whether something went wrong that the user accepts. An accepted risk is not a failure."""
         return any(finding.accepted and is_failure(finding) for finding in self.doc.findings)
@@ -253,7 +258,7 @@ class ReportContent:
         findings = self.look_up(self.summary.findings)
         is_over = self.summary.status == Status.RECOVERED and all(map(is_undone_stop, findings))
         classes = {finding.class_ for finding in findings}
-        return (is_over or self.summary.status == Status.NO_FAILURE) and classes == {"guest_stopped"}
+        return (is_over or self.has_found_nothing) and classes == {"guest_stopped"}
 
     def tickets_of(self, incident: str) -> list[Ticket]:
         """Return the tickets that an incident answers."""
@@ -275,9 +280,9 @@ class ReportContent:
         """Return the display name of the status. It does not deny a failure that was accepted."""
         if self._is_about_requested_stop:
             return "Still stopped" if self.is_still_stopped else "Running again"
-        if self.summary.status == Status.NO_FAILURE and (stops := self._downtimes_of_guest):
+        if self.has_found_nothing and (stops := self._downtimes_of_guest):
             return "Running again" if stops[-1].end else "Still stopped"
-        if is_unjudged(self.doc):
+        if self.summary.unjudged:
             return UNJUDGED
         if self.summary.news_status == Status.NO_FAILURE:
             return "No new failure"
@@ -335,7 +340,8 @@ class ReportContent:
         """Return a sentence on the severity of a serious risk that has no known impact yet, or nothing."""
         summary = self.summary
         status = self.lead.status if self.lead else summary.status
-        is_risk = status in ("no_failure", "ongoing") and summary.impact_level in ("none", "unknown")
+        is_open = status in ("no_failure", "ongoing") or (self.lead is None and summary.unjudged)
+        is_risk = is_open and summary.impact_level in ("none", "unknown")
         if not is_risk or summary.severity in ("info", "low"):
             return ""
         ending = f", because {as_sentence(summary.severity_reason)}" if summary.severity_reason else "."

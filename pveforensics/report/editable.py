@@ -9,7 +9,6 @@ from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.sequence import RowMark
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.completeness import is_unjudged
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
@@ -140,7 +139,7 @@ def local_time(clock: ReportClock, us: int | None) -> str | None:
 
 def _has_outage(reading: StoryReading) -> bool:
     story = reading.story
-    is_not_ruled_out = story.incident == reading.report.lead_id and is_unjudged(reading.report.doc)
+    is_not_ruled_out = story.incident == reading.report.lead_id and reading.report.summary.unjudged
     is_failure = bool(story.incident) and story.outcome.status != Status.NO_FAILURE and not is_not_ruled_out
     return bool(story.impact) or is_failure
 

@@ -9,7 +9,7 @@ from pveforensics.timebase import duration_words
 
 STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown", "no_failure": "No failure found"}
 UNJUDGED = "Outage not ruled out"
-"""This replaces the name of the status `no_failure` if the bundle has no system log."""
+"""The name of the status `unknown` if no failure was found, but logs are missing or unread."""
 
 QUESTIONS = "Still unknown"
 FINISH_REPAIR = (

@@ -44,7 +44,8 @@ def head_with_statement(doc: schema.Document) -> schema.Document:
 def _find_outages_of_lead(doc: schema.Document) -> list[schema.IncidentSummary | schema.OutageRow]:
     """Return the leading incident if it is a new failure, and else its stops that people can have noticed."""
     lead = next((each for each in doc.summary.incidents if each.incident == doc.summary.incident), None)
-    if lead is None or (lead.long_standing and doc.summary.news_status == Status.NO_FAILURE):
+    is_nothing_new = doc.summary.news_status == Status.NO_FAILURE or doc.summary.unjudged
+    if lead is None or (lead.long_standing and is_nothing_new):
         return []
     if lead.category in _FAILURES:
         return [lead]

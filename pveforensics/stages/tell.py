@@ -21,6 +21,7 @@ from pveforensics.stages.read import DatedInput
 from pveforensics.summary.ambiguous_hours import warn_about_times
 from pveforensics.summary.assemble import choose_opening, write_summary
 from pveforensics.summary.latest_evidence import add_latest_evidence
+from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.stories.teller import Storyteller
 
 
@@ -39,7 +40,8 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
         case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
     case = warn_about_times(case, given.timeline.ambiguous_hours)
-    return _add_latest_evidence(case, assessment, errors, observed.view)
+    case = _add_latest_evidence(case, assessment, errors, observed.view)
+    return replace(case, summary=doubt_all_clear(case.summary, case.not_read))
 
 
 def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:

@@ -1,14 +1,17 @@
 """What a report says and advises if its bundle lacks system logs: all of them, earlier boots, or those of members."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
+from typing import TypeVar
 
 from msgspec.structs import replace
 
 from pveforensics.advice.log_collection import add_log_collection
+from pveforensics.case import schema
 from pveforensics.incidents.circumstances.missing_logs import MissingLogs
+from pveforensics.incidents.impact.impact_level import UNKNOWN_EFFECT
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Evidence, KeyFact, Phrase, Status
+from pveforensics.model import Case, Evidence, ImpactLevel, KeyFact, NotRead, Phrase, Status, Summary
 from pveforensics.model.wording import count_words, list_nodes, start_with_nodes
 from pveforensics.summary.citations import cited
 from pveforensics.summary.times import Sentence, TimePhrases, sentence_time
@@ -25,6 +28,24 @@ UNEXPLAINED_BOOT = "unexplained_boot"
 CANNOT_JUDGE = Phrase("Without system logs, an outage cannot be judged", strong=True)
 DOUBTS = (CANNOT_JUDGE, Phrase("System logs are missing", strong=True))
 """What replaces an all-clear in a headline. The second is no longer than any all-clear, so it always fits."""
+
+_AnySummary = TypeVar("_AnySummary", Summary, schema.Summary)
+
+
+def doubt_all_clear(summary: _AnySummary, not_read: Sequence[NotRead]) -> _AnySummary:
+    """Return a finished summary whose status and impact level rule out no outage if logs are missing or unread."""
+    lacks_logs = any(fact.topic in (LOGS_TO_COLLECT.topic, MISSING_LOGS) for fact in summary.facts)
+    if not lacks_logs and not any(entry.may_hide_events for entry in not_read):
+        return summary
+    if (summary.news_status or summary.status) == Status.NO_FAILURE:
+        summary = replace(summary, unjudged=True, news_status=Status.UNKNOWN if summary.news_status else None)
+    if summary.status == Status.NO_FAILURE:
+        summary = replace(summary, status=Status.UNKNOWN)
+    if summary.unjudged and summary.impact_level == ImpactLevel.NONE:
+        # The reason of a risk or a requested stop is about that alone, and stays true.
+        reason = summary.impact_reason if summary.findings else UNKNOWN_EFFECT
+        summary = replace(summary, impact_level=ImpactLevel.UNKNOWN, impact_reason=reason)
+    return summary
 
 
 def ask_for_logs(case: Case, lead: AssessedIncident | None, *, was_all_clear_withheld: bool) -> Case:
@@ -56,6 +77,8 @@ def state_doubt(logs: LogContext, times: TimePhrases, missing: MissingLogs) -> S
     if missing.members:
         doubt = f"Without logs from {_name_members(missing)}, an outage cannot be ruled out"
         return (Phrase(doubt, strong=True), Phrase(". "))
+    if missing.has_unread:
+        return (Phrase("Part of the bundle is unread, so an outage cannot be ruled out", strong=True), Phrase(". "))
     return ()
 
 

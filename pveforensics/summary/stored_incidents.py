@@ -31,6 +31,7 @@ from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import choose_opening, write_first_screen
 from pveforensics.summary.incident_summary import summarize_incident
+from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
 from pveforensics.summary.stories.teller import Storyteller
@@ -59,7 +60,9 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
     if opening.incident is not None:
         case = _with_narrative(case, index, opening.incident, opening)
     generator = replace(document.generator, options={**document.generator.options, "at": at})
-    return replace_summary(replace(document, generator=generator), write_first_screen(case, index, incidents, opening))
+    case = write_first_screen(case, index, incidents, opening)
+    case = replace(case, summary=doubt_all_clear(case.summary, case.not_read))
+    return replace_summary(replace(document, generator=generator), case)
 
 
 def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident, opening: Opening) -> Case:

@@ -50,7 +50,6 @@ from pveforensics.model import (
     join_names,
 )
 from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
-from pveforensics.model.evidence import is_unfinished_query
 from pveforensics.model.findings import has_no_effect
 from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
 from pveforensics.model.scope import CheckedArea
@@ -731,7 +730,9 @@ def _state_without_logs(index: CaseIndex) -> Opening | None:
     if not lacks_system_logs(case):
         return None
     extent = ". The state at the time of collection shows no failure."
-    if case.history.logged_guests:
+    if any(entry.may_hide_events for entry in case.not_read):
+        extent = ". Part of the bundle could not be read."
+    elif case.history.logged_guests:
         extent = ". The bundle has logs of guests, but no system logs of a node."
     elif index.nodes_with_task_logs():
         extent = ". The records of tasks show no failure, but they cover only tasks."
@@ -749,9 +750,6 @@ def _healthy_logs(index: CaseIndex, times: TimePhrases) -> Opening:
     scope = f" in {count_words(lines, 'line')}"
     if nodes:
         scope += f" from {list_nodes(nodes, index.count_nodes())}"
-    damaged = (entry for entry in case.not_read if entry.damage and not is_unfinished_query(entry.path, entry.reason))
-    if {entry.path for entry in damaged} & {source.path for source in case.sources}:
-        scope += ", as far as they could be read"
     headline = (_NO_FAILURE, Phrase(f"{scope}."))
     return _with_remark(index, times, headline)
 

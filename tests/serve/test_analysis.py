@@ -297,7 +297,8 @@ def test_only_an_upload_with_a_system_log_gets_an_all_clear(start, has_logs):
     page = client.put("/node.tgz?wait=0", content=tarball(files)).json()["page"]
     while (case := client.get(f"{page}?wait=50").json())["exit"] is None:
         pass
-    assert (case["status"], case["impact_level"], case["has_system_logs"]) == ("no_failure", "none", has_logs)
+    verdict = ("no_failure", "none") if has_logs else ("unknown", "unknown")
+    assert (case["status"], case["impact_level"], case["has_system_logs"]) == (*verdict, has_logs)
     for address in (page, "/"):
         text = client.get(address, headers=BROWSER).text
         assert ("No failure found" in text, "Impact: none" in text) == (has_logs, has_logs)

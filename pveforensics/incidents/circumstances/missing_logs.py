@@ -24,12 +24,14 @@ class FirstBoot(NamedTuple):
 class MissingLogs(NamedTuple):
     """The `boots` before which nothing is logged, oldest first, and the number of members without any log.
 
-    `names` are those of all these members, or empty if one of them is known only by its ID.
+    `names` are those of all these members, or empty if one of them is known only by its ID. `has_unread` tells that
+    logs may be among the files that could not be read.
     """
 
     boots: Sequence[FirstBoot] = ()
     members: int = 0
     names: Sequence[str] = ()
+    has_unread: bool = False
 
 
 def find_missing_logs(index: CaseIndex, failure: AssessedIncident | None) -> MissingLogs:
@@ -38,7 +40,7 @@ def find_missing_logs(index: CaseIndex, failure: AssessedIncident | None) -> Mis
     members, names = _find_members_without_log(index)
     if failure is None:
         recent = [boot for boot in boots if index.end and index.end.us - boot.at.us <= DAY]
-        return MissingLogs(recent, members, names)
+        return MissingLogs(recent, members, names, any(entry.may_hide_events for entry in index.case.not_read))
     failed = {node for problem in failure.view.problems if problem.is_node_end for node in problem.nodes}
     lost = sort_names(failed - index.log_ends.keys()) if members else []
     return MissingLogs(_select_boots(boots, failure, failed), len(lost), () if any(map(is_id_name, lost)) else lost)

@@ -113,7 +113,7 @@ def _choose_best(remaining: list[FollowUp], tests: list[FollowUp], prevention: l
 
 def _find_checks_of_status(report: ReportContent) -> list[FollowUp]:
     """Return the checks that would decide an unknown status. They belong to no finding, and thus to no incident."""
-    if report.summary.status != Status.UNKNOWN:
+    if report.summary.status != Status.UNKNOWN or report.has_found_nothing:
         return []
     checks = (action for action in report.immediate if action.is_check and not action.finding_ids)
     return [FollowUp(check.text, action=check) for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]
@@ -169,7 +169,7 @@ def _find_leftovers_of_guests(report: ReportContent, incident: schema.IncidentSu
 
 def _find_other_spare_storages(report: ReportContent, incident: schema.IncidentSummary) -> set[str]:
     """Return the storages without guests that have long been offline, if an all-clear is about one. It names them all."""
-    if report.summary.status != Status.NO_FAILURE or incident.incident != report.lead_id:
+    if not report.has_found_nothing or incident.incident != report.lead_id:
         return set()
     heads = report.look_up([known.head for known in report.summaries.values() if known.long_standing])
     spare = {head.id for head in heads if head.rule == _OFFLINE_STORAGE and not head.guests}

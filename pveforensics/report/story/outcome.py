@@ -16,7 +16,6 @@ from pveforensics.report.clock import ReportClock, date_recovery, timestamp
 from pveforensics.report.completeness import (
     describe_unplaced_files,
     has_only_reached_limits,
-    is_unjudged,
     may_lack_logs,
 )
 from pveforensics.report.labels import STATUSES, label_of
@@ -101,7 +100,7 @@ def _with_statement(view: Viewpoint, found: schema.StoryOutcome) -> schema.Story
     if any(fact.topic == ANALYSIS_RESULT for fact in view.report.summary.facts):
         name = "Reported as fixed" if FIX in stated else _NAMES[OutcomeStatus.REPORTED_OPEN]
         return replace(_without_end(view, name), status=Status.UNKNOWN.value, is_over=FIX in stated)
-    is_denial = view.status == Status.NO_FAILURE and not view.is_requested_stop
+    is_denial = view.report.has_found_nothing and not view.is_requested_stop
     return replace(found, name=name_outcome(view.incident.outcome)) if is_denial else found
 
 
@@ -121,17 +120,11 @@ def _ended(view: Viewpoint, name: str, outcome: schema.IncidentOutcome) -> schem
 
 
 def _without_end(view: Viewpoint, name: str) -> schema.StoryOutcome:
-    status = _status_as_told(view)
+    status = view.status
     lasting = view.incident.outcome.status
     does_last = lasting == OutcomeStatus.STILL_STOPPED or (lasting, status) == (OutcomeStatus.ONGOING, Status.ONGOING)
     lines = view.incident.lines.outcome if does_last else []
     return schema.StoryOutcome(status=status, name=name, checked_at=view.report.doc.at_end.at, evidence=lines)
-
-
-def _status_as_told(view: Viewpoint) -> str:
-    """Return the status, which is never an all-clear without system logs."""
-    is_in_doubt = view.status == Status.NO_FAILURE and is_unjudged(view.report.doc)
-    return Status.UNKNOWN if is_in_doubt else view.status
 
 
 def describe_outcome(outcome: schema.StoryOutcome, clock: ReportClock) -> str:
@@ -157,7 +150,7 @@ def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryState
         sentences = dict(split_with_lines(report.status_text, [*of_time_since, *report.doc.at_end.citations]))
         for text in filter(view.concerns_reader, sentences):
             yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, sentences[text])
-        if _status_as_told(view) == Status.NO_FAILURE and not has_rows and not view.guest:
+        if view.status == Status.NO_FAILURE and not has_rows and not view.guest:
             search = () if report.quote_statements(view.id) else _describe_search(view)
             for text in (*search, _NOT_CHECKED):
                 yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, text)

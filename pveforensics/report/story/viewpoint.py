@@ -53,7 +53,7 @@ class Viewpoint:
         self.incident = incident or schema.IncidentSummary(incident="", category=IncidentCategory.RISK)
         self.id = self.incident.incident
         self.is_lead = self.id == report.lead_id
-        self.is_old_news = self.is_lead and self.incident.long_standing and report.summary.status == Status.NO_FAILURE
+        self.is_old_news = self.is_lead and self.incident.long_standing and report.has_found_nothing
         """If nothing new has failed, the worst known problem has only its sentence and its repair."""
         self.is_failure = report.is_failure(self.id) and not self.is_old_news
         self.has_happened = self.incident.category != IncidentCategory.RISK

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from support.checks.case_facts import rules_of
+from support.checks.case_facts import found_status, rules_of
 from support.simulations.cluster_simulation import Simulation, write_tree
 
 from pveforensics.model import Options
@@ -50,7 +50,7 @@ def test_the_mode_of_an_lrm_shows_its_node_online_only_if_it_is_recent(case_of, 
     )
     case = case_of({"fir/status.txt": output.encode()})
     assert {node.name: node.state for node in case.at_end.nodes} == {"fir": "online", "oak": state}
-    assert case.summary.status == status
+    assert found_status(case) == status
 
 
 def test_the_outage_of_a_node_ends_with_its_removal(case_of, simulation):

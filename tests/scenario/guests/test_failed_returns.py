@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 from support.checks.all_checks import find_all_faults
+from support.checks.case_facts import found_status
 
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
@@ -133,7 +134,7 @@ def test_the_plan_ends_with_the_boot_that_leaves_a_guest_off(report_of):
 def test_a_guest_that_is_still_stopped_on_request_has_a_duration(report_of):
     case, report = report_of([*FIRST_BOOT, *stop(602, "pct")])
     assert table_of(case, report) == [("yes", END - 604, "ongoing")]
-    assert case.summary.status == "no_failure"
+    assert found_status(case) == "no_failure"
 
 
 def test_a_guest_that_was_stopped_before_a_reboot_is_not_missed_after_it(report_of):

@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.busy_nodes import BEGIN, BusyNodes
-from support.checks.case_facts import fields_of, leading_impact
+from support.checks.case_facts import fields_of, found_status, leading_impact
 
 from pveforensics.case.document import make_document
 from pveforensics.report.story.compose import ToldReport
@@ -93,7 +93,7 @@ def test_a_restore_on_request_is_no_failure_but_tells_what_it_discarded(nodes, b
     nodes.backup(backup_at, 100).task(5000, "stop", 100).task(5010, "restore", 100)
     case = nodes.task(back, "start", 100).analyze()
     text = " ".join(statement.text for statement in story_of(case).statements)
-    assert case.summary.status == "no_failure"
+    assert found_status(case) == "no_failure"
     assert "restored from a backup" in text
     assert ("discarded" in text) is is_lost
 

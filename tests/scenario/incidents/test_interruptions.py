@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 from support.bundles.busy_nodes import BusyNodes
-from support.checks.case_facts import leading_incident, missing_from
+from support.checks.case_facts import found_status, leading_incident, missing_from
 from support.checks.laws_of_status import no_all_clear_heads_an_interruption
 
 from pveforensics.case.document import make_document
@@ -61,7 +61,7 @@ INTERRUPTIONS = {
 def test_the_title_tells_an_interruption_that_is_no_failure(nodes, interrupt, name):
     case = interrupt(nodes).analyze()
     assert missing_from(title_of(case), name, "00:50") == []
-    assert case.summary.status == "no_failure"
+    assert found_status(case) == "no_failure"
     assert [incident.kind for incident in case.summary.incidents if incident.category != "planned"] == []
 
 

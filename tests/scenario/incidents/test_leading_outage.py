@@ -140,7 +140,8 @@ def test_the_metrics_show_whether_a_guest_had_run(analyze, first, last, leader):
 )
 def test_only_a_spare_storage_that_never_worked_is_no_outage(analyze, storage, first, status):
     case = analyze(*offline(storage, first))
-    assert (case.summary.news_status or case.summary.status, case.summary.status) == (status, "ongoing")
+    found = "no_failure" if case.summary.unjudged else case.summary.news_status or case.summary.status
+    assert (found, case.summary.status) == (status, "ongoing")
     assert storage in case.summary.headline
 
 

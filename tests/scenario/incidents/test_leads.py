@@ -5,7 +5,7 @@ import random
 
 import pytest
 from support.bundles.query_outputs import query_output
-from support.checks.case_facts import leading_incident, missing_from, sequence_of, time_of_day, topics
+from support.checks.case_facts import found_status, leading_incident, missing_from, sequence_of, time_of_day, topics
 from support.command_line import run
 
 from pveforensics.authoring.run_examples import MemoryBundle
@@ -87,7 +87,7 @@ def test_an_unknown_line_in_place_of_the_cause_is_a_lead_and_harmless_on_a_healt
     assert all(part not in incident.cause.text for incident in case.summary.incidents)
 
     healthy = analyze(log(f"0{chance.randint(1, 4)}:12:00 {line}") | WORKING)
-    assert healthy.summary.status is Status.NO_FAILURE
+    assert found_status(healthy) is Status.NO_FAILURE
     assert part not in screen(healthy)
     assert part in healthy.unexplained[0].fields["text"]
 
@@ -178,7 +178,7 @@ def test_leads_are_masked_and_redacted_in_every_output(tmp_path):
 def test_an_unknown_line_heads_a_report_only_if_it_is_close_or_nothing_works(time, state, at, is_headline):
     summary = analyze(log(f"{time}:00 {ODD_ERROR}") | state, at=at).summary
     assert ("ring buffer" in summary.headline) is is_headline
-    assert (summary.status is Status.UNKNOWN) is is_headline
+    assert (summary.status is Status.UNKNOWN and not summary.unjudged) is is_headline
 
 
 def test_a_grave_line_of_every_boot_changes_nothing():
@@ -198,7 +198,7 @@ def test_an_old_line_stays_out_of_the_texts_about_another_incident():
 
 def test_a_configuration_alone_gives_no_all_clear():
     case = analyze({"100.conf": "cores: 2\nmemory: 512\nscsi0: local:100/vm-100-disk-0.raw,size=8G\n"})
-    assert case.summary.status is Status.UNKNOWN
+    assert found_status(case) is Status.UNKNOWN
     assert "collect" in topics(case)
     assert "No check" in case.summary.headline
     assert "No action required" not in screen(case)
@@ -294,7 +294,7 @@ def test_a_member_with_a_refused_login_and_a_stale_lrm_is_not_online():
 
 def test_a_working_member_that_ssh_does_not_reach_is_neither_a_failure_nor_an_all_clear():
     case = analyze(cluster_without_gamma("ssh: connect to host gamma port 22: No route to host", ""))
-    assert case.summary.status is Status.UNKNOWN
+    assert found_status(case) is Status.UNKNOWN
     assert [node.name for node in case.at_end.nodes if node.login_problem] == ["gamma"]
     assert missing_from(case.summary.headline, "gamma", "SSH") == []
 
@@ -307,7 +307,7 @@ def test_a_node_that_was_powered_off_on_request_is_not_missed():
         "06:00:01 corosync[800]:   [QUORUM] Members[2]: 1 2",
     )
     case = analyze({path: text for path, text in files.items() if "/commands/" not in path} | leave)
-    assert case.summary.status is Status.NO_FAILURE
+    assert found_status(case) is Status.NO_FAILURE
     assert (leading_incident(case).category, leading_incident(case).nodes) == ("planned", ("gamma",))
 
 

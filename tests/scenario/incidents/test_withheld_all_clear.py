@@ -5,7 +5,7 @@ from datetime import datetime
 import pytest
 from support.bundles.collected_state import DAY, PACK, case_of, log, output
 from support.bundles.metric_files import DB, rrd_file
-from support.checks.case_facts import missing_from, time_of_day
+from support.checks.case_facts import found_status, missing_from, time_of_day
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case
 
@@ -64,7 +64,7 @@ def unplanned_guests(case):
 
 def test_a_frozen_vm_with_one_timeout_is_in_doubt():
     case = recording_case("qemu-process-frozen")
-    assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "07:22:28")
+    assert (found_status(case), time_of_day(case.summary.at)) == (Status.UNKNOWN, "07:22:28")
     assert "qm status 1004 --verbose" in commands(case)
     assert "5" not in case.at_end.brief
     assert unplanned_guests(case) == []
@@ -82,7 +82,7 @@ def test_a_frozen_vm_with_one_timeout_is_in_doubt():
 )
 def test_a_timeout_without_a_later_response_is_no_all_clear(tmp_path, lines, counter):
     case = analyze(tmp_path, lines, counter)
-    assert case.summary.status is Status.UNKNOWN
+    assert found_status(case) is Status.UNKNOWN
     assert "qm status 100 --verbose" in commands(case)
     assert unplanned_guests(case) == []
 
@@ -123,7 +123,7 @@ def test_disk_activity_after_an_old_timeout_is_a_response(tmp_path, last_write, 
 
 def test_a_restart_of_the_network_soon_after_the_log_begins_is_not_its_boot():
     case = recording_case("networking-restarted-silently")
-    assert (case.summary.status, time_of_day(case.summary.at)) == (Status.UNKNOWN, "06:42:55")
+    assert (found_status(case), time_of_day(case.summary.at)) == (Status.UNKNOWN, "06:42:55")
     assert missing_from(case.summary.headline, "likely", "4", "VM 301", "CT 303") == []
     assert names_restarted_guest(case)
     assert "bridge link show" in commands(case)
@@ -158,7 +158,7 @@ def test_a_guest_that_kept_its_process_is_not_attached_again(tmp_path, kinds):
 def test_a_later_stop_of_the_network_undoes_the_restart_of_a_guest(tmp_path, verbs, is_attached):
     later = [f"10:25:00 {NETWORK.format(verbs[0])}..", f"10:25:02 {NETWORK.format(verbs[1])}"]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), *start("10:20:10"), *later])
-    assert case.summary.status is (Status.RECOVERED if is_attached else Status.UNKNOWN)
+    assert found_status(case) is (Status.RECOVERED if is_attached else Status.UNKNOWN)
     assert ("bridge link show" in commands(case)) is not is_attached
 
 
@@ -257,4 +257,4 @@ def test_work_on_the_network_that_detaches_no_guest_keeps_the_all_clear(tmp_path
 )
 def test_the_report_about_one_guest_has_only_its_own_doubt(name, guest, status):
     case = pipeline.analyze([str(recording_path(name))], PACK, Options(guest=guest))
-    assert case.summary.status is status
+    assert found_status(case) is status

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case, job, tree, vm
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import found_status, leading_incident
 from support.checks.less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
 from support.recordings.index import recording_path
 from support.shared_cases import shared_case
@@ -186,7 +186,7 @@ def test_a_mistyped_command_is_no_failure_unless_an_excerpt_asks_about_it(has_bo
     if has_boot:
         log.say(-1, "kernel: Linux version 6.17.13-2-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.17.13-2")
     log.task(200, "qmstart", 999, status="Configuration file 'nodes/alpha/qemu-server/999.conf' does not exist")
-    assert (case(log.files() | tree(vm())).summary.status == "no_failure") is has_boot
+    assert (found_status(case(log.files() | tree(vm()))) == "no_failure") is has_boot
 
 
 def test_the_error_of_its_worker_is_the_result_of_a_start_in_a_bulk_action():

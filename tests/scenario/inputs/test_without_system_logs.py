@@ -15,7 +15,7 @@ from pveforensics.fleet.rows import rows_of_document
 from pveforensics.model import ImpactLevel, Options, Purpose, Status
 from pveforensics.pipeline import make_case
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.completeness import has_no_system_logs, is_unjudged
+from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.html import report_html
 from pveforensics.report.labels import STATUSES, UNJUDGED
 from pveforensics.report.markdown import markdown_summary
@@ -89,8 +89,8 @@ def collection_steps(report):
 def test_a_healthy_state_leads_with_the_collection_of_logs(name):
     case = analyze(HEALTHY_STATES[name])
     document = make_document(case)
-    assert (case.summary.status, case.summary.impact_level) == (Status.NO_FAILURE, ImpactLevel.NONE)
-    assert is_unjudged(document)
+    assert (case.summary.status, case.summary.impact_level) == (Status.UNKNOWN, ImpactLevel.UNKNOWN)
+    assert document.summary.unjudged
     assert rows_of_document(document).is_unjudged
     assert CANNOT_JUDGE.text in f"{case.summary.headline} {case.at_end.brief}"
     first_steps = [(step.remedy.command.split()[0], step.purpose, step.immediate) for step in case.steps[:2]]
@@ -116,7 +116,7 @@ def test_a_failure_that_the_state_proves_still_leads():
     document = make_document(case)
     assert case.summary.status is Status.ONGOING
     assert has_no_system_logs(document)
-    assert not is_unjudged(document)
+    assert not document.summary.unjudged
     assert CANNOT_JUDGE.text not in case.summary.headline
     assert not is_log_collection(case.steps[0].remedy.command)
     assert [(step.purpose, step.immediate) for step in collection_steps(case)] == [(Purpose.DIAGNOSE, True)] * 2

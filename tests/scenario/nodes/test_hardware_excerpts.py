@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.pve import case
-from support.checks.case_facts import fields_of, rules_of
+from support.checks.case_facts import fields_of, found_status, rules_of
 
 SILENT = "pvestatd[1402]: VM 240 qmp command failed - VM 240 qmp command 'query-proxmox-support' failed - unable to connect to VM 240 qmp socket - timeout after 51 retries"
 LINK = "kernel: igb 0000:05:00.0 eno1: igb: eno1 NIC Link is {}"
@@ -78,7 +78,7 @@ def test_the_refused_start_of_a_running_guest_is_no_failure_in_a_task_list():
         "UPID:alpha:00011243:2B8572F0:6A1D3F5C:vzstart:310:root@pam: 6A1D3F5E OK\n"
         "UPID:alpha:00011292:2B857480:6A1D3F60:vzstart:310:root@pam: 6A1D3F60 CT 310 already running\n"
     )
-    assert case({"alpha/var/log/pve/tasks/index": tasks}).summary.status == "no_failure"
+    assert found_status(case({"alpha/var/log/pve/tasks/index": tasks})) == "no_failure"
 
 
 def test_one_message_for_several_disks_is_not_truncated():

@@ -1,18 +1,26 @@
 """Logs that begin with the boot after a crash, and the log of one member, give no all-clear and ask for the rest."""
 
+import json
+import random
 import re
 
 import pytest
+from support.bundles.fleet_bundles import Visit, bundle_files
 from support.bundles.pve import case_on_disk, corosync
-from support.checks.case_facts import leading_rows, main_failure, topics
+from support.checks.case_facts import found_status, leading_rows, main_failure, topics
+from support.simulations.cluster_simulation import tarball
 
+from pveforensics import pipeline
 from pveforensics.advice.log_collection import SAVE_JOURNAL
-from pveforensics.case.document import make_document
+from pveforensics.case.document import document_json, make_document
+from pveforensics.migration.loading import parse_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
+from pveforensics.report.labels import UNJUDGED
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.story.compose import tell_report
 from pveforensics.report.terminal import terminal_summary
+from pveforensics.rulepack import load_pack
 
 KERNEL = "kernel: Linux version 6.8.12-4-pve (build@proxmox) (gcc) #1 SMP"
 OPEN_JOURNAL = (
@@ -90,7 +98,7 @@ def displayed_status(case):
 def test_a_log_that_begins_with_a_recent_boot_gives_no_all_clear(analyze):
     case = analyze(alpha=[*boot("02:16"), *routine("02:30:00")])
     assert case.summary.headline.startswith("alpha booted at 02:16")
-    assert (case.summary.status, displayed_status(case)) == ("no_failure", "unknown")
+    assert (case.summary.status, displayed_status(case)) == ("unknown", "unknown")
     assert nodes_with_first_boot(case) == {"alpha"}
 
 
@@ -150,7 +158,7 @@ def test_a_node_that_vanished_and_then_booted_went_down(analyze):
 
 def test_a_node_that_left_cleanly_and_then_booted_has_not_failed(analyze):
     case = analyze(is_cluster=True, alpha=peer(has_failed=False), beta=peer(has_failed=False), gamma=GAMMA)
-    assert case.summary.status == "no_failure"
+    assert found_status(case) == "no_failure"
     assert nodes_with_first_boot(case) == {"gamma"}
 
 
@@ -162,7 +170,7 @@ def test_only_a_wait_for_its_lock_shows_that_a_node_was_fenced_after_a_clean_lea
         f"{acknowledged} pve-ha-crm[1950]: fencing: acknowledged - got agent lock for node 'gamma'",
     ]
     logs = {"alpha": peer(has_failed=False, more=fence), "beta": peer(has_failed=False), "gamma": GAMMA}
-    assert analyze(is_cluster=True, **logs).summary.status == status
+    assert found_status(analyze(is_cluster=True, **logs)) == status
 
 
 @pytest.mark.parametrize("is_cluster", [True, False], ids=["members from corosync.conf", "members from the log"])
@@ -171,7 +179,7 @@ def test_the_log_of_one_member_gives_no_all_clear(analyze, is_cluster):
     assert case.summary.headline.startswith(
         "Without logs from " + ("beta and gamma" if is_cluster else "2 other nodes")
     )
-    assert (case.summary.status, displayed_status(case)) == ("no_failure", "unknown")
+    assert (case.summary.status, displayed_status(case)) == ("unknown", "unknown")
     assert "missing_logs" in topics(case)
 
 
@@ -180,6 +188,37 @@ def test_the_logs_of_all_members_keep_their_all_clear(analyze):
     case = analyze(is_cluster=True, alpha=night, beta=night, gamma=night)
     assert displayed_status(case) == "no_failure"
     assert "missing_logs" not in topics(case)
+
+
+def healthy_archive():
+    files = bundle_files(Visit(hours=26, has_commands=False))
+    # This file is last and has no log, so that a cut in it leaves the logs of all members.
+    return tarball({**files, "gamma/zzz.bin": random.Random(1).randbytes(50_000)}, 1_790_000_000)
+
+
+@pytest.mark.parametrize("kept", [slice(-20_000), slice(3_000), slice(600)], ids=["most", "some", "little"])
+def test_a_cut_archive_gives_no_all_clear(tmp_path, kept):
+    (tmp_path / "cut.tgz").write_bytes(healthy_archive()[kept])
+    case = pipeline.analyze([str(tmp_path / "cut.tgz")], load_pack())
+    summary = case.summary
+    assert (summary.status, summary.unjudged, summary.impact_level) == ("unknown", True, "unknown")
+    assert re.match(r"[^.]*an outage cannot be", summary.headline)
+    assert "shows no failure" not in summary.headline
+    assert tell_report(make_document(case)).story.outcome.name == UNJUDGED
+
+
+def test_the_whole_archive_keeps_its_all_clear(tmp_path):
+    (tmp_path / "whole.tgz").write_bytes(healthy_archive())
+    summary = pipeline.analyze([str(tmp_path / "whole.tgz")], load_pack()).summary
+    assert (summary.status, summary.unjudged, summary.impact_level) == ("no_failure", False, "none")
+
+
+def test_the_all_clear_of_an_earlier_release_that_lacked_logs_is_loaded_as_unknown(analyze):
+    stored = json.loads(document_json(make_document(analyze(is_cluster=True, alpha=peer(has_failed=False)))))
+    del stored["summary"]["unjudged"]
+    stored["summary"] |= {"status": "no_failure", "impact_level": "none"}
+    summary = parse_document(stored).summary
+    assert (summary.status, summary.unjudged, summary.impact_level) == ("unknown", True, "unknown")
 
 
 def test_a_job_that_fails_while_a_fenced_node_is_still_down_belongs_to_its_outage(analyze):

@@ -7,7 +7,7 @@ import pytest
 from support.bundles import daemon_logs, pve
 from support.bundles.collected_state import DAY, PACK
 from support.bundles.daemon_logs import DESCRIPTIONS, DaemonLog
-from support.checks.case_facts import cause_rule, leading_incident, time_of_day, whole_story
+from support.checks.case_facts import cause_rule, found_status, leading_incident, time_of_day, whole_story
 from support.checks.invariants import find_contradictions
 from support.simulations.cluster_simulation import write_tree
 
@@ -70,7 +70,7 @@ def test_a_stopped_daemon_is_down_until_its_start(unit):
         assert_told(case, unit, "was stopped")
         assert_ended_by_start(case)
     else:
-        assert case.summary.status == "no_failure"
+        assert found_status(case) == "no_failure"
         assert case.outages[0].planned
 
 
@@ -87,7 +87,7 @@ def test_a_daemon_that_stays_stopped_is_to_be_started(unit):
 @pytest.mark.parametrize("compose", [daemon_logs.restarted, daemon_logs.restarted_slowly])
 def test_a_restart_is_no_outage(unit, compose):
     case = case_of(compose(unit))
-    assert case.summary.status == "no_failure"
+    assert found_status(case) == "no_failure"
     assert [row for row in case.outages if not (row.planned and unit == "corosync")] == []
     assert verbs(case) == ["restart"]
 
@@ -152,7 +152,7 @@ def test_a_daemon_that_is_restarted_had_been_started():
 def test_a_stopped_daemon_without_work_is_no_failure(unit, path):
     log = daemon_logs.left_stopped(unit)
     log.setup[path] = ""
-    assert case_of(log).summary.status == "no_failure"
+    assert found_status(case_of(log)) == "no_failure"
 
 
 @pytest.mark.parametrize("unit", OF_WEB_INTERFACE)

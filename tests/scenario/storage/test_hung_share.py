@@ -4,7 +4,7 @@ import re
 
 import pytest
 from support.bundles.storage_logs import CFG, END, analyzed, polls
-from support.checks.case_facts import main_failure
+from support.checks.case_facts import found_status, main_failure
 from support.checks.invariants import find_contradictions
 from support.recordings.index import recording_path
 from support.recordings.unpacking import unpack
@@ -52,7 +52,7 @@ def analyze_with_signs(node, pack, *signs):
 @pytest.mark.parametrize("sign", ["errors", "lookup", "last report"])
 def test_each_sign_outranks_the_cached_status(node, pack, sign):
     case = analyze_with_signs(node, pack, sign)
-    assert case.summary.status != "no_failure"
+    assert found_status(case) != "no_failure"
     assert "storage" in case.summary.headline.lower()
 
 

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
-from support.checks.case_facts import leading_incident, leading_rows, main_failure, topics
+from support.checks.case_facts import found_status, leading_incident, leading_rows, main_failure, topics
 from support.checks.less_evidence import is_in_plain_bundle, write_reduced
 from support.recordings.text_episodes import TextEpisode
 
@@ -112,7 +112,7 @@ def keep_last_boots(recording):
     case = recording.analyze_lines(line for boot in last_boots.values() for line in boot)
     asked = {line.node for fact in case.summary.facts if fact.topic == MISSING_LOGS for line in fact.evidence}
     changes = {} if rebooted & asked else {"missing logs": case.summary.headline}
-    has_failed = case.summary.status != "no_failure"
+    has_failed = found_status(case) != "no_failure"
     names_boot = UNEXPLAINED_BOOT in topics(case) or " booted " in case.summary.headline
     if has_failed and not main_failure(case).is_node_end and not names_boot:
         changes["lead"] = case.summary.headline
@@ -126,7 +126,7 @@ def keep_one_node(recording):
     if len(episode.nodes) == 1 or not spared:
         return None
     case = recording.analyze_lines(line for line in episode.lines if line.node == spared[-1])
-    is_all_clear = case.summary.status == "no_failure" and MISSING_LOGS not in topics(case)
+    is_all_clear = case.summary.status == "no_failure"
     return {"all-clear": case.summary.headline} if is_all_clear else {}
 
 

@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 import pytest
 from msgspec.structs import replace
 from support.checks.brief_text import brief_text
+from support.checks.case_facts import found_status
 from support.checks.invariants import find_contradictions
 
 from pveforensics.authoring.run_examples import EXAMPLE_OPTIONS, MemoryBundle
@@ -153,7 +154,7 @@ def test_a_single_new_line_does_not_head_the_report_of_a_working_node(at):
 def test_a_message_is_a_failure_without_proof_of_work_or_if_it_endangers_data(lines, conditions):
     case = analyze(*lines, **conditions)
     assert not case.background
-    assert case.summary.status != "no_failure"
+    assert found_status(case) != "no_failure"
 
 
 @pytest.mark.parametrize(("start_s", "is_background"), [(3000, False), (30, True)], ids=["new", "old"])

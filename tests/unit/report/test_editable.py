@@ -72,7 +72,7 @@ def test_only_a_new_failure_is_an_outage_on_a_page_that_lacks_logs(is_known):
     document = make_document(recording_case("iso-deleted"))
     incidents = [replace(each, long_standing=is_known) for each in document.summary.incidents]
     summary = replace(document.summary, incidents=incidents, facts=[schema.KeyFact(topic=MISSING_LOGS, answer="None.")])
-    summary = replace(summary, news_status="no_failure" if is_known else None)
+    summary = replace(summary, news_status="unknown" if is_known else None, unjudged=is_known)
     reading = TeamReading(ToldReport(replace(document, summary=summary)))
     assert reading.story.outcome.status == ("unknown" if is_known else "ongoing")
     assert story_attributes(reading)["data-no-outage"] == ("" if is_known else None)

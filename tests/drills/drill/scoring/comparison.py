@@ -24,7 +24,10 @@ class Comparison:
     def __init__(self, truth: Truth, report: Json) -> None:
         self.truth = truth
         self.report = report
-        self.status: str = report["summary"]["status"]
+        summary = report["summary"]
+        # A drill scores what was found, also if a node that it stopped could send no log.
+        is_only_unjudged = summary.get("unjudged") and summary["status"] == "unknown" and not summary["news_status"]
+        self.status: str = "no_failure" if is_only_unjudged else summary["status"]
         self.is_healthy = truth.kind == HEALTHY
         self.fault_at = truth.fault.at if truth.fault else math.inf
         self.incidents: list[Json] = report["summary"]["incidents"]

@@ -2,6 +2,7 @@
 
 import pytest
 from support.bundles.collected_state import case_of, log, output
+from support.checks.case_facts import found_status
 
 COROSYNC = (
     "totem {\n cluster_name: wood\n}\nnodelist {\n"
@@ -71,7 +72,7 @@ def test_the_newest_output_of_a_collection_decides(quorate_at, expected, tmp_pat
 def test_a_qdevice_is_no_node_that_could_lack_pmxcfs(tmp_path):
     oak = log("09:30:00 pmxcfs[7]: [dcdb] notice: members: 1/7, 2/7")
     case = analyzed(tmp_path, pvecm("oak", "10:29:00", 1, 2, 0), oak=oak)
-    assert (states(case), case.summary.status) == ({"elm": "online", "oak": "online"}, "no_failure")
+    assert (states(case), found_status(case)) == ({"elm": "online", "oak": "online"}, "no_failure")
 
 
 def test_a_boot_within_seconds_is_no_restart_of_journald(tmp_path):
