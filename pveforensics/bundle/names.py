@@ -69,8 +69,3 @@ def is_archive_name(name: str) -> bool:
 def stem(name: str) -> str:
     """Return a file name without its archive suffixes, such as `pve1` for `pve1.tar.gz`."""
     return _ARCHIVE_SUFFIXES.sub("", name)
-
-
-def private_name_of(archive: str) -> str:
-    """Return the name, path or URL of the archive that `collect` writes beside this one for logs that it cannot mask."""
-    return f"{archive.removesuffix('.tgz').removesuffix('.tar.gz')}.PRIVATE.tgz"

@@ -109,7 +109,8 @@ def bundles_to_read(bundles: Sequence[str] | None, plan: PlannedCollection | Non
 
 def find_private_archives(bundles: Sequence[str]) -> list[str]:
     """Return the private archives that `collect` wrote beside these bundles, unless they are among them."""
-    from pveforensics.bundle.names import is_archive_name, private_name_of
+    from pveforensics.bundle.names import is_archive_name
+    from pveforensics.collector.received_archive import private_name_of
 
     given = set(map(os.path.realpath, bundles))
     names = dict.fromkeys(private_name_of(bundle) for bundle in bundles if is_archive_name(bundle))

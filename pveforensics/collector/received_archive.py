@@ -6,8 +6,6 @@ from collections.abc import Callable
 from pathlib import Path
 from typing import BinaryIO, NamedTuple
 
-from pveforensics.bundle.names import private_name_of
-
 _GZIP_MAGIC = b"\x1f\x8b\x08"
 _GZIP_WINDOW = 16 + zlib.MAX_WBITS
 _TAR_END = bytes(1024)
@@ -75,6 +73,11 @@ class ArchiveReceiver:
         if member.eof:
             self._member = None
         return rest
+
+
+def private_name_of(archive: str) -> str:
+    """Return the name, path or URL of the archive that `collect` writes beside this one for logs that it cannot mask."""
+    return f"{archive.removesuffix('.tgz').removesuffix('.tar.gz')}.PRIVATE.tgz"
 
 
 def private_archive_of(archive: Path) -> Path:

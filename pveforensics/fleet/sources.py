@@ -6,7 +6,8 @@ from typing import Literal
 
 from msgspec import Struct
 
-from pveforensics.bundle.names import is_archive_name, private_name_of
+from pveforensics.bundle.names import is_archive_name
+from pveforensics.collector.received_archive import private_name_of
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import InputError, UsageError
 from pveforensics.fleet.bundle_list import read_list
