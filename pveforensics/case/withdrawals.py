@@ -12,6 +12,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.resources import read_table
 
 _ALWAYS_SAFE = "pvesr disable "
+_ANY_PROCEDURE = "*"
 _FIRST_WITH_REPAIRS = (0, 2, 1)
 """A build between two releases has the number of the earlier one, but a report with repairs is newer than 0.2.0."""
 
@@ -50,8 +51,8 @@ def update_unchecked_repairs(document: schema.Document) -> schema.Document:
 
 def withdraw_unsafe_repairs(document: schema.Document) -> schema.Document:
     """Return a report without the repairs that have a step of withdrawn_advice.toml."""
-    version = document.generator.version
-    notes = {repair.id: note for repair in document.repairs if (note := note_for_repair(repair, version))}
+    withdrawals = _select_withdrawals(document, _parse_version(document.generator.version))
+    notes = {repair.id: note for repair in document.repairs if (note := _note_for_repair(repair, withdrawals))}
     if not notes:
         return document
     repairs = [_withdraw(repair, notes[repair.id]) if repair.id in notes else repair for repair in document.repairs]
@@ -83,10 +84,14 @@ class _Withdrawal(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     rules: frozenset[str] = frozenset()
     procedures: frozenset[str] = frozenset()
     beside: frozenset[str] = frozenset()
+    cites: str = ""
     keeps_step: bool = False
 
     def concerns(self, version: tuple[int, ...]) -> bool:
         return version <= _parse_version(self.last_version)
+
+    def is_cited_by(self, document: schema.Document) -> bool:
+        return not self.cites or any(re.search(self.cites, line.text) for line in document.evidence.values())
 
     def applies_to(self, remedy: schema.Remedy, rules: Collection[str]) -> bool:
         is_prohibition = remedy.step == "hold" and not remedy.command
@@ -108,10 +113,10 @@ def write_note(before: str, flaw: str) -> str:
     return f"Analyze the bundle again before you {before}. An earlier version of pveforensics gave advice here that {flaw}."
 
 
-def note_for_repair(repair: schema.Repair, version: str) -> str:
-    """Return the note that replaces a stored repair of a release, or an empty string if the repair is still valid."""
-    for entry in _load_withdrawals():
-        is_concerned = repair.procedure in entry.procedures and entry.concerns(_parse_version(version))
+def _note_for_repair(repair: schema.Repair, withdrawals: Iterable[_Withdrawal]) -> str:
+    """Return the note that replaces a stored repair, or an empty string if the repair is still valid."""
+    for entry in withdrawals:
+        is_concerned = not entry.procedures.isdisjoint((repair.procedure, _ANY_PROCEDURE))
         if is_concerned and any(re.search(entry.pattern, f"{step.text} {step.command}") for step in repair.steps):
             return write_note(entry.before, entry.flaw)
     return ""
@@ -141,7 +146,8 @@ def withdraw_unsafe_advice(document: schema.Document, *, has_repairs: bool) -> s
 def _select_withdrawals(document: schema.Document, version: tuple[int, ...]) -> list[_Withdrawal]:
     reported = {finding.rule for finding in document.findings}
     of_version = (entry for entry in _load_withdrawals() if entry.concerns(version))
-    return [entry for entry in of_version if not entry.beside or entry.beside & reported]
+    of_findings = (entry for entry in of_version if not entry.beside or entry.beside & reported)
+    return [entry for entry in of_findings if entry.is_cited_by(document)]
 
 
 def _review(remedy: schema.Remedy, rules: Collection[str], withdrawals: Iterable[_Withdrawal]) -> schema.Remedy:

@@ -112,8 +112,9 @@ def test_the_index_links_to_every_page():
 
 def test_the_changelog_and_the_man_page_have_the_version_of_the_program():
     changelog = (ROOT / "CHANGELOG.md").read_text(encoding="utf-8")
-    newest_release = re.findall(r"^## (?!Unreleased$)(.+)", changelog, re.MULTILINE)[0]
-    assert re.fullmatch(rf"{re.escape(pveforensics.__version__)} \(\d{{4}}-\d\d-\d\d\)", newest_release)
+    version = pveforensics.__version__
+    heading = "Unreleased" if ".dev" in version else rf"{re.escape(version)} \(\d{{4}}-\d\d-\d\d\)"
+    assert re.fullmatch(heading, re.findall(r"^## (.+)", changelog, re.MULTILINE)[0])
     man_page = (ROOT / "docs" / "pveforensics.1").read_text(encoding="utf-8")
     assert f'"pveforensics {pveforensics.__version__}"' in man_page.splitlines()[0]
 

@@ -8,6 +8,7 @@ import pytest
 from pveforensics.case import schema
 from pveforensics.migration.loading import parse_document
 from pveforensics.report.html import report_html
+from pveforensics.version import __version__
 
 NOTE = "Analyze the bundle again before you"
 
@@ -186,3 +187,40 @@ def test_a_repeated_backup_is_withdrawn_next_to_a_failing_disk() -> None:
     report = stored("backup-task-failed", {"text": "Run the backup of VM 100 again"}, "0.11.0")
     report["findings"].append({"id": "f-2", "rule": "disk-errors", "kind": "event", "title": "Disk sda had errors"})
     assert NOTE in parse_document(report).steps[0].remedy.text
+
+
+@pytest.mark.parametrize(
+    ("procedure", "step", "cited", "is_withdrawn"),
+    [
+        ("service-down", "systemctl start ********", "", True),
+        ("service-down", "systemctl start pvestatd", "", False),
+        ("reconnect-guests", "qm reboot 100", "vmbr1: port 2(tap100i1) entered disabled state", True),
+        ("reconnect-guests", "qm reboot 100", "2: tap100i0: <BROADCAST,UP> mtu 1500", False),
+        ("guest-down", "qm start 100", "TASK ERROR: live-restore failed", True),
+        ("stale-lock", "qm unlock 100", "VM is locked (import)", True),
+        ("stale-lock", "qm unlock 100", "VM is locked (backup)", False),
+        ("share-stale", "umount -f -l /mnt/pve/nas", "", True),
+        ("share-stale", "umount /mnt/pve/nas", "", False),
+        ("requirement-storage", "pvesm set tank --content vm-vol,images", "", True),
+        ("requirement-storage", "pvesm set tank --content iso,images", "", False),
+        ("pmxcfs-down", "Add the line `192.0.2.1 elm` to /etc/hosts.", "", True),
+        ("pmxcfs-down", "systemctl start pve-cluster", "", False),
+        ("thin-pool-damaged", "lvconvert --repair pve/data", "", True),
+    ],
+)
+def test_only_the_harmful_repairs_of_0_12_are_withdrawn(
+    procedure: str, step: str, cited: str, *, is_withdrawn: bool
+) -> None:
+    steps = [{"role": "change", "text": step}]
+    repair = {"id": "r-1", "goal": "Repair it.", "procedure": procedure, "requires": [], "steps": steps}
+    content = {"repairs": [repair], "evidence": {"e-1": {"path": "syslog", "line": 1, "text": cited}}}
+    for version, expected in (("0.12.0", is_withdrawn), (__version__, False)):
+        document = parse_document(stored("vanished", {"text": "Check it"}, version) | content)
+        assert (NOTE in document.repairs[0].steps[0].text) == expected
+
+
+@pytest.mark.parametrize(("nodes", "is_withdrawn"), [("unknown", True), ("pve2", False)])
+def test_a_rename_on_an_invented_node_is_withdrawn(nodes: str, *, is_withdrawn: bool) -> None:
+    text = f"Rename the leftover disks of VM 122 on {nodes} with the prefix `old-`"
+    (step,) = parse_document(stored("foreign-copy-would-start", {"text": text}, "0.12.0")).steps
+    assert (NOTE in step.remedy.text) == is_withdrawn
