@@ -263,7 +263,7 @@ cluster.corosync-stopped-without-ha:
   - quorum:vh1 down planned (2027-01-03T07:10:29, 2027-01-03T07:11:41)
   cause: unknown
   status: unknown
-  status_of_bundle: no_failure
+  status_of_bundle: unknown
 cluster.corosync-switch-rebooted:
   lead: self-fence node:pve1 2026-12-28T11:28:59
   guests: ct:200 ct:201 ct:202 vm:100 vm:101 vm:102 vm:103
@@ -1151,8 +1151,8 @@ guests.stopped-and-then-restored:
   periods:
   - ct:603 down planned (2027-01-03T06:55:41, 2027-01-03T06:57:38)
   cause: guest-started-again guest:ct:603 stated
-  status: no_failure 2027-01-03T06:57:38
-  status_of_bundle: no_failure
+  status: unknown 2027-01-03T06:57:38
+  status_of_bundle: unknown
 guests.timer-starts-corrected-vm:
   lead: guest-start-failed guest:vm:200 2027-01-03T07:00:44
   guests: vm:200
@@ -1374,10 +1374,10 @@ healthy.second-node-off:
   lead: left-cleanly node:pve2 2026-12-28T19:19:48
   cause: unknown
   status: unknown
-  status_of_bundle: no_failure
+  status_of_bundle: unknown
 healthy.shutdown-task-aborted:
   status: unknown
-  status_of_bundle: no_failure
+  status_of_bundle: unknown
 network.address-edit-reverted:
   lead: storage-offline storage:nas@banksia 2026-12-30T09:03:14
   guests: vm:141

@@ -92,7 +92,7 @@ def tell_current_replicas(starts: Sequence[Interval]) -> Iterator[Statement]:
         fields = start.fields
         text = (
             f"{list_guests([fields['guest']])} was started on {fields['node_after']} from its replica. "
-            f"No writes were lost, because {fields['node_before']} had replicated the guest again while it was down."
+            f"That replica was current, because {fields['node_before']} had replicated the guest again while it was down."
         )
         yield Statement(kinds.OLD_DATA, text, start.evidence, "replicated", start.start)
 
