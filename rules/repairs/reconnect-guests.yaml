@@ -42,6 +42,16 @@ steps:
     on: "{node}"
     command: bridge -compressvlans vlan show
     expect: the uplink has the VLAN of each guest port.
+  # A NIC that was removed from a running guest leaves its bridge with the same message, and has no port either.
+  - role: check
+    when: cut.fields.how=unplugged
+    unless: cut.fields.guest_ports
+    each: guest_records
+    text: Check that {label} still has a NIC on {cut.fields.bridge}.
+    on: "{node}"
+    command: "{tool} config {vmid} | grep ^net"
+    expect: a NIC uses that bridge, directly or through its VLAN tag.
+    otherwise: That NIC was removed or moved, so do not restart this guest. Leave out its commands, and continue.
   - role: check
     when: cut.fields.how=unplugged
     text: Check that the ports of {guests} are still detached.
@@ -84,4 +94,4 @@ examples:
         2: eno1: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc mq master vmbr0 state UP group default qlen 1000
         4: tap100i0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc fq_codel state UNKNOWN group default qlen 1000
         5: vmbr0: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu 1500 qdisc noqueue state UP group default qlen 1000
-    expect: {commands: [qm reboot 100, bridge link show], never: [ip link set]}
+    expect: {commands: [qm config 100, qm reboot 100, bridge link show], never: [ip link set]}
