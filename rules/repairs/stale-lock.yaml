@@ -88,6 +88,15 @@ steps:
     expect: "`status: stopped`. The failed rollback is listed, and no later start has ended with `OK`."
     otherwise: Stop, and save its new data first, because another rollback discards it.
     when: lock=rollback
+  # A live import or restore runs the guest, which can outlive its task.
+  - role: check
+    text: "Check that {guest} is not running, because the next step would shut it down."
+    on: "{node}"
+    command: "{tool} status {vmid}"
+    expect: "`status: stopped`."
+    otherwise: Stop, and keep the lock. Save the data of the guest, because it may not start again. Then shut it down from inside, and repeat this repair.
+    when: [is_incomplete, is_ha]
+    unless: lock=rollback
   - role: protect
     text: "Keep HA from starting {guest} after the unlock."
     on: "{node}"
@@ -278,7 +287,7 @@ examples:
         scsi0: nas:100/a.qcow2
       alpha/var/log/pve/tasks/active: |
         UPID:alpha:00001000:00002000:69B3CF10:qmrestore:100:root@pam: 1 69B3D000 received interrupt
-    expect: {commands: [--state disabled, qm unlock 100], says: [Do not start]}
+    expect: {commands: [qm status 100, --state disabled, qm unlock 100], says: [Do not start]}
   - name: an interrupted migration
     base: ha-guest-on-nas
     files:
