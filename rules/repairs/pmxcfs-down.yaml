@@ -56,9 +56,15 @@ steps:
       WHERE dir.name IN ('qemu-server', 'lxc') GROUP BY node.name"
     expect: the host name is that of the node with the guests of this host, or no node is listed.
     otherwise: >-
-      Restore the listed name of this node with `hostnamectl set-hostname`, and make sure that /etc/hosts maps it to the node's IP address.
+      If this host is a clone of a node that is still in use, stop. If not, restore the listed name of this node with `hostnamectl set-hostname`, and make sure that /etc/hosts maps it to the node's IP address.
       Restart pvedaemon and pveproxy, and skip to {next_step}.
     skip_past: add-host
+  # A clone has the database of its original, and would start the same guests.
+  - role: check
+    when: former_name
+    text: Confirm that this host is not a clone of {former_name}.
+    expect: no other host uses that name now.
+    otherwise: Stop, and do not start pve-cluster. Both hosts could run the same guests.
   - role: check
     when: former_name
     text: Check that the guests are still configured under the name {former_name}. The command prints the host name, and then each known node with its number of guests.
@@ -67,7 +73,7 @@ steps:
       hostname; sqlite3 -readonly /var/lib/pve-cluster/config.db
       "SELECT node.name, count(guest.name) FROM tree node JOIN tree dir ON dir.parent = node.inode LEFT JOIN tree guest ON guest.parent = dir.inode
       WHERE dir.name IN ('qemu-server', 'lxc') GROUP BY node.name"
-    expect: "{former_name} is listed with the guests of this host, and no other host uses that name now."
+    expect: "{former_name} is listed with the guests of this host."
     otherwise: Keep the name that has the guests, and make sure that /etc/hosts maps it to the node's IP address. Then skip to {next_step}.
     skip_past: restore-name
   - role: change
@@ -189,7 +195,7 @@ examples:
     lines:
       alpha: |
         Mar 14 02:13:07 alpha pmxcfs[900]: [main] crit: Unable to get local IP address
-    expect: {commands: [start pve-cluster], never: [">> /etc/hosts"], says: [management IP address]}
+    expect: {commands: [start pve-cluster], never: [">> /etc/hosts"], says: [management IP address, a clone]}
   - name: the mount point is not empty
     lines:
       alpha: |

@@ -23,7 +23,7 @@ def steps_after(folder, lines):
     interfaces = "iface vmbr0 inet static\n  address 10.0.0.1/24\n  gateway 10.0.0.254\n"
     case = case_on_disk(folder, {"journal.txt": journal, "etc/network/interfaces": interfaces})
     [repair] = [repair for repair in case.repairs if repair.procedure == "pmxcfs-down"]
-    return [step.command for step in repair.steps]
+    return [step.command or step.text for step in repair.steps]
 
 
 @pytest.mark.parametrize(
@@ -40,6 +40,7 @@ def steps_after(folder, lines):
 def test_a_renamed_host_gets_its_name_back(tmp_path, lines):
     commands = steps_after(tmp_path, lines)
     assert "sqlite3" in commands[commands.index("hostnamectl set-hostname oak") - 1]
+    assert "not a clone of oak" in commands[0]
     assert not any(">> /etc/hosts" in command for command in commands)
 
 
