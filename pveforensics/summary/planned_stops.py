@@ -11,7 +11,7 @@ from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.length_words import joint_duration
 from pveforensics.model import Evidence, GuestOutage, ImpactRow, Phrase, StoryRow
 from pveforensics.model.actions import AUTOMATIC_ACTORS, HA, JOBS
-from pveforensics.model.incidents import LOSSY
+from pveforensics.model.incidents import LOSSY, UNPROVEN
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.citations import cited
 from pveforensics.summary.times import Sentence, TimePhrases
@@ -73,9 +73,8 @@ def find_planned_stops(index: CaseIndex) -> list[PlannedStop]:
 def _describe_purpose(outage: GuestOutage) -> str:
     """Return the clause on why a single guest was stopped, or an empty string for any other downtime."""
     if outage.restore and outage.kind_of_stop == "stop":
-        return "it was restored from a backup" + (
-            ", which discarded its newer changes" if outage.restore == LOSSY else ""
-        )
+        effects = {LOSSY: ", which discarded its newer changes", UNPROVEN: ", which replaced its data"}
+        return "it was restored from a backup" + effects.get(outage.restore, "")
     return _name_requester(outage) or _PURPOSES.get(outage.kind_of_stop, "")
 
 

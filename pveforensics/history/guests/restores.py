@@ -81,6 +81,9 @@ def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> Exclude
     if not has_lost_volumes:
         return None
     logged = _exclusions_in_log(view, restore.guest, backup) if backup else None
+    # A volume that was given to another guest after the backup survives the restore.
+    if backup and logged and any(task.type == "move_volume" and task.at > backup.at for task in earlier):
+        logged = logged._replace(is_logged=False)
     excluded = logged or _exclusions_in_configuration(view, restore)
     return excluded if excluded.keys else None
 

@@ -96,6 +96,7 @@ def test_a_restore_on_request_is_no_failure_but_tells_what_it_discarded(nodes, b
     assert found_status(case) == "no_failure"
     assert "restored from a backup" in text
     assert ("discarded" in text) is is_lost
+    assert is_lost or "replaced its data" in text or "only the data that its backup has" in text
 
 
 SNAPSHOTS = {
@@ -171,6 +172,15 @@ def test_the_configuration_shows_only_a_possible_loss(nodes, mount, logged, is_r
     case = restore_from_server(nodes, 200, logged=logged)
     assert ("restore-lost-volume" in {repair.procedure for repair in case.repairs}) is is_reported
     assert warnings_of(case)[0] == 0
+
+
+def test_a_volume_that_was_moved_after_the_backup_is_only_possibly_lost(nodes):
+    nodes.task(5200, "start", 200)
+    nodes.lines["alpha"] = [
+        (at, text.replace("vzstart", "move_volume") if at >= 5200 else text) for at, text in nodes.lines["alpha"]
+    ]
+    case = restore_from_server(nodes, 200, logged="excluding volume mount point mp2 ('/srv') from backup (disabled)")
+    assert [state["shown_by"] for state in fields_of(case, "partly_restored")] == ["configuration"]
 
 
 def test_a_restore_under_an_unused_id_loses_no_mount_point(nodes):
