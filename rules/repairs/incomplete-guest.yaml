@@ -2,7 +2,7 @@ id: incomplete-guest
 stage: guests
 goal: Replace the incomplete disks of {guest}.
 cautions:
-  - Do not start {guest}. A failed task left its disks incomplete, and an unlock does not repair them.
+  - Do not start {guest}, and turn off its start at boot. A failed task left its disks incomplete, and an unlock does not repair them.
 forbids: ["{tool} start {vmid}", "ha-manager set {guest} --state started"]
 tested: {extent: none, limits: "No import has failed in the lab."}
 steps:

@@ -6,7 +6,7 @@ goal_many: "Remove the locks from {subjects} if no task holds them."
 table: {Guest: guest, Node: node, Lock: lock}
 cautions:
   - {text: "Do not start {guest} before you repeat the rollback. Its disks can be from different times.", when: lock=rollback}
-  - {text: "Do not start {guest}. Its disks are incomplete unless its creation, import, restore or clone has finished.", when: lock=create|import|clone}
+  - {text: "Do not start {guest}, and turn off its start at boot. Its disks are incomplete unless its creation, import, restore or clone has finished.", when: lock=create|import|clone}
   - {text: "Do not start {guest}. Its removal has begun, and disks may be missing.", when: lock=destroyed}
   - {text: "Do not delete a copy of a disk of {guest} until the guest works again. The interrupted task may have left a partial copy beside the complete one.", when: lock=migrate|disk}
 forbids:
