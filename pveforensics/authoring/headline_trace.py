@@ -131,7 +131,7 @@ def _describe_lead(opening: Opening, incidents: Sequence[AssessedIncident]) -> I
         yield "  No incident leads, because none is a recent failure."
     else:
         yield f"  The finding of {opening.incident.view.head.rule} is the main failure of the incident that leads."
-        yield "  Incidents are ranked by their tier, and then by their last change."
+        yield "  Incidents are ranked by their tier. The latest comes first, unless another did five times the harm."
     for finding in opening.findings:
         yield f"  Based on {finding.rule}: {finding.title}"
     for incident in sorted(incidents, key=lambda incident: incident.rank):

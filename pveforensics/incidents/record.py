@@ -56,15 +56,18 @@ from pveforensics.timebase import SECOND, Instant
 class Tier(enum.IntEnum):
     """How likely an incident is the reason why the bundle was collected, the most likely first."""
 
-    URGENT = 1  # Something failed on the last day and is still down, or data is in danger.
-    RECENT_OUTAGE = 2
-    RECENT_FAILURE = 3
-    REQUESTED = 4
-    OLDER_FAILURE = 5
-    TRIFLE = 6
-    HABIT = 7
-    RISK = 8
-    SIDE_EFFECT = 9  # Planned work was bound to cause it.
+    DATA_AT_RISK = enum.auto()  # A guest runs twice, or data is about to be overwritten.
+    STILL_OUT = enum.auto()  # It failed on the last day.
+    RECENT_FAILURE = enum.auto()  # So did this, but no guest, node, quorum, web interface or replication is still out.
+    OUT_FOR_DAYS = enum.auto()  # It had worked, and failed within the last week.
+    REQUESTED = enum.auto()
+    FAILURE_OF_WEEK = enum.auto()
+    SHORT_STOP = enum.auto()
+    OLDER_FAILURE = enum.auto()
+    TRIFLE = enum.auto()
+    HABIT = enum.auto()
+    RISK = enum.auto()
+    SIDE_EFFECT = enum.auto()  # Planned work was bound to cause it.
 
 
 class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):

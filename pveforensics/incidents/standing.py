@@ -4,18 +4,15 @@ The rows and the outcome decide. Findings are read for what has no row, such as 
 """
 
 import enum
-from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import Span
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.lock_holders import LOCK_FILE, lock_in_error
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import (
-    interrupts_web_interface,
     is_current_failed_start,
     is_failed_start,
     is_of_background_service,
@@ -37,16 +34,18 @@ from pveforensics.model import (
 )
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.incidents import FailureAge
-from pveforensics.model.outages import Depth
 from pveforensics.model.response import ActionResult
 from pveforensics.outages.ages import is_spare_service
 from pveforensics.outages.known_problems import is_spare_storage
 from pveforensics.rulepack.errors import what_error_means
 from pveforensics.sources.task_types import FREEZING_TASKS
-from pveforensics.timebase import DAY, MINUTE, SECOND, WEEK, Meaning
+from pveforensics.timebase import DAY, MINUTE, SECOND, WEEK, Instant, Meaning
 
-_WEEKEND_US = 3 * DAY
-_VITAL = ("guest", "node", "quorum")
+_BLIP_US = 10 * SECOND
+_LEAST_HARM_S = 1
+"""The harm of what lasts without being missed for certain. It yields to any outage, but not to a mere message."""
+_SHORTEST_OUTAGE_S = 60
+_NEEDED = ("guest", "node", "quorum", "web")
 _OF_CUT_OFF_NODES = ("network_failure", "quorum_loss", "node_lost")
 _OF_REPLICATION = ("replication_failure", "replication_divergence")
 
@@ -55,7 +54,6 @@ class IncidentHarm(enum.Enum):
     """What an incident did, whenever that was."""
 
     DATA_AT_RISK = enum.auto()
-    OUTAGE = enum.auto()
     FAILURE = enum.auto()
     REQUESTED = enum.auto()
     TRIFLE = enum.auto()
@@ -72,21 +70,17 @@ class IncidentStanding(Struct, frozen=True, eq=False):
     harm: IncidentHarm
     age_us: int
     length_us: int
+    harm_s: float = 0
+    """About how many seconds it cost the users of all guests, nodes or services together."""
     had_worked: bool = False
     is_news: bool = False
+    is_still_out: bool = False
     is_newly_down: bool = False
-    """Whether something is still down that is not known to have failed before the last day."""
+    """Whether something is still out that is not known to have failed before the last day."""
     is_of_unknown_age: bool = False
     """Whether it can have gone unnoticed for weeks, because neither a log nor the metrics show its beginning."""
-    holds_up_guest: bool = False
-    """Whether a stopped guest is still waiting for one of its tasks."""
     is_inherited: bool = False
     """Whether something that no guest needs has failed throughout logs that are too short to show it as old."""
-
-    @property
-    def span(self) -> Span:
-        """The time from its start to its end or its last relapse."""
-        return self.incident.start_us, max(self.incident.start_us, counted_at_us(self.incident, 0))
 
     @property
     def is_long(self) -> bool:
@@ -98,138 +92,33 @@ class IncidentStanding(Struct, frozen=True, eq=False):
         """Whether it changed on the last day, and is no old problem."""
         return self.age_us <= DAY and not (self.incident.long_standing or self.is_inherited)
 
-    @property
-    def is_still_down(self) -> bool:
-        """Whether it is an outage of the last day that continues."""
-        return self.harm is IncidentHarm.OUTAGE and self.is_of_last_day and self.is_newly_down
-
-    @property
-    def is_recent_outage(self) -> bool:
-        """Whether it is an outage of the last day, or a long one of the last three days of something that had worked."""
-        is_of_weekend = self.age_us <= _WEEKEND_US and self.had_worked and self.is_long
-        return self.harm is IncidentHarm.OUTAGE and (self.is_of_last_day or is_of_weekend)
-
-    @property
-    def is_dated_outage(self) -> bool:
-        """Whether it is an outage that is known to be of the last day."""
-        is_outage = self.harm is IncidentHarm.DATA_AT_RISK or self.is_recent_outage
-        return is_outage and self.age_us <= DAY and not self.is_of_unknown_age
-
-    @property
-    def is_recent_failure(self) -> bool:
-        """Whether it is a failure of the last day that is neither an outage nor a trifle."""
-        return self.harm is IncidentHarm.FAILURE and self.is_of_last_day
-
-    @property
-    def is_older_failure(self) -> bool:
-        """Whether it is an outage or a failure, but no recent one."""
-        has_failed = self.harm in (IncidentHarm.OUTAGE, IncidentHarm.FAILURE)
-        return has_failed and not (self.is_recent_outage or self.is_recent_failure)
-
-    @property
-    def is_loss_of_last_week(self) -> bool:
-        """Whether it is an older failure of the last week, of something that had worked."""
-        return self.is_older_failure and self.had_worked and self.age_us <= WEEK
-
-    @property
-    def is_chronic(self) -> bool:
-        """Whether it is a known problem that was already there a week ago, or for all that the logs show."""
-        return self.is_older_failure and self.incident.long_standing and not self.is_news
-
-    @property
-    def is_undated_message(self) -> bool:
-        """Whether it has no time, and may be long over."""
-        return self.incident.at is None and not self.incident.ongoing
-
-    @property
-    def is_short_work(self) -> bool:
-        """Whether nothing failed in it, and nothing was out for 15 minutes."""
-        return not (self.incident.has_failed or self.is_long)
-
-    @property
-    def is_in_background(self) -> bool:
-        """Whether nothing failed in it but daemons that do background work, and no guest was affected."""
-        is_harmless = not (self.incident.impact or self.has_lost_something_vital)
-        return is_harmless and all(map(is_of_background_service, self.incident.view.problems))
-
-    @property
-    def is_storm_inside_guests(self) -> bool:
-        """Whether errors continued inside of guests, such as OOM kills in a container, and none is known to be out."""
-        has_known_effect = any(row.has_known_effect for row in self.incident.impact)
-        return self.is_long and _kinds_of(_rows_of_losses(self.incident)) == {"guest"} and not has_known_effect
-
-    @property
-    def has_lost_something_vital(self) -> bool:
-        """Whether a guest, a node or quorum was out."""
-        return not _kinds_of(_rows_of_losses(self.incident)).isdisjoint(_VITAL)
-
-    @property
-    def is_serious_risk(self) -> bool:
-        """Whether it is a risk of high severity."""
-        return self.harm is IncidentHarm.RISK and self.incident.view.head.criticality.rank >= Criticality.HIGH.rank
-
-    @property
-    def is_new_dropout(self) -> bool:
-        """Whether a storage for guests was briefly out on the last day."""
-        view = self.incident.view
-        if self.harm is not IncidentHarm.TRIFLE or self.age_us > DAY or view.incident.is_familiar:
-            return False
-        has_lost_storage = view.head.class_ == "storage_failure" and view.head.course is Course.OUTAGE
-        return has_lost_storage and not all(map(is_spare_storage, view.problems))
-
-    def is_wider_than(self, other: "IncidentStanding") -> bool:
-        """Return whether this outage took more away than a failure of a job, of a daemon or of a single guest."""
-        rows, others = _rows_of_losses(self.incident), _rows_of_losses(other.incident)
-        if not self.incident.is_outage:
-            return False
-        if not other.incident.is_outage and _kinds_of(others).isdisjoint((*_VITAL, "web")):
-            return self.has_lost_something_vital
-        if not _is_of_one_guest(others) or other.incident.view.depth is Depth.DATA:
-            return False
-        if _kinds_of(rows).isdisjoint(_VITAL):
-            # Every user shares the web interface.
-            return self.length_us > other.length_us and any(map(interrupts_web_interface, self.incident.view.problems))
-        return _was_cluster_out(rows, other.incident.start_us)
-
-
-def _kinds_of(rows: Iterable[OutageRow]) -> set[str]:
-    return {row.kind for row in rows}
-
-
-def _is_of_one_guest(rows: Sequence[OutageRow]) -> bool:
-    return len({row.subject for row in rows}) == 1 and rows[0].kind == "guest"
-
-
-def _was_cluster_out(rows: Sequence[OutageRow], at_us: int) -> bool:
-    """Return whether several guests were out, and a node or quorum was at this time."""
-    guests = {row.subject for row in rows if row.kind == "guest"}
-    of_nodes = (row for row in rows if row.kind in ("node", "quorum"))
-    return len(guests) > 1 and any(row.start_us <= at_us <= row.end_us for row in of_nodes)
-
 
 def find_standing(index: CaseIndex, incident: AssessedIncident, now_us: int, *, is_excerpt: bool) -> IncidentStanding:
     """Return the standing of an incident at the end of the logs. Whatever a pasted excerpt has is the complaint."""
     age_us, length_us = now_us - _last_change_us(incident, now_us), _length_us(incident, now_us)
     if not incident.has_failed:
-        return IncidentStanding(incident, _harm_without_failure(incident), age_us, length_us)
+        harm_s = _LEAST_HARM_S if incident.is_requested_stop else 0
+        return IncidentStanding(incident, _harm_without_failure(incident), age_us, length_us, harm_s)
     if incident.at and _has_left_guest_down(index, incident):
         # Without a list of the guests or a complete log, its row has no end and thus no duration.
         length_us = max(length_us, now_us - incident.at.us)
     was_seen_working = incident.view.incident.age is FailureAge.SEEN_WORKING
     is_mere_attempt = is_failed_start(incident.view.head) and not outage_rows(incident.impact)
     is_of_unknown_age = not (is_excerpt or was_seen_working) and _can_go_unnoticed(index, incident)
+    lasting = _list_starts_of_lasting(index, incident)
     standing = IncidentStanding(
         incident,
         IncidentHarm.FAILURE,
         age_us,
         length_us,
+        harm_s=_LEAST_HARM_S if is_of_unknown_age or incident.long_standing else _sum_harm_s(incident, length_us),
         had_worked=was_seen_working and not is_mere_attempt,
-        is_newly_down=_is_newly_down(index, incident, now_us - DAY),
+        is_still_out=bool(lasting),
+        is_newly_down=any(start is None or start.us >= now_us - DAY for start in lasting),
         is_of_unknown_age=is_of_unknown_age,
-        holds_up_guest=_holds_up_guest(index, incident),
         is_inherited=is_of_unknown_age and _is_inherited(index, incident),
     )
-    harm = _harm_of_failure(index, standing, is_excerpt=is_excerpt)
+    harm = _harm_of_failure(standing, is_excerpt=is_excerpt)
     return replace(standing, harm=harm, is_news=_is_news(standing, harm))
 
 
@@ -239,7 +128,7 @@ def _harm_without_failure(incident: AssessedIncident) -> IncidentHarm:
     return IncidentHarm.RISK if incident.category is IncidentCategory.RISK else IncidentHarm.SIDE_EFFECT
 
 
-def _harm_of_failure(index: CaseIndex, standing: IncidentStanding, *, is_excerpt: bool) -> IncidentHarm:
+def _harm_of_failure(standing: IncidentStanding, *, is_excerpt: bool) -> IncidentHarm:
     incident = standing.incident
     if any(map(_endangers_data, incident.ongoing)):
         return IncidentHarm.DATA_AT_RISK
@@ -254,8 +143,6 @@ def _harm_of_failure(index: CaseIndex, standing: IncidentStanding, *, is_excerpt
         return IncidentHarm.TRIFLE
     if standing.is_of_last_day and _was_prepared(incident):
         return IncidentHarm.REQUESTED
-    if _counts_as_outage(index, incident, standing):
-        return IncidentHarm.OUTAGE
     return IncidentHarm.TRIFLE if _is_trifle(incident, standing) else IncidentHarm.FAILURE
 
 
@@ -380,27 +267,14 @@ def _length_us(incident: AssessedIncident, now_us: int) -> int:
     return (now_us if is_lasting else (incident.end or incident.at).us) - incident.at.us
 
 
-def _counts_as_outage(index: CaseIndex, incident: AssessedIncident, standing: IncidentStanding) -> bool:
-    """Return whether guests, a node, quorum or data were affected, a lesser loss lasted, or somebody repaired it."""
-    if incident.rating.level is ImpactLevel.CRITICAL or any(row.has_known_effect for row in incident.impact):
-        return True
-    if any(row.kind in _VITAL for row in _rows_of_losses(incident)) or _has_left_guest_down(index, incident):
-        return True
-    # A few pasted lines can show such a loss without giving it a row.
-    losses = filter(is_loss, incident.view.problems)
-    if any(loss.is_node_end or loss.class_ == "quorum_loss" or runs_twice(loss) for loss in losses):
-        return True
-    has_lasted = standing.is_long or incident.status is not Status.RECOVERED
-    is_lasting_loss = incident.category is IncidentCategory.OUTAGE and has_lasted
-    return is_lasting_loss or _has_continuing_loss(incident) or _was_worked_on(incident)
-
-
-def _has_continuing_loss(incident: AssessedIncident) -> bool:
-    """Return whether services that the node needs are still down, or a storage with the disks of guests still hangs."""
-    if any(failure.is_about("service") and failure.impact.effect == "down" for failure in incident.ongoing):
-        return True
-    does_storage_hang = any(row.ongoing and (row.kind, row.effect) == ("storage", "hung") for row in incident.rows)
-    return does_storage_hang and any(row.observed == "on_storage" for row in incident.impact)
+def _sum_harm_s(incident: AssessedIncident, length_us: int) -> float:
+    """Return the seconds that an incident cost its users. An outage, whose length may be unknown, costs a minute."""
+    rows = _rows_of_losses(incident)
+    if incident.category is not IncidentCategory.OUTAGE:
+        return _SHORTEST_OUTAGE_S if any(row.kind in (*_NEEDED, "service") for row in rows) else 0
+    # A node that takes its guests with it does not count on top of them.
+    by_kind = group_by_key((row.kind, row.duration_s or 0) for row in rows)
+    return max(*map(sum, by_kind.values()), length_us / SECOND, _SHORTEST_OUTAGE_S)
 
 
 def _was_worked_on(incident: AssessedIncident) -> bool:
@@ -412,14 +286,14 @@ def _was_worked_on(incident: AssessedIncident) -> bool:
     return has_step or incident.correction is not None
 
 
-def _is_newly_down(index: CaseIndex, incident: AssessedIncident, since_us: int) -> bool:
-    """Return whether something is still down that is not known to have failed before a time."""
-    starts = [row.start for row in _rows_of_losses(incident) if row.ongoing]
-    starts += (failure.start for failure in incident.ongoing if is_loss(failure))
+def _list_starts_of_lasting(index: CaseIndex, incident: AssessedIncident) -> list[Instant | None]:
+    """Return when each guest, node, quorum, web interface, storage of guests or replication failed that is still out."""
+    starts = [row.start for row in incident.rows if row.ongoing and not row.planned and row.kind in _NEEDED]
+    starts += (failure.start for failure in incident.ongoing if is_loss(failure) or failure.class_ in _OF_REPLICATION)
     is_critical = bool(incident.ongoing) and incident.rating.level is ImpactLevel.CRITICAL
     if is_critical or _has_left_guest_down(index, incident):
         starts.append(incident.at)
-    return any(start is None or start.us >= since_us for start in starts)
+    return starts
 
 
 def _endangers_data(failure: Finding) -> bool:
@@ -428,26 +302,24 @@ def _endangers_data(failure: Finding) -> bool:
 
 
 def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
-    """Return whether a failure that is no outage was over within a minute, or is a minor message without an effect."""
+    """Return whether a failure is a minor message, or has passed without help and without being missed."""
     problems = incident.view.problems
-    if incident.long_standing or any(map(_has_cost_a_copy, problems)):
+    if incident.long_standing or any(map(_has_cost_a_copy, problems)) or _was_worked_on(incident):
+        return False
+    if any(row.has_known_effect for row in incident.impact) or any(each.is_node_end for each in problems):
         return False
     # A task that failed has an effect, because what somebody asked for was not done.
     is_minor = all(each.criticality is Criticality.LOW and each.class_ != "task_failure" for each in problems)
     if is_minor and is_mere_message(incident):
         return True
     has_ended = incident.status is Status.RECOVERED and incident.view.head.course is not Course.EVENT
-    return has_ended and incident.at is not None and standing.length_us <= MINUTE
+    is_blip = incident.at is not None and standing.length_us <= _BLIP_US
+    return has_ended and (is_blip or all(is_spare_storage(each) or is_of_background_service(each) for each in problems))
 
 
 def _has_cost_a_copy(failure: Finding) -> bool:
     """Return whether a backup or a replication was missed. An offline backup server shows neither."""
     return failure.class_ in _OF_REPLICATION or (interrupts_backups(failure) and not failure.is_about("storage"))
-
-
-def _holds_up_guest(index: CaseIndex, incident: AssessedIncident) -> bool:
-    tasks = (failure for failure in incident.ongoing if failure.rule == "guest-task-unfinished")
-    return any(index.record_of(guest).open_downtime for task in tasks for guest in task.guests)
 
 
 def _has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:

@@ -583,7 +583,7 @@ def _planned_work(index: CaseIndex, times: TimePhrases, incidents: Sequence[Asse
     if not stops:
         return None
     work = next((incident for incident in incidents if is_orderly_shutdown(incident.view.head)), None)
-    others = [each for each in incidents if each.tier not in (Tier.REQUESTED, Tier.RISK)]
+    others = [each for each in incidents if each.tier not in (Tier.REQUESTED, Tier.SHORT_STOP, Tier.RISK)]
     statement = state_planned_work(index, times, stops)
     if outdated := sum(incident.has_failed for incident in others):
         remark = Phrase(f" The report also lists {count_words(outdated, 'separate failure')}.")

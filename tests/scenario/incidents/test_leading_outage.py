@@ -145,15 +145,17 @@ def test_only_a_spare_storage_that_never_worked_is_no_outage(analyze, storage, f
     assert storage in case.summary.headline
 
 
-@pytest.mark.parametrize(("second", "leader"), [(HOUR + 1800, "guest:vm:101"), (3 * HOUR, "service:pvestatd@alpha")])
-def test_an_outage_leads_over_a_repaired_daemon_within_an_hour(analyze, second, leader):
+@pytest.mark.parametrize(("down_s", "leader"), [(600, "guest:vm:101"), (120, "service:pvestatd@alpha")])
+def test_an_outage_leads_over_a_later_failure_only_if_it_did_much_more_harm(analyze, down_s, leader):
+    second = 3 * HOUR
     crash = [
         (second, "systemd[1]: pvestatd.service: Main process exited, code=killed, status=11/SEGV"),
         (second, "systemd[1]: pvestatd.service: Failed with result 'signal'."),
         (second + 300, "sudo[7]: ops : TTY=pts/0 ; PWD=/ ; USER=root ; COMMAND=/usr/bin/systemctl start pvestatd"),
         (second + 301, "systemd[1]: Started pvestatd.service - PVE Status Daemon."),
     ]
-    assert main_failure(analyze(*outage(101, HOUR), *crash)).subject == leader
+    restart = task(HOUR + down_s, "qmstart", 101)
+    assert main_failure(analyze(*failed_restart(101, HOUR), *restart, *crash)).subject == leader
 
 
 @pytest.mark.parametrize(
