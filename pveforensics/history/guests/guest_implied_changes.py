@@ -22,6 +22,7 @@ from pveforensics.history.guests.guest_changes import (
     ORDER_HOLDS_US,
     PROCESS_ENDED,
     SAME_END_US,
+    STOPS,
     GuestChange,
     GuestChangeKind,
     guest_changes,
@@ -33,6 +34,7 @@ from pveforensics.history.guests.starts import autostarts_after, last_autostart
 from pveforensics.history.guests.unlogged_starts import stops_in_broken_shutdowns
 from pveforensics.history.nodes.boot_ends import FINAL
 from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.process_owners import OWNER
 from pveforensics.index.timeline_index import TimelineIndex
@@ -266,12 +268,13 @@ def _ends_of_units(view: TimelineIndex, changes: Sequence[GuestChange]) -> Itera
 
 
 def _was_off_before_stop(view: TimelineIndex, end: GuestChange, following: GuestChange) -> bool:
-    """Return whether a VM failed to start after its unit ended, so that the `following` stop found no process."""
+    """Return whether a VM did not run again after its unit ended, so that the `following` stop found no process."""
     if following.what is not GuestChangeKind.STOPPED or not end.guest.startswith("vm:"):
         return False
     requests = requests_between(view, end.guest, end.at.us, following.at.us)
     starts = [request for request in requests if request.type in STARTING_TASKS]
-    has_stayed_down = bool(starts) and all(start.has_failed for start in starts)
+    has_died = stop_request_at(view, end.guest, end.at) is None and any(task.type in STOPS for task in requests)
+    has_stayed_down = all(start.has_failed for start in starts) if starts else has_died
     return has_stayed_down and _has_stayed_off(view, end, following)
 
 

@@ -392,7 +392,7 @@ def _apply_end(guest: TrackedGuest, change: GuestChange) -> None:
             guest.home = change.node
             guest.goes_down(change, "stopped", is_planned=True)
         # The process ends before its stop task does, so the task explains the downtime that has just begun.
-        elif guest.state == "ended":
+        elif guest.state == "ended" and not _has_ended_before_order(guest):
             guest.state = "stopped"
             guest.is_planned = True
         return
@@ -408,6 +408,12 @@ def _apply_end(guest: TrackedGuest, change: GuestChange) -> None:
         # A requested stop, a shutdown from inside the guest and a crash all end like this.
         guest.home = change.node
         guest.goes_down(change, "ended", is_planned=None)
+
+
+def _has_ended_before_order(guest: TrackedGuest) -> bool:
+    """Return whether a guest was already down when its stop was requested. Such a task succeeds without any effect."""
+    ordered = guest.orders.get("stop")
+    return ordered is not None and guest.since is not None and ordered.seconds_since(guest.since) > 1
 
 
 def _apply_kill(guest: TrackedGuest, change: GuestChange) -> None:

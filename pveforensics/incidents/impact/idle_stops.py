@@ -26,7 +26,7 @@ def mark_idle_stop(index: CaseIndex, step: JudgedAction) -> JudgedAction:
 
 def _was_stopped_throughout(down: GuestOutage, action: Action) -> bool:
     """Return whether the logged stop of a guest preceded an action, and its next start followed it."""
-    if down.state != "stopped" or down.down_from is None or not has_dated_stop(down.interval):
+    if down.state not in ("stopped", "ended") or down.down_from is None or not has_dated_stop(down.interval):
         return False
     is_earlier = down.down_from.us + ROUNDING_US < action.at.us
     return is_earlier and (down.down_to is None or action.last_us < down.down_to.us)
