@@ -12,15 +12,17 @@ from msgspec.structs import replace
 
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import pid_of_line
+from pveforensics.index.row_times import row_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence
 from pveforensics.setup.backup_scopes import scope_of_command
-from pveforensics.timebase import DAY, MINUTE, Instant
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 _STARTING_ONLY_FOR_BACKUPS = ("pvescheduler", "vzdump")
 _BACKUP_LINES = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
 _SHUTDOWN_FOLLOWS_US = MINUTE
+_SAME_STEP_US = 15 * SECOND
 _CLEANUP_FOLLOWS_US = MINUTE
 """qmeventd and an average of the metrics report a process this long after its end."""
 _SHUTDOWN_TAKES_US = 10 * MINUTE
@@ -40,11 +42,8 @@ class VmBackup(Struct, frozen=True):
     finish: _Dated | None = None
     stopped_at: Instant | None = None
     """When the backup began to stop the VM."""
-
-    @property
-    def is_of_stopped_vm(self) -> bool:
-        """Whether the backup had a process of its own, in which the guest did not run."""
-        return self.process is not None and self.stopped_at is None
+    is_of_stopped_vm: bool = False
+    """Whether the backup had a process of its own, in which the guest did not run."""
 
 
 def backup_at(view: TimelineIndex, node: str, guest: str, at: Instant) -> VmBackup | None:
@@ -89,7 +88,39 @@ def backups_with_process(view: TimelineIndex, node: str, guest: str) -> Sequence
     commands = SortedTimes.build(_shutdown_commands(view, node, vmid))
     exits = SortedTimes.build(at for at, _ in view.events_with(node, "vmid", vmid, "guest.cleanup"))
     backups = (_with_stop(backup, commands, exits) for backup in (*logged, *implied))
-    return sorted((each for each in backups if each.process or each.stopped_at), key=lambda backup: backup.start.us)
+    judged = (replace(each, is_of_stopped_vm=_was_off(view, node, guest, each, exits)) for each in backups)
+    found = (each for each in judged if each.is_of_stopped_vm or each.stopped_at)
+    return sorted(found, key=lambda backup: backup.start.us)
+
+
+def _was_off(view: TimelineIndex, node: str, guest: str, backup: VmBackup, exits: SortedTimes) -> bool:
+    """Return whether a VM was already stopped when its backup began.
+
+    Without the line on its process, the task log decides. Failing that, a backup that stops no VM and succeeds shows
+    it by ending the process as its last step.
+    """
+    if backup.stopped_at or backup.process:
+        return backup.stopped_at is None
+    state = _states_in_task_logs(view, node, guest).first_from(backup.start.us - _SAME_STEP_US)
+    if state and state[0].us <= backup.start.us + _SAME_STEP_US:
+        return state[1] == "stopped"
+    if backup.finish is None or not exits.any_between(backup.until_us - _SAME_STEP_US, backup.until_us + _SAME_STEP_US):
+        return False
+    return is_backup_without_stop(view, node, guest, backup.start) and not _was_started(view, node, guest, backup.start)
+
+
+@remembered
+def _states_in_task_logs(view: TimelineIndex, node: str, guest: str) -> TimeSequence[tuple[Instant, str]]:
+    """Return the start of each backup of a guest with the status that its task log states."""
+    rows = (row for dump in view.snapshots_of(node, "backup_states") for row in dump.rows if row["guest"] == guest)
+    states = ((at, row["status"]) for row in rows if (at := row_time(view, node, row["at"])))
+    return TimeSequence(sorted(states), lambda state: state[0])
+
+
+def _was_started(view: TimelineIndex, node: str, guest: str, at: Instant) -> bool:
+    """Return whether a start task of a VM precedes a time. Its history then shows whether it was running."""
+    tasks = view.events_with(node, "tid", guest.partition(":")[2], "task.start", "task.end")
+    return any(logged < at and task.fields.get("type") == "qmstart" for logged, task in tasks)
 
 
 def _logged_backups(view: TimelineIndex, node: str, vmid: str, processes: TimeSequence[_Dated]) -> Iterator[VmBackup]:

@@ -137,10 +137,11 @@ def _without_paused_processes(view: TimelineIndex, changes: Iterable[GuestChange
     for change in changes:
         is_of_process = change.what in (GuestChangeKind.STARTED, *PROCESS_ENDED)
         backup = backup_at(view, change.node, change.guest, change.at) if is_of_process else None
-        if backup and backup.process and backup.is_of_stopped_vm:
-            launched_at, launch = backup.process
+        if backup and backup.is_of_stopped_vm:
+            launched_at = backup.process[0] if backup.process else backup.start
+            is_launch = backup.process is not None and change.evidence == backup.process[1].evidence[:1]
             is_unused = last_starts_us.get(change.guest, 0) < launched_at.us <= change.at.us
-            if change.evidence == launch.evidence[:1] or (is_unused and change.what in PROCESS_ENDED):
+            if is_launch or (is_unused and change.what in PROCESS_ENDED):
                 continue
         if change.what is GuestChangeKind.STARTED:
             last_starts_us[change.guest] = change.at.us

@@ -14,6 +14,7 @@ from pveforensics.history.guests.container_restarts import restarts_of
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
+from pveforensics.history.guests.guest_witnesses import last_report
 from pveforensics.history.guests.missed_guests import (
     find_delayed_start,
     find_missed_boot,
@@ -212,9 +213,8 @@ def _can_backup_end_process(view: TimelineIndex, guest: str, node: str, at: Inst
     """Return False for a running guest in snapshot mode. The backup of a stopped VM has a process of its own in any mode."""
     if not is_backup_without_stop(view, node, guest, at):
         return True
-    tasks = reversed(requests_between(view, guest, at.us - _MISSED_WITHIN_US, at.us))
-    last = next((task for task in tasks if task.type in STARTING_TASKS | STOPPING_TASKS), None)
-    return guest.startswith("vm:") and not (last and last.has_started_guest)
+    report = last_report(view, guest, at)
+    return guest.startswith("vm:") and not (report and report.is_running)
 
 
 @remembered

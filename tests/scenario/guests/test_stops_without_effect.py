@@ -27,3 +27,25 @@ def test_a_stop_of_a_vm_that_had_died_hides_no_outage(end, died):
 @pytest.mark.parametrize(("end", "since"), [(CLEANUP, 402), (SCOPE_ENDED, 404)])
 def test_a_stop_explains_the_end_that_follows_it(end, since):
     assert downtimes_of(stopped_and_started(end, 402)) == [(since, 502, True)]
+
+
+@pytest.mark.parametrize(
+    ("mode", "steps"), [("snapshot", ["status = stopped"]), ("stop", ["status = stopped"]), ("snapshot", [])]
+)
+def test_the_backup_of_a_stopped_vm_begins_no_downtime(mode, steps):
+    log = TaskLog()
+    log.back_up(200, 500, 100, mode, steps)
+    log.vm_ends(498)
+    log.run(2000, 2002, "qmstart", 100)
+    assert downtimes_of(log.analyze()) == []
+
+
+@pytest.mark.parametrize("is_start_logged", [True, False])
+def test_a_running_vm_that_ends_with_its_backup_is_down(is_start_logged):
+    log = TaskLog()
+    if is_start_logged:
+        log.run(20, 22, "qmstart", 100)
+    log.back_up(200, 500, 100, "snapshot", [] if is_start_logged else ["status = running"])
+    log.vm_ends(498)
+    log.run(2000, 2002, "qmstart", 100)
+    assert downtimes_of(log.analyze()) == [(498, 2002, None)]
