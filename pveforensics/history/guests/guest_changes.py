@@ -16,7 +16,7 @@ from pveforensics.history.guests.backup_processes import backup_at, backups_with
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import upid_of
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
-from pveforensics.history.operations.decide import operations_by_upid
+from pveforensics.history.operations.decide import aborted_arrivals, operations_by_upid
 from pveforensics.history.operations.logged_tasks import CHANNELS
 from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.by_node import remembered
@@ -57,6 +57,7 @@ ORDER_HOLDS_US = {"stop": 15 * MINUTE, "move": HOUR, "backup": 6 * HOUR}
 _UNDECIDED_MOVES = ("migration problems", "unable to read tail", *NO_FAILURE)
 """After these results, the guest may be on either node. Any other error comes before its configuration is moved."""
 
+_CLEANUP_US = 5 * SECOND
 _SAME_START_S = 60
 """A process whose age differs more than this from a logged start has only reused its PID."""
 
@@ -123,12 +124,19 @@ class GuestChange(Struct, frozen=True):
 def guest_changes(view: TimelineIndex) -> list[GuestChange]:
     """Return the changes of all guests, sorted by time."""
     lines = ((at, event) for node in sorted(view.nodes) for at, event in view.dated_events(node, *_KINDS))
-    logged = sorted(filter(None, (_change_of_event(view, at, event) for at, event in lines)), key=_time_of)
+    changes = filter(None, (_change_of_event(view, at, event) for at, event in lines))
+    logged = sorted((change for change in changes if not _is_of_aborted_arrival(view, change)), key=_time_of)
     return sorted((*_without_paused_processes(view, logged), *_unlogged_resumptions(view, logged)), key=_time_of)
 
 
 def _time_of(change: GuestChange) -> int:
     return change.at.us
+
+
+def _is_of_aborted_arrival(view: TimelineIndex, change: GuestChange) -> bool:
+    """Return whether a line is about a process that waited for a migration in vain."""
+    arrivals = aborted_arrivals(view).get((change.guest, change.node), ())
+    return any(start.at.us <= change.at.us <= (stop.end or stop.at).us + _CLEANUP_US for start, stop in arrivals)
 
 
 def _without_paused_processes(view: TimelineIndex, changes: Iterable[GuestChange]) -> Iterator[GuestChange]:

@@ -35,6 +35,7 @@ _DETAILS = (
     "left_paused",
     "undated_end",
     "archive",
+    "incoming",
     *START_DETAILS,
 )
 

@@ -1,6 +1,7 @@
 """Gives each task its parent and its requester."""
 
 from collections.abc import Mapping, Sequence
+from itertools import zip_longest
 
 from msgspec.structs import replace
 
@@ -16,15 +17,45 @@ from pveforensics.history.operations.tools import find_command, origin_of_tool
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.actions import HA, HOOK_SCRIPT, LOCAL_COMMAND, SCHEDULER, START_AT_BOOT, SYSTEMD, Action, Verb
+from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import STOPPING_TASKS
 from pveforensics.timebase import SECOND, Instant
 
 _OFTEN_AUTOMATIC = (Verb.START, Verb.MIGRATE, Verb.BACK_UP)
+_ARRIVAL_TASKS = {"qmstart", "qmigrate", *STOPPING_TASKS}
 
 
 @remembered
 def all_operations(view: TimelineIndex) -> Sequence[GuestRequest]:
-    """Return the tasks of all guests and the bulk actions, in order of time."""
+    """Return the tasks of all guests and the bulk actions, in order of time. Aborted arrivals touched no guest."""
+    idle = {id(task) for arrivals in aborted_arrivals(view).values() for arrival in arrivals for task in arrival}
+    return [task for task in _decided_tasks(view) if id(task) not in idle]
+
+
+@remembered
+def aborted_arrivals(view: TimelineIndex) -> Mapping[tuple[str, str], Sequence[tuple[GuestRequest, GuestRequest]]]:
+    """Return by VM and node the start and the stop of each process for a migration that only its target has logged.
+
+    The source stops that process with `qm` when it gives up, and the VM keeps running where it was.
+    """
+    tasks = (task for task in _decided_tasks(view) if task.type in _ARRIVAL_TASKS)
+    arrivals = []
+    for (guest, node), own in group_by_key(((task.guest, task.node), task) for task in tasks).items():
+        for start, stop, following in zip_longest(own, own[1:], own[2:]):
+            if not start.is_incoming or start.parent or stop is None or not _may_be_abort(stop):
+                continue
+            has_not_arrived = following.is_incoming if following else setup_of(view).last_nodes.get(guest, node) != node
+            if has_not_arrived:
+                arrivals.append(((guest, node), (start, stop)))
+    return dict(group_by_key(arrivals))
+
+
+def _may_be_abort(task: GuestRequest) -> bool:
+    return task.type == "qmstop" and task.may_be_of_tool and task.command is None and task.parent is None
+
+
+@remembered
+def _decided_tasks(view: TimelineIndex) -> Sequence[GuestRequest]:
     nodes = {*view.nodes, *(dump.node for dump in view.dumps("task_list"))}
     tasks = [task for node in sorted(nodes) for task in read_tasks(view, node)]
     # Within one second, only the process IDs show that a parent came first.

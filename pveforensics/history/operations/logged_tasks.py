@@ -37,7 +37,8 @@ def read_tasks(view: TimelineIndex, node: str) -> Iterator[GuestRequest]:
     for task in tasks_of_node(view, node):
         if begun := logged.pop(task.upid, None) or _unlogged_start(task):
             ended = replace(begun, guest=begun.guest or task.guest, end=task.end, result_lines=task.result_lines)
-            yield replace(ended, status=task.status, outcome=_outcome_of(task.status))
+            ended = replace(ended, status=task.status, outcome=_outcome_of(task.status))
+            yield replace(ended, is_incoming="incoming" in task.details)
     yield from logged.values()
 
 

@@ -76,6 +76,8 @@ class GuestRequest(Struct, frozen=True):
     """The guest whose hook script likely ran it."""
     is_part_of_ha_move: bool = False
     """Whether HA ran it to move its guest. A relocation begins with a plain shutdown."""
+    is_incoming: bool = False
+    """Whether its own log shows that it started a process which waits for a live migration."""
     result_lines: tuple[Evidence, ...] = ()
     """The line that has its status. `evidence` shows only that it began."""
 

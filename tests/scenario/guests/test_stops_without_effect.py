@@ -4,6 +4,7 @@ import pytest
 from support.bundles.task_logs import TaskLog, downtimes_of
 
 CLEANUP = "qmeventd[998]: Starting cleanup for 100"
+LISTENS = "migration listens on unix:/run/qemu-server/100.migrate"
 SCOPE_ENDED = "systemd[1]: 100.scope: Deactivated successfully."
 
 
@@ -49,3 +50,35 @@ def test_a_running_vm_that_ends_with_its_backup_is_down(is_start_logged):
     log.vm_ends(498)
     log.run(2000, 2002, "qmstart", 100)
     assert downtimes_of(log.analyze()) == [(498, 2002, None)]
+
+
+def target_of_migration(home, stopper="qm"):
+    """Alpha starts VM 100 for a migration and stops it again. `home` has its configuration, and beta has no log."""
+    log = TaskLog()
+    log.others[f"alpha/etc/pve/nodes/{home}/qemu-server/100.conf"] = log.guest
+    log.guest = ""
+    log.run(200, 202, "qmstart", 100, program="qm", output=[LISTENS])
+    log.run(400, 402, "qmstop", 100, program=stopper)
+    log.vm_ends(403)
+    return log
+
+
+def test_the_target_of_an_aborted_migration_stops_no_guest():
+    assert downtimes_of(target_of_migration("beta").analyze()) == []
+
+
+def test_a_second_attempt_shows_that_the_first_migration_was_aborted():
+    log = target_of_migration("alpha")
+    log.run(600, 602, "qmstart", 100, program="qm", output=[LISTENS])
+    assert downtimes_of(log.analyze()) == []
+
+
+@pytest.mark.parametrize(("home", "stopper"), [("alpha", "qm"), ("beta", "pvedaemon")])
+def test_a_vm_that_has_arrived_is_down_after_its_stop(home, stopper):
+    assert downtimes_of(target_of_migration(home, stopper).analyze()) == [(402, None, True)]
+
+
+def test_a_vm_that_left_again_after_its_stop_had_arrived():
+    log = target_of_migration("beta")
+    log.run(600, 610, "qmigrate", 100)
+    assert [start for start, _, _ in downtimes_of(log.analyze())] == [402]

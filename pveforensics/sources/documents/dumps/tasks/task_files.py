@@ -207,6 +207,7 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
     if not result and not any(map(_LIKE_AN_END.search, lines[-5:])):
         fields["breaks_off"] = "yes"
     fields |= _details_of_restore(lines, fields)
+    fields |= _details_of_start(lines, fields)
     fields |= _details_of_failure(lines, fields)
     log = UndatedSnapshot(LOG, number, ending, node, text.began, epoch_us=at, fields=fields, rows=rows)
     if fields["type"] != "vzdump":
@@ -223,6 +224,12 @@ def _find_result(lines: Sequence[str]) -> tuple[int, str, str]:
             parts = (found["error"], *below) if found["error"] else ()
             return number, result, " ".join(part.strip() for part in parts if part.strip())
     return 1, "", ""
+
+
+def _details_of_start(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
+    """Return `incoming` for the start of a VM on the target of a live migration."""
+    is_incoming = fields["type"] == "qmstart" and any(line.startswith("migration listens on ") for line in lines)
+    return {"incoming": "yes"} if is_incoming else {}
 
 
 def _details_of_restore(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
