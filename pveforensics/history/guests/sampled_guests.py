@@ -16,7 +16,7 @@ from pveforensics.history.guests.guest_changes import find_second_instances
 from pveforensics.history.guests.guest_requests import is_in_failed_start, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.nodes.states import NodeDeath, may_have_gone_down
-from pveforensics.history.operations.record import GuestRequest
+from pveforensics.history.operations.record import GuestRequest, TaskOutcome
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.columns import HEARTBEAT_S
@@ -251,7 +251,7 @@ class SampledGuest:
             start = gap.before.at.meant_as(Meaning.LAST_LINE)
         else:
             fields |= {"state": "ended", "start_basis": "sampled"}
-            start = gap.stopped.at.meant_as(Meaning.DETECTED)
+            start = self._stopped_by(gap.before.at, gap.stopped.at).meant_as(Meaning.DETECTED)
         down = Interval(f"guest:{self._guest}", "down", start, None, fields, lines)
         return self._ended_by(down, start, gap.after) if gap.after else down
 
@@ -276,6 +276,12 @@ class SampledGuest:
             if rejoined and stay.start < rejoined and abs(rejoined.us - gap.stopped.at.us) <= _ROUND_US:
                 return True
         return False
+
+    def _stopped_by(self, running: Instant, stopped: Instant) -> Instant:
+        """Return by when a guest was down, given two samples. A reboot that failed between them has left it off."""
+        tasks = requests_between(self._view, self._guest, running.us - _SAMPLE_HOLDS_US, stopped.us)
+        failures = (task.end for task in tasks if task.type == "vzreboot" and task.outcome is TaskOutcome.FAILED)
+        return next((end for end in failures if end and running < end < stopped), stopped)
 
     def _reboot_at(self, stopped: Instant) -> GuestRequest | None:
         """Return the successful reboot in which a sample was taken. That of a container logs no stop of its own."""

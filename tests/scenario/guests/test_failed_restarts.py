@@ -270,3 +270,13 @@ def test_a_guest_that_a_planned_reboot_left_off_may_need_its_start_at_boot():
     assert [repair.procedure for repair in recording_case("start-at-boot-disabled").repairs] == [
         "leftover-no-autostart"
     ]
+
+
+@pytest.mark.parametrize(("status", "expected"), [(NO_DEVICE, (303, False)), ("CT is locked (backup)", (310, None))])
+def test_a_reboot_that_only_samples_show_is_unplanned_if_its_start_failed(case_of, status, expected):
+    def sample(second):
+        return journal_line("pve2-vm/200", START + second, maxcpu=1, cpu="U" if 300 < second < 410 else 0.1)
+
+    lines = [(0, BOOT), (60, CRON), *task(298, 303, "vzreboot", status), *task(401, 403, "vzstart"), (600, CRON)]
+    (row,) = case_of(lines, "".join(map(sample, range(100, 601, 10)))).downtimes
+    assert (seconds_of(row)[0], row.planned) == expected
