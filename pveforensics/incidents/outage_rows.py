@@ -360,7 +360,7 @@ def _is_within(row: OutageRow, earlier: OutageRow) -> bool:
 def _planned_rows(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[OutageRow]:
     """Yield the times for which a node was shut down, or its corosync was stopped while it kept running."""
     for node in index.case.nodes:
-        runs = [list(run) for _, run in groupby(node.periods, key=lambda period: period.state)]
+        runs = _runs_of_states(node.periods)
         for run, following in zip(runs, (*runs[1:], ()), strict=False):
             has_gone_down = any(period.state.is_off for period in following[:1])
             is_own_work = run[0].state is NodeState.SHUT_DOWN or not has_gone_down
@@ -368,6 +368,12 @@ def _planned_rows(index: CaseIndex, owners: Mapping[str, str]) -> Iterator[Outag
                 rows = _planned_row(index, node.name, run, owners)
                 noticeable = (row for row in rows if row.ongoing or (row.duration_s or 0) >= _RESTART_S)
                 yield from (_until_quorum(index, node.name, row) for row in noticeable)
+
+
+def _runs_of_states(periods: Sequence[NodePeriod]) -> list[list[NodePeriod]]:
+    """Return the periods of each state in turn. A boot without a log has no period, but separates two shutdowns."""
+    runs = groupby(periods, key=lambda period: (period.state, period.since if period.state.is_off else None))
+    return [list(run) for _, run in runs]
 
 
 def _until_quorum(index: CaseIndex, node: str, stop: OutageRow) -> OutageRow:
