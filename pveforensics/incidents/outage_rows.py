@@ -485,9 +485,10 @@ def _stop_for_failed_reboot(index: CaseIndex, downtime: DowntimeRow) -> Instant 
 
 def _may_have_been_off(index: CaseIndex, downtime: DowntimeRow) -> bool:
     """Return whether nothing proves that a guest was running before it went down with its node."""
-    if downtime.effect != "down" or downtime.start is None:
+    edge = downtime.start or downtime.end
+    if downtime.effect != "down" or edge is None:
         return False
-    outages = index.downtimes_of(downtime.guest).around(downtime.start)
+    outages = index.downtimes_of(downtime.guest).around(edge)
     return any(outage.may_have_been_off for outage in outages)
 
 

@@ -60,7 +60,7 @@ from pveforensics.history.guests.tracked_guest import (
     date_downtime_by_node_failure,
     resolve_start_order,
 )
-from pveforensics.history.guests.unlogged_starts import find_run_until
+from pveforensics.history.guests.unlogged_starts import crashes_before_logs, find_run_until
 from pveforensics.history.nodes.states import (
     WATCHDOG_S,
     NodeDeath,
@@ -200,7 +200,8 @@ def _follow_guests(
     tried = (guest for death in deaths for guest in autostarts_after(view, death.node, death.at))
     names = (*(change.guest for change in changes), *homes, *tried)
     guests = {name: TrackedGuest(name, indexed, missed) for name in names}
-    _read_in_order(view, guests, homes, changes, [death for death in deaths if death.sure])
+    ends = [death for death in deaths if death.sure]
+    _read_in_order(view, guests, homes, changes, [*ends, *crashes_before_logs(view, ends)])
     frozen: list[Interval] = []
     for name, guest in guests.items():
         guest.starts_unseen()

@@ -127,8 +127,18 @@ def _autostart_of(view: TimelineIndex, boot: Boot) -> Instant | None:
 
 @remembered
 def _autostarts(view: TimelineIndex, node: str) -> TimeSequence[GuestRequest]:
-    own = (task for task in guest_requests(view) if task.node == node and task.is_start_at_boot)
-    return TimeSequence(own, lambda task: task.at)
+    own = (task for task in guest_requests(view) if task.node == node)
+    starts = (task for task in own if task.is_start_at_boot or _is_listed_autostart(view, task))
+    return TimeSequence(starts, lambda task: task.at)
+
+
+def _is_listed_autostart(view: TimelineIndex, task: GuestRequest) -> bool:
+    """Return whether a start that only the task list has is part of the first `startall` of its boot."""
+    bulk = task.parent
+    if bulk is None or bulk.type != "startall" or bulk.program or not bulk.may_be_of_tool:
+        return False
+    first = _start_of_all(view, task.node, bulk.at)
+    return task.type in STARTING_TASKS and first is not None and bulk.was_running_at(first.start)
 
 
 def _start_of_all(view: TimelineIndex, node: str, at: Instant) -> FinishedTask | None:

@@ -14,6 +14,7 @@ from pveforensics.history.guests.starts import (
     was_passed_over_at_boot,
 )
 from pveforensics.history.guests.tracked_guest import AUTOSTART_US
+from pveforensics.history.nodes import first_boots
 from pveforensics.history.nodes.states import NodeDeath
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
@@ -44,6 +45,16 @@ def find_run_until(view: TimelineIndex, guest: str, home: str, death: NodeDeath)
     if witness is None and _is_meant_to_return(view, guest, home, death) and _may_have_run(view, guest, death):
         return GuestReport(death.at, guest, is_running=True, evidence=(), is_inferred=True)
     return witness
+
+
+def crashes_before_logs(view: TimelineIndex, known: Sequence[NodeDeath]) -> Iterator[NodeDeath]:
+    """Yield the unclean ends that only the next boot shows, as in `journalctl -b`. That boot is their latest time."""
+    for boot in first_boots.track(view):
+        booted = boot.start
+        if booted is None or boot.fields["manner"] != BootManner.UNCLEAN:
+            continue
+        if not any(death.node == boot.node and death.at <= booted for death in known):
+            yield NodeDeath(Instant(booted.us - 1, meaning=Meaning.DETECTED), boot.node, booted, boot.evidence[:1])
 
 
 def _has_older_defect(view: TimelineIndex, guest: str, since: Instant) -> bool:

@@ -98,6 +98,9 @@ def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage) -> Impa
         return replace(row, start=start, unplanned_from=first.unplanned_from)
     if row.ongoing and first.presumed:
         return _with_presumed_start(index, row, first.interval)
+    is_dated_by_boot = first.state == "node" and first.down_from and first.down_from.meaning is Meaning.DETECTED
+    if row.end and is_dated_by_boot and first.may_have_been_off:
+        return row  # Nothing dates the crash, and the seconds since the boot would pass for the downtime.
     return _with_start(index, row, first)
 
 
