@@ -2,14 +2,18 @@
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
-from typing import NamedTuple
+from operator import attrgetter
 
+from msgspec.structs import replace
+
+from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import KINDS, SubjectTotal
 from pveforensics.model import OutageRow
 from pveforensics.model.incidents import LITTLE_TRAFFIC, SKIPPED_AT_BOOT, STILL_STOPPED
 from pveforensics.model.wording import count_words
+from pveforensics.report.drawing.certainty import certainty_of
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.impact_table import (
     ONGOING,
@@ -20,66 +24,43 @@ from pveforensics.report.impact_table import (
 )
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.subject_names import name_effect, name_subjects, with_same_nodes
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, rfc3339
 
 _MOST_PERIODS = 24
 _MOST_ROWS_OF_KIND = 8
 _MOST_STATES = 3
+_MOST_BARS = 50
 _NEGLIGIBLE_S = 3
 """Rounding alone makes a duration differ from its times by almost this much."""
 _JOBS = ("replication", "backup")
 
-_Group = list[SubjectTotal]
+SharedRow = list[SubjectTotal]
 
 
-class UnavailableCells(NamedTuple):
-    """One row of the table. `subjects` are those of the JSON report, and `times` the start and the end, if known."""
-
-    what: str
-    effect: str
-    start: str
-    until: str
-    duration: str
-    subjects: tuple[str, ...]
-    times: tuple[int, ...]
-    totals: Sequence[SubjectTotal]
-
-    @property
-    def is_of_guests(self) -> bool:
-        """Whether the row is about guests themselves, as opposed to their backups or something that they need."""
-        return all(total.first.kind == "guest" for total in self.totals)
-
-    @property
-    def is_planned(self) -> bool:
-        """Whether this was planned work, or its certain effect."""
-        return any(total.first.planned for total in self.totals)
-
-    @property
-    def is_ongoing(self) -> bool:
-        """Whether it lasts at the end of the logs."""
-        return any(total.last.ongoing for total in self.totals)
-
-    @property
-    def sentence(self) -> str:
-        """The row as one line, without the cells that are unknown."""
-        columns = filled_columns([self], ("start", "until", "duration"))
-        parts = (f"{heading}: {lower_first(getattr(self, cell))}." for cell, heading in columns.items())
-        effect = "The effect is unknown" if self.effect == UNKNOWN else self.effect
-        return " ".join((f"{self.what}: {as_sentence(effect)}", *parts))
-
-
-def write_rows(totals: Iterable[SubjectTotal], *, shows_seconds: bool = False) -> list[UnavailableCells]:
-    """Return a row for the totals that are alike, with the guests first. Their times agree as far as they are shown."""
+def group_totals(totals: Iterable[SubjectTotal], *, shows_seconds: bool = False) -> list[SharedRow]:
+    """Return the totals that share each row, with the guests first. Their times agree as far as they are shown."""
     margin_us = _NEGLIGIBLE_S * SECOND if shows_seconds else MINUTE
     by_kind = group_by_key((total.first.kind, total) for total in totals)
-    rows = []
+    by_kind["guest"] = _worst_guests_first(by_kind["guest"])
+    return [group for kind in KINDS for group in _group_alike(by_kind[kind], margin_us)]
+
+
+def write_rows(groups: Iterable[SharedRow], end_of_logs: int | None = None) -> Iterator[schema.StoryImpact]:
+    """Yield the row of each group, without its evidence and its last backup."""
     are_worse_unnamed = False
-    for group in _group_alike(_worst_guests_first(by_kind.pop("guest", [])), margin_us):
+    for group in groups:
+        row = _write_row(group, end_of_logs)
         # A name would single out a guest although others fared worse.
-        are_worse_unnamed = are_worse_unnamed or len(group) > MOST_UNGROUPED
-        row = _write_row(group)
-        rows.append(row._replace(what=count_words(len(group), "guest")) if are_worse_unnamed else row)
-    return rows + [_write_row(group) for kind in KINDS for group in _group_alike(by_kind[kind], margin_us)]
+        are_worse_unnamed = row.is_of_guests and (are_worse_unnamed or len(group) > MOST_UNGROUPED)
+        yield replace(row, what=count_words(len(group), "guest")) if are_worse_unnamed else row
+
+
+def describe_row(row: schema.StoryImpact) -> str:
+    """Return a row as one line, without the cells that are unknown."""
+    columns = filled_columns([row], ("start", "until", "duration"))
+    parts = (f"{heading}: {lower_first(getattr(row, cell))}." for cell, heading in columns.items())
+    effect = "The effect is unknown" if row.effect == UNKNOWN else row.effect
+    return " ".join((f"{row.what}: {as_sentence(effect)}", *parts))
 
 
 def _worst_guests_first(totals: Sequence[SubjectTotal]) -> list[SubjectTotal]:
@@ -93,7 +74,7 @@ def _seriousness(total: SubjectTotal) -> tuple[bool, bool, float]:
     return not total.first.planned, total.last.ongoing, total.seconds or 0
 
 
-def _group_alike(totals: Sequence[SubjectTotal], margin_us: int) -> Iterator[_Group]:
+def _group_alike(totals: Sequence[SubjectTotal], margin_us: int) -> Iterator[SharedRow]:
     """Yield the subjects of one kind that share a row. If there would be too many rows, their times may differ."""
     found: list[tuple[Hashable, dict[str, SubjectTotal]]] = []
     for total in totals:
@@ -112,7 +93,7 @@ def _group_alike(totals: Sequence[SubjectTotal], margin_us: int) -> Iterator[_Gr
         yield from _split_by_nodes(group)
 
 
-def _split_by_nodes(group: _Group) -> Iterator[_Group]:
+def _split_by_nodes(group: SharedRow) -> Iterator[SharedRow]:
     by_subject = {total.first.subject: total for total in group}
     for rows in with_same_nodes([total.first for total in group]):
         yield [by_subject[row.subject] for row in rows]
@@ -131,31 +112,58 @@ def _fits(total: SubjectTotal, members: Mapping[str, SubjectTotal], margin_us: i
     return are_close and (may_follow or max(starts_us) <= min(ends_us))
 
 
-def _write_row(group: _Group) -> UnavailableCells:
+def _write_row(group: SharedRow, end_of_logs: int | None) -> schema.StoryImpact:
     first = min((total.first for total in group), key=lambda row: row.start_us or FOREVER_US)
     last = max((total.last for total in group), key=lambda row: row.end_us)
     # A ticket without an end does not say that the outage lasts. Only the traffic of its guest can show that.
     is_open_ticket = last.is_reported and last.ongoing and last.condition != LITTLE_TRAFFIC
-    return UnavailableCells(
+    return schema.StoryImpact(
         what=name_subjects(first.kind, [total.first for total in group]),
         effect=_describe_effect(group[0]),
         start=time_cell(first.start.iso() if first.start else None, first.start_bound),
         until=UNKNOWN if is_open_ticket else _describe_end(last),
         duration=UNKNOWN if is_open_ticket else _describe_duration(group, first, last),
-        subjects=tuple(total.first.subject for total in group),
-        times=tuple(edge.us for edge in (first.start, last.end) if edge),
-        totals=group,
+        subjects=[total.first.subject for total in group],
+        is_of_guests=first.kind == "guest",
+        planned=any(total.first.planned for total in group),
+        ongoing=any(total.last.ongoing for total in group),
+        periods=_list_periods(group, end_of_logs),
     )
 
 
-def _describe_duration(group: _Group, first: OutageRow, last: OutageRow) -> str:
+def _list_periods(group: SharedRow, end_of_logs: int | None) -> list[schema.StoryPeriod]:
+    """Return the last periods of a row whose edges are known. Each covers the same period of all its subjects."""
+    periods = []
+    for parts in zip(*map(_split_at_reports, group), strict=False):
+        first = min((part[0] for part in parts), key=attrgetter("start_us"))
+        last = max((part[-1] for part in parts), key=attrgetter("end_us"))
+        end_us = end_of_logs if last.ongoing else last.end_us
+        if first.start is None or end_us is None or end_us == FOREVER_US:
+            continue
+        period = schema.StoryPeriod(
+            start=rfc3339(first.start_us),
+            end=rfc3339(max(first.start_us, end_us)),
+            certainty=certainty_of([first, last]).value,
+            has_open_start=first.start_bound == "latest",
+            has_open_end=last.end_bound == "earliest",
+        )
+        periods.append(period)
+    return periods[-_MOST_BARS:]
+
+
+def _split_at_reports(total: SubjectTotal) -> list[list[OutageRow]]:
+    """Return the periods of a subject, in which what only a ticket states is apart from what was measured."""
+    return [list(part) for period in total.periods for _, part in groupby(period, attrgetter("is_reported"))]
+
+
+def _describe_duration(group: SharedRow, first: OutageRow, last: OutageRow) -> str:
     length = describe_length_so_far(group)
     if not length:
         return "" if last.condition == STILL_STOPPED else UNKNOWN
     return f"{length} each, staggered" if _are_staggered(group, first, last) else length
 
 
-def _are_staggered(group: _Group, first: OutageRow, last: OutageRow) -> bool:
+def _are_staggered(group: SharedRow, first: OutageRow, last: OutageRow) -> bool:
     """Return whether subjects failed for equally long, but in turn. The times of their row then span more than that."""
     if first.planned or first.start is None or last.end is None:
         return False

@@ -13,7 +13,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.rerun_commands import analyze_command
 from pveforensics.report.subject_choices import SubjectChoice, list_choices, name_guests_of, rows_by_choice
-from pveforensics.report.unavailable import write_rows
+from pveforensics.report.unavailable import describe_row, write_rows
 
 _MOST_OF_SUBJECT = 10
 _MOST_IN_ALL = 1_000
@@ -86,9 +86,10 @@ def _list_periods(report: ReportContent, rows: Sequence[schema.OutageRow], most:
 
 def _describe(report: ReportContent, row: OutageRow) -> StoredPeriod:
     incident = row.incident or ""
-    (cells,) = write_rows([sum_periods([row])])
+    (cells,) = write_rows([[sum_periods([row])]])
     # The times are local, like those of the sentence.
     at, ended = (
         report.clock.local(edge.us).isoformat(timespec="seconds") if edge else "" for edge in (row.start, row.end)
     )
-    return StoredPeriod(cells.sentence, min(cells.times, default=None), incident, at, ended)
+    first_edge = row.start or row.end
+    return StoredPeriod(describe_row(cells), first_edge.us if first_edge else None, incident, at, ended)

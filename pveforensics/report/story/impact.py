@@ -14,10 +14,10 @@ from pveforensics.report.clock import timestamp
 from pveforensics.report.impact_table import UNKNOWN, duration_text, has_lost_data, impact_cells
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.story.data_loss import describe_data_loss
-from pveforensics.report.story.rows import select_periods, select_rows
+from pveforensics.report.story.rows import select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
-from pveforensics.report.unavailable import UnavailableCells
+from pveforensics.report.unavailable import SharedRow, write_rows
 from pveforensics.summary.impact import UNPROVEN_EFFECTS
 from pveforensics.timebase import FOREVER_US, SECOND
 
@@ -52,31 +52,18 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
         # A daemon that is still down is one that nothing uses, and its start is a follow-up.
         outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
     main_kind = _KINDS_OF_CLASSES.get(view.head.class_, "") if view.head else ""
-    rows, omitted = select_rows(outages, report.tickets_of(view.id), main_kind=main_kind, shows_seconds=shows_seconds)
-    return ImpactTable([_store_row(view, row) for row in rows], omitted, shows_seconds)
+    groups, omitted = select_rows(outages, report.tickets_of(view.id), main_kind=main_kind, shows_seconds=shows_seconds)
+    rows = [
+        replace(row, last_backup=_last_backup(view, row.subjects), evidence=_prove_row(view, group))
+        for row, group in zip(write_rows(groups, report.end_of_logs), groups, strict=True)
+    ]
+    return ImpactTable(rows, omitted, shows_seconds)
 
 
-def _store_row(view: Viewpoint, cells: UnavailableCells) -> schema.StoryImpact:
-    return schema.StoryImpact(
-        what=cells.what,
-        effect=cells.effect,
-        start=cells.start,
-        until=cells.until,
-        duration=cells.duration,
-        last_backup=_last_backup(view, cells),
-        subjects=list(cells.subjects),
-        is_of_guests=cells.is_of_guests,
-        planned=cells.is_planned,
-        ongoing=cells.is_ongoing,
-        periods=select_periods(cells, view.report.end_of_logs),
-        evidence=_prove_row(view, cells),
-    )
-
-
-def _prove_row(view: Viewpoint, cells: UnavailableCells) -> list[str]:
+def _prove_row(view: Viewpoint, group: SharedRow) -> list[str]:
     """Return the line of one of the outages that a row sums up: of the first subject, and the lasting or the first one."""
     by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id))
-    for total in cells.totals:
+    for total in group:
         spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
         own = [row for row in by_subject[total.first.subject] if _count_overlaps(row, spans)]
         opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
@@ -91,11 +78,11 @@ def _count_overlaps(row: schema.OutageRow, spans: Sequence[tuple[int, int]]) -> 
     return sum(start_us <= last_us and first_us <= end_us for first_us, last_us in spans)
 
 
-def _last_backup(view: Viewpoint, cells: UnavailableCells) -> str:
+def _last_backup(view: Viewpoint, subjects: Sequence[str]) -> str:
     """Return the last backup of the guests in a row that lost data. A row of several guests names them."""
-    losses = [impact_cells(row) for row in view.impact if row.guest in cells.subjects and has_lost_data(row)]
+    losses = [impact_cells(row) for row in view.impact if row.guest in subjects and has_lost_data(row)]
     losses = [loss for loss in losses if loss.last_backup != UNKNOWN]
-    if len(cells.subjects) == 1:
+    if len(subjects) == 1:
         return losses[0].last_backup if losses else ""
     return "; ".join(f"{loss.guest}: {loss.last_backup}" for loss in losses[:_MOST_NAMED_GUESTS])
 

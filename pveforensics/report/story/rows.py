@@ -1,25 +1,18 @@
 """Selects the outages that the table of a story shows."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import groupby
 from operator import attrgetter
 
 from msgspec.structs import replace
 
-from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.totals import SubjectTotal, sum_by_subject
 from pveforensics.model import OutageRow
 from pveforensics.model.tickets import Ticket
-from pveforensics.report.drawing.certainty import certainty_of
-from pveforensics.report.unavailable import (
-    UnavailableCells,
-    write_rows,
-)
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, rfc3339
+from pveforensics.report.unavailable import SharedRow, group_totals
+from pveforensics.timebase import MINUTE, SECOND
 
 _MOST_ROWS = 12
-_MOST_PERIODS = 50
 _SHORTEST_S = 3
 _REBOOT_S = 300
 _INTERNALS = ("service", "replication", "lock", "qdevice")
@@ -27,13 +20,14 @@ _INTERNALS = ("service", "replication", "lock", "qdevice")
 
 def select_rows(
     outages: Sequence[OutageRow], tickets: Sequence[Ticket] = (), *, main_kind: str = "", shows_seconds: bool = False
-) -> tuple[list[UnavailableCells], int]:
+) -> tuple[list[SharedRow], int]:
     """Return the rows, and how many did not fit. The subjects of tickets are left out last, and then what still lasts."""
     noticeable = _with_subjects_of_tickets(_select_noticeable(outages, main_kind), outages, tickets)
-    table = write_rows(_sum_by_intent(noticeable), shows_seconds=shows_seconds)
+    table = group_totals(_sum_by_intent(noticeable), shows_seconds=shows_seconds)
 
-    def dispensability(row: UnavailableCells) -> tuple[bool, bool]:
-        return not any(ticket.is_about(subject) for ticket in tickets for subject in row.subjects), not row.is_ongoing
+    def dispensability(row: SharedRow) -> tuple[bool, bool]:
+        is_reported = any(ticket.is_about(total.first.subject) for ticket in tickets for total in row)
+        return not is_reported, not any(total.last.ongoing for total in row)
 
     shown = sorted(table, key=dispensability)[:_MOST_ROWS]
     return [row for row in table if row in shown], len(table) - len(shown)
@@ -69,31 +63,6 @@ def _join_reported(rows: Sequence[OutageRow]) -> Iterator[OutageRow]:
         first, last = own[0], own[-1]
         seconds = (last.start_us - first.start_us) / SECOND + (last.duration_s or 0)
         yield replace(last, start=first.start, start_bound=first.start_bound, duration_s=seconds)
-
-
-def select_periods(row: UnavailableCells, end_of_logs: int | None) -> list[schema.StoryPeriod]:
-    """Return the last periods of a row whose edges are known. Each covers the same period of all its subjects."""
-    periods = []
-    for parts in zip(*map(_split_at_reports, row.totals), strict=False):
-        first = min((part[0] for part in parts), key=attrgetter("start_us"))
-        last = max((part[-1] for part in parts), key=attrgetter("end_us"))
-        end_us = end_of_logs if last.ongoing else last.end_us
-        if first.start is None or end_us is None or end_us == FOREVER_US:
-            continue
-        period = schema.StoryPeriod(
-            start=rfc3339(first.start_us),
-            end=rfc3339(max(first.start_us, end_us)),
-            certainty=certainty_of([first, last]).value,
-            has_open_start=first.start_bound == "latest",
-            has_open_end=last.end_bound == "earliest",
-        )
-        periods.append(period)
-    return periods[-_MOST_PERIODS:]
-
-
-def _split_at_reports(total: SubjectTotal) -> list[list[OutageRow]]:
-    """Return the periods of a subject, in which what only a ticket states is apart from what was measured."""
-    return [list(part) for period in total.periods for _, part in groupby(period, attrgetter("is_reported"))]
 
 
 def _select_noticeable(outages: Sequence[OutageRow], main_kind: str) -> Sequence[OutageRow]:

@@ -86,5 +86,5 @@ def test_the_return_of_a_bridge_port_follows_the_reboot_that_applied_it():
 
 def test_a_row_that_starts_at_a_reboot_begins_with_the_stop():
     rows = [row for row in episode("26-bridge-port-wrong").outages if row.subject == "ct:111"]
-    (cells,) = write_rows(sum_by_subject(join_restarts(rows)))
+    (cells,) = write_rows([sum_by_subject(join_restarts(rows))])
     assert cells.effect.startswith("Stopped, then unreachable")

@@ -12,6 +12,7 @@ from pveforensics.incidents.impact.downtime import is_restart
 from pveforensics.incidents.totals import as_estimate, sum_rows
 from pveforensics.model.actions import START_AT_BOOT, Verb
 from pveforensics.report.story.rows import select_rows
+from pveforensics.report.unavailable import write_rows
 from pveforensics.summary.incident_summary import NO_DOWNTIME
 from pveforensics.timebase import MINUTE, SECOND
 from support.checks.case_facts import sentences_about
@@ -197,8 +198,9 @@ def a_loss_of_quorum_is_not_planned_on_only_one_node(case):
 
 def a_shared_row_has_a_duration_that_fits_each_subject(case):
     for rows in group_by_key((row.incident, row) for row in case.outages if row.incident).values():
-        for cells in select_rows(list(map(as_estimate, rows)))[0]:
-            lengths_s = [total.seconds for total in cells.totals if total.seconds]
+        groups, _ = select_rows(list(map(as_estimate, rows)))
+        for cells, totals in zip(write_rows(groups), groups, strict=True):
+            lengths_s = [total.seconds for total in totals if total.seconds]
             is_one_figure = lengths_s and cells.duration == bounded_duration(max(lengths_s), "about")
             if is_one_figure and max(lengths_s) - min(lengths_s) > max(15, 0.2 * max(lengths_s)):
                 yield f"{cells.what} were out for {cells.duration}, but one only for {min(lengths_s):.0f} s"

@@ -4,6 +4,7 @@ from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
+from support.checks.impact_rows import shown_rows
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case import schema
@@ -20,7 +21,6 @@ from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.story.rows import select_periods, select_rows
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.timebase import parse_moment
 
@@ -85,7 +85,7 @@ def test_only_a_bound_within_a_poll_is_about(is_close, duration):
     lost = outage(
         "storage:nas@oak", at("02:00"), at("02:30"), start_bound="latest", bound="at_least", start_close=is_close
     )
-    (row,), _ = select_rows([lost])
+    (row,) = shown_rows([lost])
     assert row.duration == duration
 
 
@@ -99,8 +99,8 @@ def test_only_a_bound_within_a_poll_is_about(is_close, duration):
 )
 def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bars):
     earlier = outage("vm:100", at("02:00"), at("02:30"), effect=first)
-    (row,), _ = select_rows([earlier, outage("vm:100", at(again), at("02:34"), effect="down")])
-    assert ((row.effect, row.duration), len(select_periods(row, None))) == (cells, bars)
+    (row,) = shown_rows([earlier, outage("vm:100", at(again), at("02:34"), effect="down")])
+    assert ((row.effect, row.duration), len(row.periods)) == (cells, bars)
 
 
 @pytest.mark.parametrize(
@@ -115,15 +115,15 @@ def test_a_guest_has_one_row_with_a_bar_for_each_period(first, again, cells, bar
     ],
 )
 def test_a_bar_shows_how_well_its_edges_are_known(fields, look):
-    (row,), _ = select_rows([outage("vm:100", at("02:00"), at("02:30"), **fields)])
-    (bar,) = select_periods(row, None)
+    (row,) = shown_rows([outage("vm:100", at("02:00"), at("02:30"), **fields)])
+    (bar,) = row.periods
     assert (bar.certainty, bar.has_open_start, bar.has_open_end) == look
 
 
 def test_the_reported_rest_of_an_outage_has_a_bar_of_its_own():
     measured = outage("vm:100", at("02:00"), at("02:10"), effect="down")
-    rows, _ = select_rows([measured, outage("vm:100", at("02:10"), at("02:50"), basis="reported")])
-    assert [[bar.certainty for bar in select_periods(row, None)] for row in rows] == [["measured"], ["reported"]]
+    rows = shown_rows([measured, outage("vm:100", at("02:10"), at("02:50"), basis="reported")])
+    assert [[bar.certainty for bar in row.periods] for row in rows] == [["measured"], ["reported"]]
 
 
 @pytest.mark.parametrize(
@@ -132,14 +132,14 @@ def test_the_reported_rest_of_an_outage_has_a_bar_of_its_own():
 )
 def test_a_shared_row_has_seconds_only_if_they_fit_each_guest(ends, duration):
     guests = enumerate((f"2026-03-14T02:{end}.000Z" for end in ends), 100)
-    (row,), _ = select_rows([outage(f"vm:{vmid}", at("02:00"), end, bound="about") for vmid, end in guests])
+    (row,) = shown_rows([outage(f"vm:{vmid}", at("02:00"), end, bound="about") for vmid, end in guests])
     assert row.duration == duration
 
 
 @pytest.mark.parametrize(("lag_s", "duration"), [(10, "90 s each, staggered"), (1, "90 s")])
 def test_a_shared_row_says_why_its_times_span_more_than_its_duration(lag_s, duration):
     lagging = outage("vm:101", f"2026-03-14T02:00:{lag_s:02}.000Z", f"2026-03-14T02:01:{30 + lag_s}.000Z")
-    (row,), _ = select_rows([outage("vm:100", at("02:00"), "2026-03-14T02:01:30.000Z"), lagging])
+    (row,) = shown_rows([outage("vm:100", at("02:00"), "2026-03-14T02:01:30.000Z"), lagging])
     assert row.duration == duration
 
 

@@ -1,12 +1,12 @@
 """The rows of the impact table join only the outages that one row describes truthfully."""
 
 import pytest
+from support.checks.impact_rows import shown_rows
 
 from pveforensics.case import schema
 from pveforensics.case.restore import restore_rows
 from pveforensics.incidents.totals import sum_by_subject
-from pveforensics.report.story.rows import select_rows
-from pveforensics.report.unavailable import write_rows
+from pveforensics.report.unavailable import group_totals, write_rows
 
 
 def outage(subject, first, last, **fields):
@@ -15,7 +15,7 @@ def outage(subject, first, last, **fields):
 
 
 def table_of(outages):
-    return write_rows(sum_by_subject(restore_rows(outages)))
+    return list(write_rows(group_totals(sum_by_subject(restore_rows(outages)))))
 
 
 @pytest.mark.parametrize(("start", "rows"), [("10:20", 1), ("10:40", 2)])
@@ -51,7 +51,7 @@ def test_a_guest_comes_first_and_has_one_row_for_all_its_periods():
         outage("vm:100", "10:00", "12:00"),
         outage("vm:100", "20:00", "22:00"),
     ]
-    assert [(*row.subjects, len(row.totals[0].periods)) for row in table_of(outages)] == [
+    assert [(*row.subjects, len(row.periods)) for row in table_of(outages)] == [
         ("vm:100", 2),
         ("node:oak", 1),
     ]
@@ -81,8 +81,8 @@ def test_a_planned_stop_before_an_outage_is_not_added_to_it():
     guests = ("vm:100", "vm:101")
     outages = [outage(guest, "10:00", "11:00", duration_s=60, planned=True) for guest in guests]
     outages += [outage(guest, "11:00", "20:00", duration_s=540) for guest in guests]
-    rows, _ = select_rows(restore_rows(outages))
-    assert [(row.subjects, row.is_planned, row.duration) for row in rows] == [(guests, False, "9 min")]
+    rows = shown_rows(restore_rows(outages))
+    assert [(row.subjects, row.planned, row.duration) for row in rows] == [([*guests], False, "9 min")]
 
 
 @pytest.mark.parametrize(
@@ -90,4 +90,4 @@ def test_a_planned_stop_before_an_outage_is_not_added_to_it():
 )
 def test_a_table_with_seconds_shares_a_row_only_if_those_agree(second_end, shows_seconds, count):
     outages = [outage("vm:100", "09:51", "10:48"), outage("vm:101", "09:51", second_end)]
-    assert len(write_rows(sum_by_subject(restore_rows(outages)), shows_seconds=shows_seconds)) == count
+    assert len(group_totals(sum_by_subject(restore_rows(outages)), shows_seconds=shows_seconds)) == count

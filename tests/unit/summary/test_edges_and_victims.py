@@ -2,12 +2,12 @@
 
 import pytest
 from small_cases import DAY_S, account, at, chain, downtime, finding, meant, weeks
+from support.checks.impact_rows import shown_rows
 
 from pveforensics.model import Course, Ending, GuestEffect, Headline, OutageRow
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.report.story.rows import select_rows
 from pveforensics.timebase import Meaning
 
 
@@ -18,10 +18,11 @@ def guest_row(start, end, **fields):
 @pytest.mark.parametrize(("is_of_repair", "effects"), [(True, 2), (False, 1)])
 def test_the_reboot_before_a_failure_keeps_its_row_beside_that_of_the_repair(is_of_repair, effects):
     web = OutageRow("web:alpha", "failing", "logged", at(300), at(900), duration_s=600)
-    rows, _ = select_rows([guest_row(100, 290, planned=True), web, guest_row(500, 700, during_repair=is_of_repair)])
+    rows = shown_rows([guest_row(100, 290, planned=True), web, guest_row(500, 700, during_repair=is_of_repair)])
     of_guest = [row for row in rows if row.is_of_guests]
     assert len(of_guest) == effects
-    assert [row.times for row in of_guest if not row.is_planned] == [(at(500).us, at(700).us)]
+    periods = [(period.start, period.end) for row in of_guest if not row.planned for period in row.periods]
+    assert periods == [(at(500).iso(), at(700).iso())]
 
 
 def crash(node, last_line, boot):
@@ -88,5 +89,5 @@ def test_a_reboot_shows_the_guests_that_it_stopped_after_the_one_that_did_not_re
     first = OutageRow("vm:101", "down", "logged", at(100), at(290), duration_s=190, planned=True)
     victim = OutageRow("vm:102", "down", "logged", at(110), at(900), duration_s=790)
     own = guest_row(stopped, stopped + 60, planned=True), guest_row(500, 700, during_repair=True)
-    rows, _ = select_rows([first, victim, *own])
-    assert any(row.is_planned and "vm:100" in row.subjects for row in rows) is is_shown
+    rows = shown_rows([first, victim, *own])
+    assert any(row.planned and "vm:100" in row.subjects for row in rows) is is_shown
