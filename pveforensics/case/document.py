@@ -63,7 +63,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         summary=twins.convert(case.summary),
         at_end=twins.convert(case.at_end),
         impact=twins.convert(case.impact),
-        downtimes=twins.convert(case.downtimes),
+        downtimes=_downtimes(case, twins),
         outages=twins.convert(case.outages),
         reported=twins.convert(case.reported),
         story=twins.convert(case.story),
@@ -110,8 +110,12 @@ def replace_summary(document: schema.Document, case: model.Case) -> schema.Docum
 def replace_parts(document: schema.Document, case: model.Case, keys: Iterable[str]) -> schema.Document:
     """Return a report with these top-level keys taken from the case that was restored from it."""
     twins = TwinMaker(CitedLines(document.evidence))
-    parts = {key: twins.convert(getattr(case, key)) for key in keys}
+    parts = {key: _downtimes(case, twins) if key == "downtimes" else twins.convert(getattr(case, key)) for key in keys}
     return replace(document, evidence=twins.cited.lines, **parts)
+
+
+def _downtimes(case: model.Case, twins: TwinMaker) -> list[schema.DowntimeRow]:
+    return [twins.twin(row, schema.DowntimeRow) for row in case.downtimes]
 
 
 def add_annotations(document: schema.Document, notes: Sequence[Annotation]) -> schema.Document:

@@ -79,7 +79,7 @@ def restore_case(document: schema.Document) -> model.Case:
         annotations=restorer.twins(Annotation, document.annotations),
         checks=restorer.twins(model.Check, document.checks),
         unexplained=tuple(map(restorer.unexplained, document.unexplained)),
-        downtimes=restorer.twins(model.DowntimeRow, document.downtimes),
+        downtimes=restorer.twins(model.ImpactRow, document.downtimes),
         outages=restorer.twins(model.OutageRow, document.outages),
         reported=restorer.twins(TicketOutcome, document.reported),
         metrics=restorer.twins(model.LeadUp, document.metrics),

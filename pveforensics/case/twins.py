@@ -52,10 +52,10 @@ class TwinMaker:
             return self.twin(value)
         return value.value if isinstance(value, enum.Enum) else mask_texts(value)
 
-    def twin(self, value: Struct, **converted: Any) -> Any:
-        """Return the twin of a struct. `converted` overrides or adds fields, which are already in their final form."""
+    def twin(self, value: Struct, form: type[Struct] | None = None, /, **converted: Any) -> Any:
+        """Return the twin of a struct, or another stored `form` of it. `converted` has fields in their final form."""
         kind = type(value)
-        twin = _twin_of(kind)
+        twin = form or _twin_of(kind)
         if twin is kind:  # The model and the schema share this class, which holds only strings and numbers.
             return mask_texts(value)
         differing = _DIFFERING_FIELDS[kind](value) if kind in _DIFFERING_FIELDS else {}

@@ -20,9 +20,9 @@ from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     Case,
     Criticality,
-    DowntimeRow,
     Finding,
     FindingKind,
+    ImpactRow,
     NodePeriod,
     NodeState,
     OutageRow,
@@ -67,7 +67,7 @@ _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "qu
 class OutageTable:
     """The rows of all incidents, and of the planned work between them."""
 
-    def __init__(self, downtimes: tuple[DowntimeRow, ...], rows: tuple[OutageRow, ...]) -> None:
+    def __init__(self, downtimes: tuple[ImpactRow, ...], rows: tuple[OutageRow, ...]) -> None:
         self.downtimes = downtimes
         self.rows = rows
         self._by_incident = group_by_key((row.incident, row) for row in rows)
@@ -85,13 +85,11 @@ class OutageTable:
         return bool(self._downtimes_by_time.touching(first_us, last_us))
 
     @cached_property
-    def _downtimes_by_time(self) -> SpanIndex[DowntimeRow]:
+    def _downtimes_by_time(self) -> SpanIndex[ImpactRow]:
         return SpanIndex(self.downtimes, lambda row: (row.start_us, max(row.start_us, row.end_us)))
 
 
-def tabulate_outages(
-    index: CaseIndex, views: Sequence[IncidentView], downtimes: tuple[DowntimeRow, ...]
-) -> OutageTable:
+def tabulate_outages(index: CaseIndex, views: Sequence[IncidentView], downtimes: tuple[ImpactRow, ...]) -> OutageTable:
     """Return the table in which these incidents have their rows."""
     return OutageTable(downtimes, list_outages(index, downtimes, _find_owners(index.case, views)))
 
@@ -108,9 +106,7 @@ def _find_owners(case: Case, views: Sequence[IncidentView]) -> dict[str, str]:
     return owners
 
 
-def list_outages(
-    index: CaseIndex, downtimes: Iterable[DowntimeRow], owners: Mapping[str, str]
-) -> tuple[OutageRow, ...]:
+def list_outages(index: CaseIndex, downtimes: Iterable[ImpactRow], owners: Mapping[str, str]) -> tuple[OutageRow, ...]:
     """Return the rows in order of time. `owners` has the incident of each finding."""
     observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
     rows = list(_join_overlaps(index, (*observed, *_rows_of_collected_state(index, owners))))
@@ -415,7 +411,7 @@ def _planned_row(
     yield _with_times(index, row, start.meant_as(Meaning.LAST_LINE) if is_cut_short else start, periods[-1].end)
 
 
-def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, str]) -> OutageRow:
+def row_of_guest(index: CaseIndex, downtime: ImpactRow, owners: Mapping[str, str]) -> OutageRow:
     """Return a row of the downtime table. Only its own log would prove that a guest hung or could not be reached."""
     is_inferred = downtime.presumed or bool(downtime.disk_access) or downtime.effect == "unreachable"
     is_inferred = is_inferred or _is_inferred_hang(index, downtime)
@@ -442,7 +438,7 @@ def row_of_guest(index: CaseIndex, downtime: DowntimeRow, owners: Mapping[str, s
     )
 
 
-def _was_skipped_at_boot(index: CaseIndex, downtime: DowntimeRow) -> bool:
+def _was_skipped_at_boot(index: CaseIndex, downtime: ImpactRow) -> bool:
     """Return whether a downtime outlasted a requested reboot, because the boot did not start its guest."""
     if not downtime.planned or downtime.end is None:
         return False
@@ -450,7 +446,7 @@ def _was_skipped_at_boot(index: CaseIndex, downtime: DowntimeRow) -> bool:
     return any(downtime.guest in stop.guests and stop.end == downtime.end for stop in skipped)
 
 
-def _condition_of_stop(downtime: DowntimeRow) -> str:
+def _condition_of_stop(downtime: ImpactRow) -> str:
     """Return the condition of a requested stop after which the log shows no start, or else an empty string."""
     is_left_by_boot = downtime.unplanned_from is not None and downtime.stays_down == "no_onboot"
     if not (downtime.planned or is_left_by_boot) or downtime.restart != "not_logged":
@@ -458,7 +454,7 @@ def _condition_of_stop(downtime: DowntimeRow) -> str:
     return STILL_STOPPED if downtime.stays_down in ("no_onboot", "stopped_on_request") else NOT_RESTARTED
 
 
-def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:
+def _stop_for_restart(index: CaseIndex, downtime: ImpactRow) -> Instant | None:
     """Return when a guest was stopped, if a row is the unplanned part of its restart."""
     if downtime.unplanned_from is None:
         return _stop_for_failed_reboot(index, downtime)
@@ -467,7 +463,7 @@ def _stop_for_restart(index: CaseIndex, downtime: DowntimeRow) -> Instant | None
     return next((outage.down_from for outage in outages if outage.is_failed_restart or outage.planned), None)
 
 
-def _stop_for_failed_reboot(index: CaseIndex, downtime: DowntimeRow) -> Instant | None:
+def _stop_for_failed_reboot(index: CaseIndex, downtime: ImpactRow) -> Instant | None:
     """Return when a guest was stopped, if it came up cut off after a reboot from which another one did not return.
 
     The row of the other guest begins with its stop, and the guests of one reboot must be counted alike.
@@ -483,7 +479,7 @@ def _stop_for_failed_reboot(index: CaseIndex, downtime: DowntimeRow) -> Instant 
     return None
 
 
-def _may_have_been_off(index: CaseIndex, downtime: DowntimeRow) -> bool:
+def _may_have_been_off(index: CaseIndex, downtime: ImpactRow) -> bool:
     """Return whether nothing proves that a guest was running before it went down with its node."""
     edge = downtime.start or downtime.end
     if downtime.effect != "down" or edge is None:
@@ -492,20 +488,20 @@ def _may_have_been_off(index: CaseIndex, downtime: DowntimeRow) -> bool:
     return any(outage.may_have_been_off for outage in outages)
 
 
-def _is_of_repair(index: CaseIndex, downtime: DowntimeRow) -> bool:
+def _is_of_repair(index: CaseIndex, downtime: ImpactRow) -> bool:
     """Return whether a guest was stopped for a repair, or by what a repair broke."""
     is_restart = downtime.effect == "down" and (downtime.guest, downtime.end) in index.restarts_for_repairs
     return is_restart or downtime.finding in index.during_repair
 
 
-def _is_inferred_hang(index: CaseIndex, downtime: DowntimeRow) -> bool:
+def _is_inferred_hang(index: CaseIndex, downtime: ImpactRow) -> bool:
     if downtime.effect != "hung" or downtime.start is None:
         return False
     hang = index.outages.during(Capability(Aspect.UNPAUSED, downtime.guest), downtime.start.us)
     return hang is not None and hang.failures[0].is_inferred
 
 
-def _is_pause(index: CaseIndex, downtime: DowntimeRow) -> bool:
+def _is_pause(index: CaseIndex, downtime: ImpactRow) -> bool:
     if downtime.effect != "hung" or downtime.disk_access:
         return False
     if downtime.planned or (downtime.ongoing and index.record_of(downtime.guest).pause):

@@ -11,7 +11,7 @@ from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
 from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, OutageRow, RequirementRow
 from pveforensics.model.sequence import EventSequence
-from pveforensics.model.summary import DowntimeRow, GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
+from pveforensics.model.summary import GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
 from pveforensics.model.tickets import TicketOutcome
 from pveforensics.timebase import Instant
 
@@ -124,7 +124,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()
     impact: tuple[ImpactRow, ...] = ()
-    downtimes: tuple[DowntimeRow, ...] = ()
+    downtimes: tuple[ImpactRow, ...] = ()
     outages: tuple[OutageRow, ...] = ()
     reported: tuple[TicketOutcome, ...] = ()
     story: tuple[StoryRow, ...] = ()

@@ -273,11 +273,12 @@ class AtEnd(Struct, frozen=True):
 
 
 class ImpactRow(Struct, frozen=True):
-    """What one incident did to one guest. `text` describes the effect, and `bound` qualifies the duration.
+    """What happened to a guest in one period, or in all of an incident. `text` describes the effect.
 
-    `start_bound` and `end_bound` are `exact`, `about`, `detected` (by peers), `earliest` or `latest`. `restart` is
-    `not_logged` if no later line shows a start, `unknown` if the log that would is missing, and `doubled` if a second
-    instance was started. `recovered_to` is the node to which HA recovered a guest without a logged start.
+    `bound` qualifies the duration. `start_bound` and `end_bound` are `exact`, `about`, `detected` (by peers),
+    `earliest` or `latest`. `restart` is `not_logged` if no later line shows a start, `unknown` if the log that would is
+    missing, and `doubled` if a second instance was started. `recovered_to` is the node to which HA recovered a guest
+    without a logged start.
     """
 
     guest: str
@@ -336,6 +337,11 @@ class ImpactRow(Struct, frozen=True):
     tags: tuple[str, ...] = ()
     unplanned_from: Instant | None = None
     """When a planned stop became an outage. The row begins then if it leaves that stop out, and otherwise earlier."""
+    planned: bool | None = None
+    node_before: str = ""
+    node_after: str = ""
+    finding: str = ""
+    """The id of what caused it. Only the row of one period has this, its nodes, and whether it was planned."""
 
     @property
     def start_us(self) -> int:

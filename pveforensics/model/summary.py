@@ -13,7 +13,6 @@ from pveforensics.model.evidence import (
 )
 from pveforensics.model.incidents import (
     ImpactLevel,
-    ImpactRow,
     Status,
 )
 from pveforensics.model.outcomes import IncidentOutcome, OutcomeStatus
@@ -387,18 +386,6 @@ class Summary(Struct, frozen=True):
     citations: tuple[Citation, ...] = ()
     """The lines of each sentence of the headline."""
     without_cause: str = ""
-
-
-class DowntimeRow(ImpactRow, frozen=True):
-    """One period in which a guest was, or may have been, unavailable. `finding` is the id of what caused it.
-
-    `bound` is `about` if the row was cut at an inexact edge of another one, so that the two do not overlap.
-    """
-
-    planned: bool | None = None
-    node_before: str = ""
-    node_after: str = ""
-    finding: str = ""
 
 
 class Downtime(Struct, frozen=True):

@@ -5,10 +5,10 @@ from collections.abc import Iterator
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import lines_of_return, prove_row
-from pveforensics.incidents.failures import last_lines_of, nodes_of
+from pveforensics.incidents.failures import is_orderly_shutdown, last_lines_of, nodes_of
 from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import DowntimeRow, Ending, Evidence, OutageRow
+from pveforensics.model import Ending, Evidence, OutageRow
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.timebase import Instant
 
@@ -27,9 +27,8 @@ def lines_of_outcome(index: CaseIndex, incident: AssessedIncident) -> Iterator[E
 
 def _list_rows(index: CaseIndex, incident: AssessedIncident) -> list[OutageRow]:
     """Return the rows, those of guests first. Requested stops get theirs only after all incidents are ranked."""
-    rows = incident.rows or [
-        row_of_guest(index, stop, {}) for stop in incident.planned_downtimes if isinstance(stop, DowntimeRow)
-    ]
+    stops = () if is_orderly_shutdown(incident.view.head) else incident.planned_downtimes
+    rows = incident.rows or [row_of_guest(index, stop, {}) for stop in stops]
     return sorted((row for row in rows if not row.is_reported), key=lambda row: row.kind != "guest")
 
 

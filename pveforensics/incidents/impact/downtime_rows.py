@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from typing import NamedTuple
 
-from msgspec.structs import asdict, replace
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
@@ -16,7 +16,7 @@ from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_o
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
 from pveforensics.incidents.requested_stops import with_missed_boots
-from pveforensics.model import DowntimeRow, Evidence, Finding, GuestOutage, GuestState, ImpactRow
+from pveforensics.model import Evidence, Finding, GuestOutage, GuestState, ImpactRow
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import FOREVER_US, SECOND, Instant
 
@@ -41,7 +41,7 @@ class _Span(NamedTuple):
     end_bound: str
 
 
-def list_downtimes(index: CaseIndex, periods: Iterable[ImpactRow]) -> tuple[DowntimeRow, ...]:
+def list_downtimes(index: CaseIndex, periods: Iterable[ImpactRow]) -> tuple[ImpactRow, ...]:
     """Return the logged stops of all guests and these other `periods` of incidents, sorted by guest and time."""
     index = copy.copy(index)
     others = group_by_key((period.guest, period) for period in periods)
@@ -50,33 +50,28 @@ def list_downtimes(index: CaseIndex, periods: Iterable[ImpactRow]) -> tuple[Down
     # The state at the end of the logs is otherwise known only for the guests of an incident.
     index.guests_at_end = {guest: find_state_of_guest(index, guest) for guest in guests}
     node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
-    rows: list[DowntimeRow] = []
+    rows: list[ImpactRow] = []
     for guest in guests:
         outages = list(with_missed_boots(index, index.outages_of(guest)))
         rows += _rows_of_guest(index, outages, others[guest], pauses[guest], node_outages)
     return tuple(rows)
 
 
-def list_stored_downtimes(index: CaseIndex) -> tuple[DowntimeRow, ...]:
+def list_stored_downtimes(index: CaseIndex) -> tuple[ImpactRow, ...]:
     """Return the downtimes of a report from a release that stored only the impact."""
     by_guest = group_by_key((row.guest, row) for row in index.case.impact)
     others = (select_other_effects(index, index.outages_of(guest), own) for guest, own in by_guest.items())
     return list_downtimes(index, chain.from_iterable(others))
 
 
-def row_of_outage(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
+def row_of_outage(index: CaseIndex, outage: GuestOutage) -> ImpactRow:
     """Return the row of one outage."""
     row = complete_row(index, row_of_outages(index, [outage]))
-    return DowntimeRow(
-        **asdict(row),
-        planned=outage.planned,
-        node_before=outage.node_before,
-        node_after=outage.node_after if row.end else "",
-        finding=outage.caused_by or "",
-    )
+    row = replace(row, node_before=outage.node_before, node_after=outage.node_after if row.end else "")
+    return replace(row, planned=outage.planned, finding=outage.caused_by or "")
 
 
-def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[DowntimeRow]:
+def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[ImpactRow]:
     """Return a row for each guest that these planned shutdowns stopped, with its last such downtime."""
     ids = {stop.id for stop in stops if stop.class_ == "planned_shutdown"}
     planned = (outage for outage in index.case.guest_outages if outage.planned)
@@ -84,13 +79,13 @@ def rows_of_planned_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[Do
     return [row_of_outage(index, outage) for outage in last.values()]
 
 
-def rows_of_undone_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[DowntimeRow]:
+def rows_of_undone_stops(index: CaseIndex, stops: Sequence[Finding]) -> list[ImpactRow]:
     """Return the downtime of each guest that somebody stopped and started again."""
     downtimes = ((stop, outage) for stop in stops for guest in stop.guests for outage in index.outages_of(guest))
     return [row_of_outage(index, outage) for stop, outage in downtimes if outage.interval.end == stop.end]
 
 
-def rows_of_other_stops(index: CaseIndex, incident: str, impact: Sequence[ImpactRow]) -> list[DowntimeRow]:
+def rows_of_other_stops(index: CaseIndex, incident: str, impact: Sequence[ImpactRow]) -> list[ImpactRow]:
     """Return the finished downtimes of the guests that a planned shutdown in an incident stopped, but did not harm."""
     harmed = {row.guest for row in impact if row.has_known_effect}
     stops = (outage for outage in index.outages_in(incident) if outage.planned and outage.guest not in harmed)
@@ -115,9 +110,9 @@ def _rows_of_guest(
     index: CaseIndex,
     outages: Sequence[GuestOutage],
     others: Sequence[ImpactRow],
-    pauses: Sequence[DowntimeRow],
+    pauses: Sequence[ImpactRow],
     node_outages: _NodeOutages,
-) -> list[DowntimeRow]:
+) -> list[ImpactRow]:
     """Return the downtimes in the guest's record, and the rest of the time for which the report calls it unavailable."""
     rows = [_unplanned_part(index, _counted_row(index, outage)) for outage in outages]
     taken = SpanIndex(_spans_of_recorded(outages, rows), lambda span: open_span(span.start, span.end))
@@ -134,7 +129,7 @@ def _rows_of_guest(
     return sorted(rows, key=order_of_time)
 
 
-def _counted_row(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
+def _counted_row(index: CaseIndex, outage: GuestOutage) -> ImpactRow:
     """Return the row of an outage for the table, in which a guest that is still stopped counts until the logs end."""
     row = row_of_outage(index, outage)
     is_stopped = index.guests_at_end[outage.guest].state is GuestState.STOPPED and not outage.removed
@@ -144,7 +139,7 @@ def _counted_row(index: CaseIndex, outage: GuestOutage) -> DowntimeRow:
     return replace(row, ongoing=True, duration_s=so_far.duration_s, bound=so_far.bound)
 
 
-def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
+def _requested_pauses(index: CaseIndex) -> Iterator[ImpactRow]:
     """Yield a planned row for each pause that a user or a backup requested, and that has ended."""
     for pause in index.case.history.intervals:
         if pause.state != "resumed" or pause.fields.get("why") not in _PLANNED_PAUSES or not pause.evidence:
@@ -152,10 +147,10 @@ def _requested_pauses(index: CaseIndex) -> Iterator[DowntimeRow]:
         text = _PLANNED_PAUSES[pause.fields["why"]]
         row = ImpactRow(pause.fields["guest"], "", effect="hung", text=text, evidence=pause.evidence)
         row = complete_row(index, replace(row, start=pause.start, end=pause.end, actor=actor_of(pause.evidence[0])))
-        yield DowntimeRow(**asdict(row), planned=True, node_before=pause.node, node_after=pause.node)
+        yield replace(row, planned=True, node_before=pause.node, node_after=pause.node)
 
 
-def _unplanned_part(index: CaseIndex, row: DowntimeRow) -> DowntimeRow:
+def _unplanned_part(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     """Return a row without the planned time before the failure."""
     if not row.planned_s:
         return row
@@ -163,7 +158,7 @@ def _unplanned_part(index: CaseIndex, row: DowntimeRow) -> DowntimeRow:
     return replace(row, start=unplanned.start, duration_s=unplanned.duration_s)
 
 
-def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> DowntimeRow:
+def _planned_part(index: CaseIndex, outage: GuestOutage, end: Instant) -> ImpactRow:
     """Return the row of the planned time before a guest failed to start. It belongs to no incident."""
     down = replace(outage.interval, end=end, fields={**outage.interval.fields, "end_basis": ""})
     stop = replace(
@@ -182,7 +177,7 @@ def order_of_time(row: ImpactRow) -> tuple[bool, int]:
     return at is None, at.us if at else 0
 
 
-def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[DowntimeRow]) -> Iterator[_Span]:
+def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[ImpactRow]) -> Iterator[_Span]:
     """Yield the period of each recorded downtime. The record supplies the edges that are too uncertain to report."""
     for outage, row in zip(outages, rows, strict=True):
         start = row.start if row.start and not outage.unplanned_from else outage.interval.start
@@ -197,9 +192,9 @@ def _failures_behind(index: CaseIndex, row: ImpactRow) -> Sequence[Finding]:
     return [finding for finding in naming if finding.impact.effect == row.effect] or naming
 
 
-def _row_of_finding(index: CaseIndex, row: ImpactRow) -> DowntimeRow:
+def _row_of_finding(index: CaseIndex, row: ImpactRow) -> ImpactRow:
     """Return a row of the impact table that rests on a finding, such as a hang or a failed start."""
-    result = DowntimeRow(**asdict(row), planned=False, node_before=index.record_of(row.guest).node_at(row.start))
+    result = replace(row, planned=False, node_before=index.record_of(row.guest).node_at(row.start))
     failure = next(iter(_failures_behind(index, row)), None)
     if failure is None:
         return result
@@ -207,7 +202,7 @@ def _row_of_finding(index: CaseIndex, row: ImpactRow) -> DowntimeRow:
     return replace(result, node_before=result.node_before or only_node, finding=failure.id)
 
 
-def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) -> DowntimeRow | None:
+def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) -> ImpactRow | None:
     """Return a row without a duration for a guest that may have been down. A failed job alone raises no such doubt."""
     known_node = index.record_of(row.guest).node_at
     for outage in node_outages.get(row.evidence, ()):
@@ -215,19 +210,19 @@ def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) 
         if known_node(outage.start) in ("", outage.node):
             finding = next((finding.id for finding in outage.find_reports(index.dated_findings)), "")
             dated = replace(row, start=outage.start, start_bound="about")
-            return DowntimeRow(**asdict(dated), planned=False, node_before=known_node(outage.start), finding=finding)
+            return replace(dated, planned=False, node_before=known_node(outage.start), finding=finding)
     may_have_stopped = any(failure.class_ in _MAY_STOP_GUESTS for failure in _failures_behind(index, row))
     is_in_doubt = may_have_stopped and row.restart != "doubled" and row.observed != "spared"
     return _row_of_finding(index, row) if is_in_doubt else None
 
 
-def _span_of(row: DowntimeRow) -> _Span | None:
+def _span_of(row: ImpactRow) -> _Span | None:
     if row.start is None or (row.end is None and not row.ongoing):
         return None
     return _Span(row.start, row.end, row.start_bound, row.end_bound)
 
 
-def _outside(row: DowntimeRow, taken: SpanIndex[_Span]) -> list[DowntimeRow]:
+def _outside(row: ImpactRow, taken: SpanIndex[_Span]) -> list[ImpactRow]:
     """Return the parts of a row that no other row covers."""
     if row.start is None:
         near = taken.touching(FOREVER_US, FOREVER_US)
@@ -239,7 +234,7 @@ def _outside(row: DowntimeRow, taken: SpanIndex[_Span]) -> list[DowntimeRow]:
     return parts
 
 
-def _without(row: DowntimeRow, span: _Span) -> Iterator[DowntimeRow]:
+def _without(row: ImpactRow, span: _Span) -> Iterator[ImpactRow]:
     """Yield what is left of a row before and after a period. A row without a duration is kept or dropped whole."""
     if row.start is None:
         if not (row.ongoing and span.end is None):
@@ -260,6 +255,6 @@ def _without(row: DowntimeRow, span: _Span) -> Iterator[DowntimeRow]:
         yield _shortened(after, last.seconds_since(span.end), span.end_bound)
 
 
-def _shortened(row: DowntimeRow, seconds: float, bound_of_cut: str) -> DowntimeRow:
+def _shortened(row: ImpactRow, seconds: float, bound_of_cut: str) -> ImpactRow:
     """Return a row with its remaining duration, which is only an estimate if the time of the cut is not exact."""
     return replace(row, duration_s=seconds, bound=row.bound if bound_of_cut == "exact" else "about")
