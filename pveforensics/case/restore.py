@@ -117,6 +117,11 @@ def restore_rows(rows: Iterable[schema.OutageRow]) -> list[model.OutageRow]:
     return [restorer.twin(model.OutageRow, row, evidence=(), proof=()) for row in rows]
 
 
+def restore_impact(row: schema.ImpactRow) -> model.ImpactRow:
+    """Return a row of the impact or of the downtimes without its evidence."""
+    return _Restorer({}).twin(model.ImpactRow, row, evidence=())
+
+
 def restore_time(time: str | None) -> Instant | None:
     """Return a stored time, or None if it is missing or invalid."""
     try:

@@ -6,11 +6,12 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.case.restore import restore_impact
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import SentenceBasis, join_names
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label
-from pveforensics.report.impact_table import duration_text, has_lost_data, model_row, worst_first
+from pveforensics.report.impact_table import duration_text, has_lost_data, worst_first
 from pveforensics.timebase import upper_bound_words
 
 MOST_UNGROUPED = 8
@@ -93,7 +94,7 @@ class GuestGroup(NamedTuple):
         effects = {row.text for row in self.rows}
         if self.outcome is ImpactOutcome.UNKNOWN and len(effects) == 1 and all(effects):
             return f"{effects.pop()}."
-        longest = duration_text(max(self.rows, key=lambda row: model_row(row).affected_s))
+        longest = duration_text(max(self.rows, key=lambda row: restore_impact(row).affected_s))
         return f"Longest: {longest}." if longest and self.outcome is not ImpactOutcome.UNKNOWN else ""
 
 

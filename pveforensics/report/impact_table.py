@@ -4,15 +4,15 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.case.restore import restore_impact
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.incidents.totals import total_of_impact
-from pveforensics.model import ImpactRow
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
-from pveforensics.report.phrases import known_times, time_us
-from pveforensics.timebase import SECOND, Meaning, duration_words, upper_bound_words
+from pveforensics.report.phrases import known_times
+from pveforensics.timebase import Meaning, duration_words, upper_bound_words
 
 UNKNOWN = "Unknown"
 ONGOING = "Ongoing"
@@ -61,32 +61,9 @@ def filled_columns(rows: Sequence[object], cells: Iterable[str] = _COLUMNS) -> d
     return {cell: _COLUMNS[cell] for cell in cells if any(getattr(row, cell) not in ("", UNKNOWN) for row in rows)}
 
 
-def model_row(row: schema.ImpactRow) -> ImpactRow:
-    """Return a row of the JSON report as the model's `ImpactRow`, with its duration and the bounds of that."""
-    return ImpactRow(
-        row.guest,
-        row.incident,
-        duration_s=row.duration_s,
-        uptime_s=row.uptime_s,
-        bound=row.bound,
-        start_bound=row.start_bound,
-        end_bound=row.end_bound,
-        ongoing=row.ongoing,
-        restart=row.restart,
-    )
-
-
 def duration_text(row: schema.ImpactRow) -> str:
     """Return how long a guest was affected, worded as in the rest of the report, or an empty string if unknown."""
-    return describe_length_so_far([total_of_impact(model_row(row))])
-
-
-def _planned_s(row: schema.ImpactRow) -> float:
-    """Return the length of the planned stop with which a row begins."""
-    if row.unplanned_from is None:
-        return 0
-    start_us, failed_us = time_us(row.start), time_us(row.unplanned_from)
-    return (failed_us - start_us) / SECOND if start_us and failed_us else 0
+    return describe_length_so_far([total_of_impact(restore_impact(row))])
 
 
 def impact_cells(row: schema.ImpactRow) -> ImpactCells:
@@ -95,7 +72,7 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         guest=guest_label(row.guest),
         name=row.name,
         labels=", ".join(dict.fromkeys(filter(None, (row.pool, *row.tags)))),
-        seconds=round(model_row(row).affected_s),
+        seconds=round(restore_impact(row).affected_s),
         effect=_effect_cell(row),
         start=time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else time_cell(row.end, row.end_bound),
@@ -111,7 +88,7 @@ def _duration_cell(row: schema.ImpactRow) -> str:
     duration = duration_text(row)
     if not duration or row.unplanned_from is None:
         return duration or UNKNOWN
-    if planned_s := _planned_s(row):
+    if planned_s := restore_impact(row).planned_s:
         return f"{duration} (including a requested stop of {duration_words(planned_s)})"
     return f"{duration} (after a requested stop)"
 
@@ -167,6 +144,6 @@ def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
     """Return the rows for a list that may be cut: guests that are still affected or lost data, then the longest down."""
 
     def seriousness(row: schema.ImpactRow) -> tuple[bool, bool, float]:
-        return row.ongoing, has_lost_data(row), model_row(row).affected_s
+        return row.ongoing, has_lost_data(row), restore_impact(row).affected_s
 
     return sorted(rows, key=seriousness, reverse=True)

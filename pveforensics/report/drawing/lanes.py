@@ -6,7 +6,7 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.case.restore import restore_rows
+from pveforensics.case.restore import restore_impact, restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.totals import join_restarts, total_of_impact
@@ -14,7 +14,6 @@ from pveforensics.model import NODE_ENDING_CLASSES, OutageRow
 from pveforensics.model.wording import count_words, guest_label, sort_names, without_parentheses
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.certainty import BarCertainty, certainty_of
-from pveforensics.report.impact_table import model_row
 from pveforensics.report.labels import CLASSES, label_of
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
@@ -253,7 +252,7 @@ def _rows_of_guests(report: ReportContent) -> Iterator[tuple[OutageRow, str]]:
 
 
 def _as_outage(impact: schema.ImpactRow) -> schema.OutageRow:
-    total = total_of_impact(model_row(impact))
+    total = total_of_impact(restore_impact(impact))
     return schema.OutageRow(
         subject=impact.guest,
         effect=impact.effect,

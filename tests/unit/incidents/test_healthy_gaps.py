@@ -14,7 +14,7 @@ def test_two_downtimes_are_added_without_the_time_between_them():
     resets = reset("alpha", 600, 720), reset("beta", 1000, 1120)
     intervals = [downtime("vm:100", 600, 750)[0], *downtime("vm:100", 1000, 1150, node_before="beta")]
     (row,) = make_document(account(*resets, intervals=intervals, incidents=chain(*resets))).impact
-    assert (row.duration_s, row.uptime_s, duration_text(row)) == (550, 250, "5 min")
+    assert (row.duration_s, row.uptime_s, duration_text(row)) == (550, 250, "5 min in all")
 
 
 @pytest.mark.parametrize(("end", "incident_count"), [(None, 1), (3000, 1), (700, 2)])
