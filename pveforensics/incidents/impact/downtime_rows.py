@@ -3,7 +3,6 @@
 import copy
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import chain
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -30,15 +29,6 @@ _PLANNED_PAUSES = {"request": "Paused on request", "backup": "Paused for a backu
 
 _NodeOutages = Mapping[tuple[Evidence, ...], Sequence[NodeOutage]]
 """The outages of nodes by the lines that show them."""
-
-
-class _Span(NamedTuple):
-    """A period that already has a row. It has no `end` if nothing shows that the guest came back."""
-
-    start: Instant
-    end: Instant | None
-    start_bound: str
-    end_bound: str
 
 
 def list_downtimes(index: CaseIndex, periods: Iterable[ImpactRow]) -> tuple[ImpactRow, ...]:
@@ -121,8 +111,8 @@ def _rows_of_guest(
     for period in (*(_row_of_finding(index, row) for row in unavailable), *pauses):
         for part in _outside(period, taken):
             rows.append(part)
-            if span := _span_of(part):
-                taken.add(span)
+            if _has_both_edges(part):
+                taken.add(part)
     for row in others:
         if row.effect == "unknown" and (doubt := _row_of_doubt(index, row, node_outages)):
             rows += _outside(doubt, taken)
@@ -177,13 +167,14 @@ def order_of_time(row: ImpactRow) -> tuple[bool, int]:
     return at is None, at.us if at else 0
 
 
-def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[ImpactRow]) -> Iterator[_Span]:
+def _spans_of_recorded(outages: Sequence[GuestOutage], rows: Sequence[ImpactRow]) -> Iterator[ImpactRow]:
     """Yield the period of each recorded downtime. The record supplies the edges that are too uncertain to report."""
     for outage, row in zip(outages, rows, strict=True):
         start = row.start if row.start and not outage.unplanned_from else outage.interval.start
         if start:
             start_bound = row.start_bound if row.start else "about"
-            yield _Span(start, outage.interval.end, start_bound, row.end_bound if row.end else "earliest")
+            end_bound = row.end_bound if row.end else "earliest"
+            yield replace(row, start=start, end=outage.interval.end, start_bound=start_bound, end_bound=end_bound)
 
 
 def _failures_behind(index: CaseIndex, row: ImpactRow) -> Sequence[Finding]:
@@ -216,13 +207,11 @@ def _row_of_doubt(index: CaseIndex, row: ImpactRow, node_outages: _NodeOutages) 
     return _row_of_finding(index, row) if is_in_doubt else None
 
 
-def _span_of(row: ImpactRow) -> _Span | None:
-    if row.start is None or (row.end is None and not row.ongoing):
-        return None
-    return _Span(row.start, row.end, row.start_bound, row.end_bound)
+def _has_both_edges(row: ImpactRow) -> bool:
+    return row.start is not None and (row.end is not None or row.ongoing)
 
 
-def _outside(row: ImpactRow, taken: SpanIndex[_Span]) -> list[ImpactRow]:
+def _outside(row: ImpactRow, taken: SpanIndex[ImpactRow]) -> list[ImpactRow]:
     """Return the parts of a row that no other row covers."""
     if row.start is None:
         near = taken.touching(FOREVER_US, FOREVER_US)
@@ -234,9 +223,9 @@ def _outside(row: ImpactRow, taken: SpanIndex[_Span]) -> list[ImpactRow]:
     return parts
 
 
-def _without(row: ImpactRow, span: _Span) -> Iterator[ImpactRow]:
+def _without(row: ImpactRow, span: ImpactRow) -> Iterator[ImpactRow]:
     """Yield what is left of a row before and after a period. A row without a duration is kept or dropped whole."""
-    if row.start is None:
+    if row.start is None or span.start is None:
         if not (row.ongoing and span.end is None):
             yield row
         return
