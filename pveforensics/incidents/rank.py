@@ -11,9 +11,15 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.endings.outcome import as_failed_request
-from pveforensics.incidents.notable import is_part_of_other_work
+from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
-from pveforensics.incidents.standing import IncidentHarm, IncidentStanding, counted_at_us, find_standing
+from pveforensics.incidents.standing import (
+    IncidentHarm,
+    IncidentStanding,
+    counted_at_us,
+    find_standing,
+    is_mere_message,
+)
 from pveforensics.model import FailureHarm
 from pveforensics.outages.known_problems import is_never_known
 from pveforensics.timebase import DAY, WEEK
@@ -40,15 +46,17 @@ def _tier_of(own: IncidentStanding) -> Tier:
         return Tier.STILL_OUT if own.is_newly_down and not own.is_of_unknown_age else Tier.RECENT_FAILURE
     if own.had_worked and own.age_us <= WEEK:
         return Tier.OUT_FOR_DAYS if own.is_still_out else Tier.FAILURE_OF_WEEK
-    return Tier.OLDER_FAILURE
+    return Tier.OUTDATED if is_outdated(own.incident, own.age_us) else Tier.OLDER_FAILURE
 
 
 def _assign_tiers(standings: Sequence[IncidentStanding]) -> dict[IncidentStanding, Tier]:
-    """Return the tier of each incident. A short stop on request yields to a failure of the last week."""
+    """Return the tier of each incident. A short stop or a mere message yields to a failure of the last week."""
     tiers = {own: _tier_of(own) for own in standings}
     if Tier.FAILURE_OF_WEEK not in tiers.values():
         return tiers
-    return tiers | {own: Tier.SHORT_STOP for own in standings if tiers[own] is Tier.REQUESTED and not own.is_long}
+    short_stops = (own for own in standings if tiers[own] is Tier.REQUESTED and not own.is_long)
+    messages = (own for own in standings if tiers[own] is Tier.RECENT_FAILURE and is_mere_message(own.incident))
+    return tiers | dict.fromkeys(messages, Tier.MESSAGE) | dict.fromkeys(short_stops, Tier.SHORT_STOP)
 
 
 def _sort_tier(tier: Tier, standings: Sequence[IncidentStanding], *, is_excerpt: bool) -> list[IncidentStanding]:

@@ -62,11 +62,13 @@ class Tier(enum.IntEnum):
     OUT_FOR_DAYS = enum.auto()  # It had worked, and failed within the last week.
     REQUESTED = enum.auto()
     FAILURE_OF_WEEK = enum.auto()
+    MESSAGE = enum.auto()  # It is of the last day, but is not known to have stopped anything.
     SHORT_STOP = enum.auto()
     OLDER_FAILURE = enum.auto()
     TRIFLE = enum.auto()
     HABIT = enum.auto()
     RISK = enum.auto()
+    OUTDATED = enum.auto()  # It was minor, and has been over for a week.
     SIDE_EFFECT = enum.auto()  # Planned work was bound to cause it.
 
 

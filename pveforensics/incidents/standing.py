@@ -44,6 +44,8 @@ from pveforensics.timebase import DAY, MINUTE, SECOND, WEEK, Instant, Meaning
 _BLIP_US = 10 * SECOND
 _LEAST_HARM_S = 1
 """The harm of what lasts without being missed for certain. It yields to any outage, but not to a mere message."""
+_MISSED_COPY_S = 10
+"""A missed backup or replication yields to any outage too, but not to what may never have worked."""
 _SHORTEST_OUTAGE_S = 60
 _NEEDED = ("guest", "node", "quorum", "web")
 _OF_CUT_OFF_NODES = ("network_failure", "quorum_loss", "node_lost")
@@ -270,11 +272,13 @@ def _length_us(incident: AssessedIncident, now_us: int) -> int:
 def _sum_harm_s(incident: AssessedIncident, length_us: int) -> float:
     """Return the seconds that an incident cost its users. An outage, whose length may be unknown, costs a minute."""
     rows = _rows_of_losses(incident)
-    if incident.category is not IncidentCategory.OUTAGE:
-        return _SHORTEST_OUTAGE_S if any(row.kind in (*_NEEDED, "service") for row in rows) else 0
-    # A node that takes its guests with it does not count on top of them.
-    by_kind = group_by_key((row.kind, row.duration_s or 0) for row in rows)
-    return max(*map(sum, by_kind.values()), length_us / SECOND, _SHORTEST_OUTAGE_S)
+    if incident.category is IncidentCategory.OUTAGE:
+        # A node that takes its guests with it does not count on top of them.
+        by_kind = group_by_key((row.kind, row.duration_s or 0) for row in rows)
+        return max(*map(sum, by_kind.values()), length_us / SECOND, _SHORTEST_OUTAGE_S)
+    if any(row.kind in ("quorum", "web", "service") for row in rows):
+        return _SHORTEST_OUTAGE_S
+    return _MISSED_COPY_S if any(map(_has_cost_a_copy, incident.view.problems)) else 0
 
 
 def _was_worked_on(incident: AssessedIncident) -> bool:
@@ -289,11 +293,21 @@ def _was_worked_on(incident: AssessedIncident) -> bool:
 def _list_starts_of_lasting(index: CaseIndex, incident: AssessedIncident) -> list[Instant | None]:
     """Return when each guest, node, quorum, web interface, storage of guests or replication failed that is still out."""
     starts = [row.start for row in incident.rows if row.ongoing and not row.planned and row.kind in _NEEDED]
-    starts += (failure.start for failure in incident.ongoing if is_loss(failure) or failure.class_ in _OF_REPLICATION)
+    starts += (failure.start for failure in incident.ongoing if is_loss(failure) or _stops_replication(failure))
     is_critical = bool(incident.ongoing) and incident.rating.level is ImpactLevel.CRITICAL
-    if is_critical or _has_left_guest_down(index, incident):
+    if is_critical or _has_left_guest_down(index, incident) or _holds_up_guest(index, incident):
         starts.append(incident.at)
     return starts
+
+
+def _stops_replication(failure: Finding) -> bool:
+    return failure.class_ in _OF_REPLICATION or (failure.is_about("service") and failure.subject_name == "pvescheduler")
+
+
+def _holds_up_guest(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether a stopped guest is still waiting for one of its tasks."""
+    tasks = (failure for failure in incident.ongoing if failure.rule == "guest-task-unfinished")
+    return any(index.record_of(guest).open_downtime for task in tasks for guest in task.guests)
 
 
 def _endangers_data(failure: Finding) -> bool:
@@ -304,17 +318,26 @@ def _endangers_data(failure: Finding) -> bool:
 def _is_trifle(incident: AssessedIncident, standing: IncidentStanding) -> bool:
     """Return whether a failure is a minor message, or has passed without help and without being missed."""
     problems = incident.view.problems
-    if incident.long_standing or any(map(_has_cost_a_copy, problems)) or _was_worked_on(incident):
+    if incident.long_standing or _was_worked_on(incident) or _has_cost_something(incident):
         return False
-    if any(row.has_known_effect for row in incident.impact) or any(each.is_node_end for each in problems):
-        return False
-    # A task that failed has an effect, because what somebody asked for was not done.
-    is_minor = all(each.criticality is Criticality.LOW and each.class_ != "task_failure" for each in problems)
-    if is_minor and is_mere_message(incident):
+    if all(map(_is_minor_message, problems)) and is_mere_message(incident):
+        return True
+    if not incident.ongoing and all(is_spare_storage(each) or is_of_background_service(each) for each in problems):
         return True
     has_ended = incident.status is Status.RECOVERED and incident.view.head.course is not Course.EVENT
-    is_blip = incident.at is not None and standing.length_us <= _BLIP_US
-    return has_ended and (is_blip or all(is_spare_storage(each) or is_of_background_service(each) for each in problems))
+    return has_ended and incident.at is not None and standing.length_us <= _BLIP_US
+
+
+def _has_cost_something(incident: AssessedIncident) -> bool:
+    """Return whether a guest or a node was out, or a backup or a replication was missed."""
+    if any(row.has_known_effect for row in incident.impact) or any(row.kind == "node" for row in incident.rows):
+        return True
+    return any(problem.is_node_end or _has_cost_a_copy(problem) for problem in incident.view.problems)
+
+
+def _is_minor_message(failure: Finding) -> bool:
+    # A task that failed has an effect, because what somebody asked for was not done.
+    return failure.criticality is Criticality.LOW and failure.class_ != "task_failure"
 
 
 def _has_cost_a_copy(failure: Finding) -> bool:

@@ -31,6 +31,9 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     fix = incident.response.fix if incident.response else IncidentFix()
     if fix.kind not in (FixKind.CHANGE, FixKind.AFTERMATH):
         return FixWords()
+    # It ended only an earlier period. The list has it at its time.
+    if any(relapse > fix.changes[-1].action.at for relapse in incident.relapses):
+        return FixWords()
     groups = _group_by_deed(fix.changes)[-_MOST_DEEDS:]
     lines = first_lines(line for group in groups for line in _lines_of_deed(group[0]))
     deeds = _describe_changes(fix.changes, groups)

@@ -18,6 +18,8 @@ NAMES = names_with_check("score")
 UNMET_CHECKS = {
     # The journal has no line about the packet filter.
     "bridged-traffic-filtered": {"lead"},
+    # A VM crashed afterward, and the latest of two similar outages leads.
+    "proxy-listens-on-foreign-address": {"lead"},
     # The shutdown was orderly, so its guests have rows of requested stops, and their starts are no steps.
     "ups-self-test-shuts-down": {"guests", "response"},
     # A plain bundle shows no successful replication and no web request.

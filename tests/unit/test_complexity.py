@@ -10,7 +10,7 @@ from support.package_sources import syntax_trees
 
 LIMIT = 15
 LIMIT_OF_FLAT_CASES = 25
-FLAT_CASES = {"incidents/rank.py:_position_of"}
+FLAT_CASES = set()
 """The functions that may have the higher limit, each written like `findings/sentences.py:SentenceWords._value`."""
 
 

@@ -6,6 +6,7 @@ from support.checks.case_facts import (
     fields_of,
     leading_incident,
     leading_rows,
+    main_failure,
     missing_from,
     whole_story,
 )
@@ -81,8 +82,8 @@ def test_a_stopped_daemon_leads_over_a_later_request_that_timed_out(nodes, verb,
 
 
 def test_a_request_that_fails_for_a_defect_is_not_last(nodes):
-    stop_pmxcfs(nodes, 3000, 3055).task(5000, "snapshot", 100, "zfs error: out of space")
-    assert leading_incident(nodes.analyze()).kind == "task-failed"
+    nodes.task(3000, "snapshot", 100, "zfs error: out of space").task(5000, "shutdown", 101, NO_POWERDOWN, lasts=10)
+    assert main_failure(nodes.analyze()).guests == ("vm:100",)
 
 
 @pytest.mark.parametrize(

@@ -233,12 +233,12 @@ def test_a_restart_of_a_guest_leads_over_a_known_problem_without_an_all_clear(tm
     assert case.summary.headline.startswith("VM 150")
 
 
-@pytest.mark.parametrize(("hours_ago", "leads"), [(2, True), (40, False)])
-def test_a_dropout_of_a_storage_leads_over_a_known_problem_on_the_last_day(hours_ago, leads):
+@pytest.mark.parametrize("hours_ago", [2, 40])
+def test_a_dropout_of_a_storage_leads_over_a_known_problem(hours_ago):
     server = "kernel: nfs: server 192.0.2.20"
     dropout = ((hours_ago, f"{server} not responding, still trying"), (hours_ago - 0.01, f"{server} OK"))
     case = analyze(*failed_backups(range(10)), *dropout)
-    assert (main_failure(case).class_ == "storage_failure") == leads
+    assert main_failure(case).class_ == "storage_failure"
 
 
 @pytest.mark.parametrize("has_worked", [True, False])

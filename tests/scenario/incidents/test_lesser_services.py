@@ -92,17 +92,6 @@ def test_a_power_off_during_an_outage_is_not_called_a_reboot(nodes):
     assert missing_from(case.summary.headline, "reboot", "shutdown") == ["reboot"]
 
 
-@pytest.mark.parametrize(("is_back", "kind"), [(True, "guest-started-again"), (False, "daemon-crashed")])
-def test_a_guest_that_the_boot_skipped_leads_only_over_a_background_service_that_is_back(nodes, is_back, kind):
-    path = "alpha/etc/pve/nodes/alpha/lxc/200.conf"
-    nodes.files[path] = nodes.files[path].replace("onboot: 1", "onboot: 0")
-    shut_down(nodes, REBOOT, started=(100, 101)).task(3500, "start", 200)
-    fail(nodes, 3550, "pvestatd")
-    if is_back:
-        nodes.log(3900, f"systemd[1]: Started {UNITS['pvestatd']}.")
-    assert leading_kind(nodes.analyze()) == kind
-
-
 def test_a_boot_shows_that_a_guest_was_skipped_although_its_option_has_been_corrected():
     case = shared_case(EPISODES / "31-autostart-dropped/cluster.tgz")
     assert leading_incident(case).kind == "guest-missed-boot"

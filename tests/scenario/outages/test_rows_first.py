@@ -69,8 +69,9 @@ def test_a_node_whose_log_ends_with_a_guest_still_running_went_down_then_or_late
 
 def test_service_is_not_restored_before_the_last_guest_is_attached_to_its_bridge():
     report = recording_case("network-edit-after")
-    (attached,) = (finding.end for finding in report.findings if finding.rule == "guest-ports-attached-again")
-    assert leading_incident(report).milestones.restored.us == attached.us
+    (attached,) = (finding for finding in report.findings if finding.rule == "guest-ports-attached-again")
+    (incident,) = (each for each in report.summary.incidents if each.head == attached.id)
+    assert incident.milestones.restored.us == attached.end.us
 
 
 def without_downtimes(report):

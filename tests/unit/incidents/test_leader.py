@@ -72,12 +72,8 @@ def test_what_leads(leader, other, is_other_listed):
     assert [problem.findings for problem in summary.other_problems] == [(other.id,)] * is_other_listed
 
 
-@pytest.mark.parametrize(("delay_s", "leads"), [(180, True), (60, False)])
-def test_an_ongoing_failure_counts_by_its_start_and_a_recovered_outage_by_its_end(delay_s, leads):
-    start = NOW - 4 * DAY_S
-    recovered = reset(start=start, end=start + 120, criticality=Criticality.CATASTROPHIC)
-    ongoing = failure("beta", start + delay_s, None, "replication_failure", course=Course.FAULT, guests=("vm:101",))
-    assert weeks(recovered, ongoing).summary.findings[0] == (ongoing if leads else recovered).id
+def test_replication_that_is_still_failing_leads_over_a_repaired_crash():
+    assert weeks(LAST_NIGHT, NEW_JOB).summary.findings[0] == NEW_JOB.id
 
 
 def test_a_risk_alone_is_no_failure_and_has_no_cause():
@@ -138,12 +134,12 @@ def test_a_risk_that_only_delayed_a_restart_is_not_why_there_was_an_outage():
 
 
 def test_the_status_below_the_headline_is_that_of_its_incident():
-    case = weeks(LAST_NIGHT, NEW_JOB)
+    case = weeks(LAST_NIGHT, WRONG_CLOCK)
     lead = next(incident for incident in case.summary.incidents if incident.head == LAST_NIGHT.id)
     screen = " ".join(terminal_answer(make_document(case)).split())
     assert (case.summary.incident, case.summary.status) == (lead.incident, "ongoing")
     assert (case.summary.news_status, case.summary.impact_level) == (lead.status, lead.impact_level)
-    assert [problem.findings for problem in case.summary.other_problems] == [(NEW_JOB.id,)]
+    assert [problem.findings for problem in case.summary.other_problems] == [(WRONG_CLOCK.id,)]
     assert OTHER_PROBLEMS in screen
     assert "ongoing" not in screen.lower()
 
@@ -154,8 +150,8 @@ def test_the_first_screen_names_the_newer_incident_that_gave_way():
     assert FAILED_BACKUP.headline.says in " ".join(screen.split())
 
 
-@pytest.mark.parametrize(("earlier_s", "gives_way"), [(3500, False), (3700, True)])
-def test_a_short_outage_gives_way_to_one_of_an_hour(earlier_s, gives_way):
+@pytest.mark.parametrize(("earlier_s", "gives_way"), [(500, False), (700, True)])
+def test_an_outage_gives_way_to_an_earlier_one_with_five_times_the_harm(earlier_s, gives_way):
     start = NOW - 9 * HOUR_S
     earlier = reset("beta", start, start + earlier_s)
     guests = downtime("vm:101", start, start + earlier_s, node_before="beta")

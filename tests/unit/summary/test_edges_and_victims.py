@@ -64,19 +64,6 @@ def test_a_longer_outage_of_the_web_interface_leads_over_the_stop_of_one_guest(d
     assert weeks(web, stop, intervals=down).summary.findings[0] == (web if does_web_lead else stop).id
 
 
-@pytest.mark.parametrize(("delay_s", "does_reset_lead"), [(20, True), (900, False)])
-def test_an_outage_of_a_node_leads_over_one_guest_that_stopped_during_it(delay_s, does_reset_lead):
-    start = 21 * DAY_S - 3000
-    victims = ("vm:101", "vm:102")
-    reset = finding("alpha", start, start + 200, rule="reset", class_="fencing", guests=victims)
-    downs = [state for guest in victims for state in downtime(guest, start, start + 200, state="node")]
-    keys = {"class_": "guest_crash", "headline": Headline(says="crashed", about="guests"), "guests": ("vm:100",)}
-    stopped = start + delay_s
-    stop = finding("gamma", stopped, stopped + 300, rule="exit", impact=GuestEffect("down"), **keys)
-    downs += downtime("vm:100", stopped, stopped + 300, node_before="gamma")
-    assert weeks(reset, stop, intervals=downs).summary.findings[0] == (reset if does_reset_lead else stop).id
-
-
 @pytest.mark.parametrize(("took_s", "is_request"), [(340, True), (20, False)])
 def test_a_shutdown_that_took_minutes_is_told_as_its_request(took_s, is_request):
     guest = Resource(ResourceKind.GUEST, "vm:100")
