@@ -320,13 +320,8 @@ def explain_error(error: PveForensicsError, order: ChildOrder) -> UploadFault:
 def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) -> UploadFault:
     """Return the most telling fault: the files are empty, or one is a saved web page, encrypted or cut off."""
     names = order.names or order.inputs
-    files = [(name, path) for name, path in zip(names, map(Path, order.inputs), strict=True) if path.is_file()]
-    heads = [(name, _read_head(path)) for name, path in files]
-    if len(files) == len(names) and not any(head for _, head in heads):
-        return UploadFault(f"{names[0]}: The file is empty.", "empty")
-    for name, head in heads:
-        if _WEB_PAGE.match(head):
-            return UploadFault(f"{name}: The file is a web page, not a bundle.", "web_page")
+    if fault := _find_wrong_file(names, order.inputs):
+        return fault
     damaged = [entry for entry in error.not_read if entry.damage]
     for pattern, advice, sentence in (
         (_EMPTY, "empty", "The archive is empty."),
@@ -340,6 +335,16 @@ def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) 
         return UploadFault(as_sentence(f"{damaged[0].path}: {damaged[0].reason}"), "collect")
     kind = "file" if Path(order.inputs[0]).is_file() else "directory"
     return UploadFault(f"{names[0]}: The {kind} contains no supported log or configuration.", "collect")
+
+
+def _find_wrong_file(names: Sequence[str], inputs: Sequence[str]) -> UploadFault | None:
+    """Return that all uploads are empty files, or that one is a saved web page."""
+    files = [(name, path) for name, path in zip(names, map(Path, inputs), strict=True) if path.is_file()]
+    heads = [(name, _read_head(path)) for name, path in files]
+    if len(files) == len(names) and not any(head for _, head in heads):
+        return UploadFault(f"{names[0]}: The file is empty.", "empty")
+    pages = [name for name, head in heads if _WEB_PAGE.match(head)]
+    return UploadFault(f"{pages[0]}: The file is a web page, not a bundle.", "web_page") if pages else None
 
 
 def _upload_of(path: str, inputs: Sequence[str], names: Sequence[str]) -> str:

@@ -73,12 +73,7 @@ def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> Exclude
     """
     earlier = [task for task in requests_between(view, restore.guest, 0, restore.at.us - 1) if task.has_succeeded]
     backup = _last_backup_before(view, restore)
-    if earlier and earlier[-1].type in REMOVING_TASKS:
-        has_lost_volumes = is_same_guest(view, earlier[-1], restore)
-    else:
-        had_data = earlier[-1].type not in _CREATING_TASKS if earlier else backup is not None
-        has_lost_volumes = restore.type == "vzrestore" and had_data and not _is_from_other_guest(view, restore)
-    if not has_lost_volumes:
+    if not _has_replaced_volumes(view, restore, earlier, backup):
         return None
     logged = _exclusions_in_log(view, restore.guest, backup) if backup else None
     # A volume that was given to another guest after the backup survives the restore.
@@ -86,6 +81,16 @@ def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> Exclude
         logged = logged._replace(is_logged=False)
     excluded = logged or _exclusions_in_configuration(view, restore)
     return excluded if excluded.keys else None
+
+
+def _has_replaced_volumes(
+    view: TimelineIndex, restore: GuestRequest, earlier: Sequence[GuestRequest], backup: GoodBackup | None
+) -> bool:
+    """Return whether volumes with data were deleted by a restore, or by the last of the `earlier` tasks."""
+    if earlier and earlier[-1].type in REMOVING_TASKS:
+        return is_same_guest(view, earlier[-1], restore)
+    had_data = earlier[-1].type not in _CREATING_TASKS if earlier else backup is not None
+    return restore.type == "vzrestore" and had_data and not _is_from_other_guest(view, restore)
 
 
 def _exclusions_in_log(view: TimelineIndex, guest: str, backup: GoodBackup) -> ExcludedVolumes | None:

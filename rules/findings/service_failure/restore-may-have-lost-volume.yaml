@@ -5,8 +5,8 @@ summary: "{guests} was restored[[ on {node}]] at {loss.start}, and its configura
 headline:
   subject: "{guests}"
   says: "possibly lost the data of {loss.fields.volumes} in a restore"
-  because: "its configuration excludes that data from backups"
-  because_many: "their configurations exclude that data from backups"
+  because: "the configuration excludes that data from backups"
+  because_many: "the configurations exclude that data from backups"
   consequence: "A restore replaces each excluded mount point with an empty volume."
 check: {name: "Restores of containers with mount points that have no backup", fallback: true}
 course: event

@@ -9,8 +9,8 @@ phrases:
 headline:
   subject: "{guests}"
   says: "lost the data of {loss.fields.volumes} in a restore"
-  because: "its backup had excluded that data"
-  because_many: "their backups had excluded that data"
+  because: "the backup had excluded that data"
+  because_many: "the backups had excluded that data"
   consequence: "{loss.fields.type}."
 check: {name: "Restores that lost volumes without a backup", fallback: true}
 course: event

@@ -14,7 +14,7 @@ def test_an_unresolved_name_that_is_not_the_nodes_shows_a_changed_hostname(name,
     log.say(400, f"pmxcfs[168]: [main] crit: {error}")
     log.say(400, "systemd[1]: pve-cluster.service: Control process exited, code=exited, status=255/EXCEPTION")
     log.say(400, "systemd[1]: pve-cluster.service: Failed with result 'exit-code'.")
-    assert ("hostname" in whole_story(log.analyze())) is has_changed
+    assert ("host name had changed" in whole_story(log.analyze())) is has_changed
 
 
 @pytest.mark.parametrize(("renamed", "is_trigger"), [("scratch", True), ("spare", False)])

@@ -26,6 +26,7 @@ def headings(page, table):
 def test_the_impact_table_has_the_last_backup_only_where_data_was_lost(data_age_s, columns):
     report = make_document(shared_case(demo_bundle()))
     changes = {"effect": "down", "data_age_s": data_age_s, "last_backup": cases.t(-86400).iso()}
+    changes["lost_by_failover"] = data_age_s is not None
     page = report_html(replace(report, impact=[replace(report.impact[0], **changes)]))
     assert headings(page, "guests unavailable") == ["What", "Effect", "From", "Until", "Duration", *columns]
 

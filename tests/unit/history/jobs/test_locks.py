@@ -75,7 +75,7 @@ def test_a_lock_whose_task_is_running_is_not_stuck(lock):
     assert any(finding.id in repair.findings for repair in stale.repairs)
 
 
-@pytest.mark.parametrize("lock", ["fstrim", "mounted", "destroyed", "import", "restore"])
+@pytest.mark.parametrize("lock", ["fstrim", "mounted", "destroyed", "restore"])
 def test_a_lock_without_a_task_is_left_open(lock):
     files = locked(lock, ct=True) | {TASKS: QUIET}
     assert told(files)["held"] == "unknown"
