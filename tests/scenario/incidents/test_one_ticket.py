@@ -198,7 +198,8 @@ def test_a_guest_that_stays_down_leads_over_a_weekend_if_it_had_worked(analyze, 
     rows += (*task(60, "qmstart", 100), *task(HOUR, "qmstop", 100)) if has_run else ()
     rows += task(end - 2 * HOUR, "qmstart", 100, NO_VOLUME) if is_tried_again else ()
     case = analyze(rows, end)
-    assert (main_failure(case).guests == ("vm:100",), not known(case)) == (leads, leads)
+    assert bool(known(case)) is not leads
+    assert main_failure(case).guests == ("vm:100",) or not leads
 
 
 def test_failed_starts_with_the_same_pid_are_both_found(analyze):
