@@ -216,12 +216,20 @@ class GuestRecord(Struct, frozen=True):
         return self.listed_state(end) if self.listings else self._unchanged_state(end)
 
     def _unchanged_state(self, end: EndOfLogs) -> GuestAtEnd:
-        """Return the state of a guest that was running when the logs begin, and has neither stopped nor moved since."""
-        run = next((run for run in self.first_run if run.end is None), None)
+        """Return the state of a guest that has neither stopped nor moved since the logs first show it running."""
+        run = next((run for run in self.first_run if run.end is None), None) or self._first_start(end)
         node = end.nodes.get(run.fields["node"]) if run and len(self.stays) <= 1 else None
         if run is None or node is None or node.is_unavailable or node.state not in _RUNNING_NODES:
             return GuestAtEnd(self.guest)
         return GuestAtEnd(self.guest, GuestState.RUNNING, node.name, None, run.evidence)
+
+    def _first_start(self, end: EndOfLogs) -> Interval | None:
+        """Return the stay that began with a start, unless the guest or its node has been down since."""
+        stay = self.current_stay
+        if stay is None or stay.start is None or stay.fields["arrived_by"] != "start" or self.downtimes:
+            return None
+        node = end.nodes.get(stay.fields["node"])
+        return stay if node is not None and node.since is not None and node.since <= stay.start else None
 
     def listed_state(self, end: EndOfLogs) -> GuestAtEnd:
         """Return whether the guest is running or stopped according to command output, such as `qm list`.
