@@ -23,8 +23,7 @@ from pveforensics.incidents.causes.root_cause import (
 )
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
 from pveforensics.incidents.circumstances.particulars import find_particulars
-from pveforensics.incidents.endings.left_data import find_recovery_of_guests, show_status
-from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
+from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, decide_outcome
 from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
 from pveforensics.incidents.failures import (
     failure_time,
@@ -70,13 +69,7 @@ from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
-from pveforensics.incidents.status import (
-    confirm_status,
-    find_lasting_failures,
-    find_recovery_of,
-    status_of_incident,
-    status_of_rows,
-)
+from pveforensics.incidents.status import find_end_evidence, find_lasting_failures, has_gone_wrong
 from pveforensics.incidents.tickets.actions import find_response_to_stops, find_response_to_tickets
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.incidents.tickets.missed_rows import is_any_guest_missed, list_missed_rows, with_impact_of_tickets
@@ -227,18 +220,17 @@ def assess_incident(
     index: CaseIndex,
     view: IncidentView,
     table: OutageTable,
-    status: Status | None = None,
+    stored_status: Status | None = None,
     impact: Sequence[ImpactRow] | None = None,
     tickets: Sequence[TicketMatch] = (),
 ) -> AssessedIncident:
-    """Return the record of one incident without its rank. A stored report already has its `status` and `impact`.
+    """Return the record of one incident without its rank. A stored report already has its status and `impact`.
 
     If nothing failed in it, what the authors of its `tickets` missed counts as its outage.
     """
     if impact is None:
         impact = _sum_effects(view, find_effects(index, view), table)
-    is_stored = status is not None
-    category, status, missed = _judge_course(index, view, impact, status, tickets)
+    category, missed = _categorize_with_tickets(index, view, impact, stored_status, tickets)
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
     holdup = find_holdup(index, view)
@@ -247,13 +239,17 @@ def assess_incident(
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
     totals = _sum_incident(view, rows, missed, main_end)
-    recovery = _find_recovery(index, view, rows, totals, has_only_rows=is_stored or bool(missed))
-    status = confirm_status(status, recovery)
-    shown = show_status(status, recovery, find_recovery_of_guests(index, view, impact, rows, totals.end))
+    if stored_status:
+        evidence = EndEvidence.from_stored_status(stored_status, date_return(rows, totals.end))
+    elif missed:
+        evidence = EndEvidence.from_rows(missed, date_return(rows, totals.end))
+    else:
+        evidence = find_end_evidence(index, view, impact, rows, totals.end)
+    status, outcome, recovery = decide_outcome(evidence, category, view.head, rows, [each.ticket for each in tickets])
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign
     ongoing = find_lasting_failures(index, view)
-    response = None if missed else find_response(index, view, outages, rows, shown.status)
+    response = None if missed else find_response(index, view, outages, rows, Status.RECOVERED if recovery else status)
     origin = find_origin(index, cause.finding, response, _find_candidates(index, view, cause.finding))
     cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
@@ -264,9 +260,7 @@ def assess_incident(
         view=view,
         category=category,
         status=status,
-        outcome=decide_outcome(
-            shown.status, category, view.head, rows, shown.recovery, [match.ticket for match in tickets]
-        ),
+        outcome=outcome,
         cause=cause,
         roles=assign_roles(view, cause.finding, risks),
         guests=tuple(index.outages_in(view.incident.id)),
@@ -274,15 +268,16 @@ def assess_incident(
         is_without_downtime=may_deny_downtime and rules_out_downtime(index, view.findings, status, table),
         impact=impact,
         rows=rows,
-        totals=_end_with_recovery(view, totals, shown.status, shown.recovery),
+        totals=_end_with_recovery(view, totals, recovery),
         rating=rate_impact(index, view.findings, rated, status, is_reported=bool(tickets)),
         at=failed_at or view.start or view.end,
         end=_last_sign(view, impact),
         main=main,
         is_main_failure_over=has_recovered(index, view.head),
+        restarted_guests=evidence.restarted_guests,
         is_unconfirmed=view.head.id in index.case.at_end.unconfirmed,
         ongoing=ongoing,
-        graver_effects=find_graver_effects(view, shown.select_lasting(ongoing)),
+        graver_effects=find_graver_effects(view, () if recovery else ongoing),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
         storages_without_guests=() if impact else find_storages_without_guests(index, view.findings),
@@ -309,42 +304,26 @@ def assess_incident(
     )
 
 
-class _IncidentCourse(NamedTuple):
-    """How an incident went. If nothing failed in it, `missed` has the rows of its tickets."""
-
-    category: IncidentCategory
-    status: Status
-    missed: Sequence[OutageRow] = ()
-
-
-def _judge_course(
+def _categorize_with_tickets(
     index: CaseIndex,
     view: IncidentView,
     impact: Sequence[ImpactRow],
-    status: Status | None,
+    stored_status: Status | None,
     tickets: Sequence[TicketMatch],
-) -> _IncidentCourse:
-    status = status or status_of_incident(index, view, impact)
-    category = _categorize(index, view, impact, status)
+) -> tuple[IncidentCategory, Sequence[OutageRow]]:
+    """Return the category of an incident and, if nothing failed in it, the rows of its tickets."""
+    is_fault = stored_status is not Status.NO_FAILURE if stored_status else has_gone_wrong(index, view)
+    category = _categorize(index, view, impact, is_fault=is_fault)
     has_failed = category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING) and not is_only_ticket(view.head)
     if has_failed or not tickets:
-        return _IncidentCourse(category, status)
-    missed = list_missed_rows(tickets)
+        return category, ()
     category = IncidentCategory.OUTAGE if tickets[0].measured else IncidentCategory.WARNING
-    return _IncidentCourse(category, status_of_rows(missed), missed)
+    return category, list_missed_rows(tickets)
 
 
 def _is_dated_by_tickets(view: IncidentView, missed: Sequence[OutageRow]) -> bool:
     """Return False for a failure, and for a round of shutdowns, which has its own steps and the times of all its stops."""
     return bool(missed) and not any(map(is_orderly_shutdown, view.findings))
-
-
-def _find_recovery(
-    index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], totals: Totals, *, has_only_rows: bool
-) -> Recovery | None:
-    """Return the sign of work. Neither a stored report nor a ticket has the observations that show a last error."""
-    back = date_return(rows, totals.end)
-    return Recovery(back) if has_only_rows else find_recovery_of(index, view, rows, back)
 
 
 def _sum_incident(
@@ -353,9 +332,9 @@ def _sum_incident(
     return sum_missed_rows(missed) if _is_dated_by_tickets(view, missed) else sum_rows(rows, main_end)
 
 
-def _end_with_recovery(view: IncidentView, totals: Totals, status: Status, recovery: Recovery | None) -> Totals:
+def _end_with_recovery(view: IncidentView, totals: Totals, recovery: Recovery | None) -> Totals:
     """Return totals that have an end only if it is that of a recovery, so that no milestone precedes the last error."""
-    if status is not Status.RECOVERED or recovery is None:
+    if recovery is None:
         return totals._replace(end=None)
     is_too_early = totals.end is not None and totals.end < (recovery.last_error or totals.end)
     has_outlasted_logs = totals.end is None and view.head.course is Course.OUTAGE and view.head.end is None
@@ -389,10 +368,12 @@ def _after_trigger(
     return response if view.incident.during_repair else without_trigger(index, response, trigger.action)
 
 
-def _categorize(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], status: Status) -> IncidentCategory:
+def _categorize(
+    index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], *, is_fault: bool
+) -> IncidentCategory:
     if view.head.class_ == "guest_stopped" or is_orderly_shutdown(view.head):
         return IncidentCategory.PLANNED
-    if status is Status.NO_FAILURE:
+    if not is_fault:
         return IncidentCategory.RISK
     if is_failure(view.head) and is_planned_work(index, view):
         return IncidentCategory.PLANNED

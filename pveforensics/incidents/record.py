@@ -49,7 +49,7 @@ from pveforensics.model import (
 from pveforensics.model.actions import Action, Delivery, Notification
 from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.outages import Outage
-from pveforensics.model.outcomes import IncidentOutcome, OutcomeStatus
+from pveforensics.model.outcomes import IncidentOutcome, service_status
 from pveforensics.timebase import SECOND, Instant
 
 
@@ -127,6 +127,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     aggravations: Sequence[Aggravation] = ()
     holdup: Holdup | None = None
     particulars: Particulars = Particulars()
+    restarted_guests: frozenset[str] = frozenset()
+    """The guests that it stopped, and that are running at the end of the logs."""
     is_unconfirmed: bool = False
     """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()
@@ -166,7 +168,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     @property
     def shown_status(self) -> Status:
         """Whether the guests work again. It differs from `status` only while data on an old node may need saving."""
-        return Status.RECOVERED if self.outcome.status is OutcomeStatus.RECOVERED else self.status
+        return service_status(self.status, self.outcome.status)
 
     @property
     def id(self) -> str:

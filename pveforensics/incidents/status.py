@@ -1,12 +1,14 @@
-"""Whether the logs show the recovery from an incident, or from everything in the bundle."""
+"""Finds the evidence of how an incident ended, and derives the status of the whole bundle."""
 
 from collections.abc import Iterable, Sequence
 
+from pveforensics.case import schema
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.endings.outcome import Recovery, find_recovery
+from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, find_recovery
 from pveforensics.incidents.failures import (
     HARMLESS_CLASSES,
+    has_left_data,
     is_failed_container_migration,
     is_failure,
     is_orderly_shutdown,
@@ -23,21 +25,79 @@ from pveforensics.model.scope import CheckedArea
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant, Meaning
 
 _JOBS = ("backup", "replication")
+_OF_REPLICAS = ("replication_divergence", "replication_failure")
 
 
-def status_of_incident(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> Status:
-    """Return the status of one incident. It has recovered if its main failure is over and its guests are back."""
-    if find_lasting_failures(index, view):
-        return Status.ONGOING
+def has_gone_wrong(index: CaseIndex, view: IncidentView) -> bool:
+    """Return whether anything failed in an incident, unlike in a risk or in planned work."""
     # A logged misconfiguration or an irregular shutdown did go wrong, although its class is not a failure.
     is_irregular = view.head.class_ in ("misconfiguration", "planned_shutdown") and not is_orderly_shutdown(view.head)
     is_mishap = is_irregular and index.is_from_logs(view.head)
-    if not is_mishap and not any(map(is_failure, view.findings)):
-        return Status.NO_FAILURE
-    return Status.RECOVERED if _is_shown_over(index, view, impact) else Status.UNKNOWN
+    return is_mishap or any(map(is_failure, view.findings)) or bool(find_lasting_failures(index, view))
 
 
-def find_recovery_of(
+def find_end_evidence(
+    index: CaseIndex,
+    view: IncidentView,
+    impact: Sequence[ImpactRow],
+    rows: Sequence[OutageRow],
+    main_end: Instant | None,
+) -> EndEvidence:
+    """Return what the bundle shows about the end of an incident, whose main failure was over at `main_end`."""
+    return EndEvidence(
+        has_failed=has_gone_wrong(index, view),
+        persists=bool(find_lasting_failures(index, view)),
+        is_over=_is_shown_over(index, view, impact),
+        recovery=_find_recovery(index, view, rows, date_return(rows, main_end)),
+        recovery_despite_data=_find_recovery_despite_data(index, view, impact, rows, main_end),
+        restarted_guests=_find_restarted_guests(index, rows),
+    )
+
+
+def _find_restarted_guests(index: CaseIndex, rows: Sequence[OutageRow]) -> frozenset[str]:
+    """Return the guests that went down last, and are running at the end. Only that shows that HA's order worked."""
+    last_effects = {row.subject: row.effect for row in rows if row.kind == "guest"}
+    stopped = (guest for guest, effect in last_effects.items() if effect == "down")
+    return frozenset(guest for guest in stopped if _is_running(index, guest))
+
+
+def _is_running(index: CaseIndex, guest: str) -> bool:
+    state = index.guests_at_end.get(guest)
+    return state is not None and state.state is GuestState.RUNNING
+
+
+def _find_recovery_despite_data(
+    index: CaseIndex,
+    view: IncidentView,
+    impact: Sequence[ImpactRow],
+    rows: Sequence[OutageRow],
+    main_end: Instant | None,
+) -> Recovery | None:
+    """Return the recovery of an incident that only the data on an old node keeps open, and otherwise None."""
+    of_data = find_left_data(view.findings)
+    if not of_data or not all(_is_running(index, guest) for finding in of_data for guest in finding.guests):
+        return None
+    outages = [row for row in rows if row.kind != "replication"]
+    back = date_return(outages, main_end)
+    rest = view.without(of_data)
+    if rest is None:
+        return Recovery(back) if back else None
+    if find_lasting_failures(index, rest):
+        return None
+    if has_gone_wrong(index, rest) and not _is_shown_over(index, rest, impact):
+        return None
+    return _find_recovery(index, rest, outages, back)
+
+
+def find_left_data(findings: Sequence[Finding]) -> list[Finding]:
+    """Return the failovers that left data behind, with what else is wrong with the replicas of their guests."""
+    failovers = list(filter(has_left_data, findings))
+    guests = {guest for failover in failovers for guest in failover.guests}
+    of_replicas = (each for each in findings if each.class_ in _OF_REPLICAS and each.guests)
+    return [*failovers, *(each for each in of_replicas if guests.issuperset(each.guests))]
+
+
+def _find_recovery(
     index: CaseIndex, view: IncidentView, rows: Sequence[OutageRow], back: Instant | None
 ) -> Recovery | None:
     """Return the sign of work after the last error of an incident. Unless that is `back`, it is only a bound."""
@@ -62,19 +122,6 @@ def _latest(moments: Iterable[Instant | None]) -> Instant | None:
 
 def _as_bound(sign: Instant | None) -> Instant | None:
     return sign if sign is None or sign.meaning.is_latest else sign.meant_as(Meaning.DETECTED)
-
-
-def confirm_status(status: Status, recovery: Recovery | None) -> Status:
-    """Return a status, unless it claims a recovery for which no sign of work follows the last error."""
-    return Status.UNKNOWN if status is Status.RECOVERED and recovery is None else status
-
-
-def status_of_rows(rows: Sequence[OutageRow]) -> Status:
-    """Return the status of an incident without a failure, from what somebody missed in it. A ticket proves no recovery."""
-    measured = [row for row in rows if not row.is_reported]
-    if any(row.ongoing for row in measured):
-        return Status.ONGOING
-    return Status.RECOVERED if measured and all(row.end for row in measured) else Status.UNKNOWN
 
 
 def find_lasting_failures(index: CaseIndex, view: IncidentView) -> list[Finding]:
@@ -159,6 +206,11 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
     if not any(map(is_failure, index.case.counted_findings)):
         return Status.NO_FAILURE
     return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
+
+
+def keeps_guest_out(row: ImpactRow | schema.ImpactRow) -> bool:
+    """Return whether a row shows that its guest does not work at the end of the logs."""
+    return row.ongoing and row.effect not in ("data_lost", "unknown")
 
 
 def find_missing_nodes(index: CaseIndex) -> list[str]:

@@ -28,7 +28,7 @@ from pveforensics.migration.sentences import (
     with_one_headline,
 )
 from pveforensics.migration.sequences import add_sequences
-from pveforensics.migration.summaries import add_downtimes, add_outages, add_outcomes, complete_summary
+from pveforensics.migration.summaries import add_downtimes, add_news_status, add_outages, add_outcomes, complete_summary
 from pveforensics.summary.missing_logs import doubt_all_clear
 
 MOST_BYTES = 1 << 30  # This program never writes a report that unpacks to more.
@@ -104,6 +104,7 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
         document = add_outages(document)
     if lacking := {incident.incident for incident in older.summary.incidents if incident.outcome is None}:
         document = add_outcomes(document, lacking)
+    document = add_news_status(document)
     if older.stories is None:
         document = update_narratives(document, older)
     if older.sequences is None:

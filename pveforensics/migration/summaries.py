@@ -19,12 +19,13 @@ from pveforensics.findings.starts import FirstLines, is_open_state
 from pveforensics.history.endings import ending_of_state
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
+from pveforensics.incidents.endings.outcome import EndEvidence, date_return, decide_outcome
 from pveforensics.incidents.impact.downtime_rows import list_stored_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.outage_rows import list_outages
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.status import keeps_guest_out
 from pveforensics.migration.periods import mark_stopped_observers
 from pveforensics.model import (
     AdvisedStep,
@@ -36,11 +37,13 @@ from pveforensics.model import (
     Ending,
     Finding,
     Headline,
+    IncidentCategory,
     Interval,
     Purpose,
     Remedy,
     Status,
 )
+from pveforensics.model.outcomes import service_status
 from pveforensics.model.tickets import Ticket
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary
@@ -129,13 +132,31 @@ def add_outcomes(document: schema.Document, lacking: Collection[str]) -> schema.
         rows = restore_rows(outages[incident.incident])
         of_guest = [row for row in rows if document.guest_story and row.kind == "guest" and not row.is_reported]
         restored = restore_time(incident.milestones.restored)
-        back = Recovery(date_return(of_guest, None) if of_guest else date_return(rows, restored))
+        back = date_return(of_guest, None) if of_guest else date_return(rows, restored)
+        evidence = EndEvidence.from_stored_status(incident.status, back)
         head = findings.get(incident.head)
-        outcome = decide_outcome(incident.status, incident.category, head, rows, back, tickets[incident.incident])
+        outcome = decide_outcome(evidence, incident.category, head, rows, tickets[incident.incident]).outcome
         return replace(incident, outcome=TwinMaker(CitedLines()).convert(outcome))
 
     incidents = [with_outcome(each) if each.incident in lacking else each for each in document.summary.incidents]
     return replace(document, summary=replace(document.summary, incidents=incidents))
+
+
+def add_news_status(document: schema.Document) -> schema.Document:
+    """Return a report in which a leading failure has its own status. Up to 0.12.0, only the page gave it that."""
+    summary = document.summary
+    lead = next((incident for incident in summary.incidents if incident.incident == summary.incident), None)
+    stored = summary.news_status or summary.status
+    if lead is None or lead.category not in (IncidentCategory.OUTAGE, IncidentCategory.WARNING):
+        return document
+    if lead.long_standing and (stored == Status.NO_FAILURE or summary.unjudged):
+        return document
+    if document.guest_story and (stored != lead.status or any(map(keeps_guest_out, document.impact))):
+        return document
+    own = service_status(lead.status, lead.outcome.status)
+    if own == stored:
+        return document
+    return replace(document, summary=replace(summary, news_status=None if own == summary.status else str(own)))
 
 
 def _derive_summary(document: schema.Document, case: Case) -> Case:

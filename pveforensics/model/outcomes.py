@@ -1,10 +1,14 @@
 """How an incident ended, or where it stood at the end of the logs."""
 
 import enum
+from typing import TypeVar
 
 from msgspec import Struct
 
+from pveforensics.model.incidents import Status
 from pveforensics.timebase import Instant
+
+_AnyStatus = TypeVar("_AnyStatus", bound=str)
 
 
 class OutcomeStatus(enum.StrEnum):
@@ -46,3 +50,8 @@ class IncidentOutcome(Struct, frozen=True):
     end: Instant | None = None
     end_bound: str = "exact"
     basis: OutcomeBasis = OutcomeBasis.UNKNOWN
+
+
+def service_status(status: _AnyStatus, outcome: str) -> _AnyStatus | Status:
+    """Return whether what an incident affected works again. Data at risk keeps its `status` open, but has its own box."""
+    return Status.RECOVERED if outcome == OutcomeStatus.RECOVERED else status

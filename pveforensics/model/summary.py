@@ -379,7 +379,7 @@ class Summary(Struct, frozen=True):
     selection: str = ""
     """The sentence that says which incident `--at` selected."""
     news_status: Status | None = None
-    """The status that people read below the headline, if known problems or other incidents decide `status`."""
+    """The status of what the headline is about, if that differs from `status`."""
     unjudged: bool = False
     """Whether that status is `unknown` only because logs that could have shown an outage are missing or unread."""
     since_then: str = ""

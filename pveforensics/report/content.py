@@ -286,8 +286,6 @@ class ReportContent:
             return UNJUDGED
         if self.summary.news_status == Status.NO_FAILURE:
             return "No new failure"
-        if self.summary.status == Status.RECOVERED and self.summary.other_problems and self.ongoing:
-            return "Recovered from this incident"
         if self.summary.status == "no_failure" and self.has_accepted_failure:
             return "No other failure"
         return label_of(STATUSES, self.summary.status)

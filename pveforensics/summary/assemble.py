@@ -25,14 +25,13 @@ from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.circumstances.extent import find_time_of_collection
 from pveforensics.incidents.circumstances.listed_changes import mark_relevant_changes
 from pveforensics.incidents.circumstances.missing_logs import find_missing_logs
-from pveforensics.incidents.endings.left_data import find_left_data
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure, is_orderly_shutdown, is_risk
 from pveforensics.incidents.impact.impact_level import ImpactRating, rate_impact
 from pveforensics.incidents.notable import is_followed_by_planned_work, sum_downtimes_of_round
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, list_answers, mark_background_errors
-from pveforensics.incidents.status import overall_status, rests_on_partial_export
+from pveforensics.incidents.status import find_left_data, keeps_guest_out, overall_status
 from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import (
     AdvisedStep,
@@ -41,6 +40,7 @@ from pveforensics.model import (
     CauseBasis,
     Criticality,
     Finding,
+    GuestState,
     ImpactRow,
     IncidentCategory,
     IncidentSummary,
@@ -221,13 +221,13 @@ def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
     summary = add_overview(index, summary, incidents)
     old = findings_of_known_problems(incident for incident in incidents if incident is not lead)
     news = index.without_ongoing(old)
-    news_status = _status_of_lead(index, lead, status) or _status_of_news(news, opening, incidents)
+    displayed = _select_news_status(news, opening, incidents) or status
+    news_status = None if displayed is status else displayed
     stated = _stated_above_status(opening, summary, incidents)
     accepted = describe_ongoing_accepted(case)
-    of_lead = Status.RECOVERED if news_status is Status.RECOVERED else status
-    full = write_status(index, of_lead, leading, case.impact)
+    full = write_status(index, _status_of_full_text(lead, displayed, status), leading, case.impact)
     dated_news = news.without_ongoing(_findings_of_idle_guests(incidents, lead))
-    below_status = _write_below_status(dated_news, news_status or status, lead, leading, case.impact, stated)
+    below_status = _write_below_status(dated_news, displayed, lead, leading, case.impact, stated)
     lead_status = lead.shown_status if lead else opening.status
     steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
     steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))
@@ -237,6 +237,12 @@ def _fill_first_screen(case: Case, index: CaseIndex, incidents: Sequence[Assesse
         at_end=_with_status(index.case, full, below_status, accepted),
         steps=defer_steps(steps, old) if old else steps,
     )
+
+
+def _status_of_full_text(lead: AssessedIncident | None, displayed: Status, overall: Status) -> Status:
+    """Return the status for the text that stands without a page, and so without the box about data at risk."""
+    is_data_at_risk = lead is not None and lead.is_over_for_guests
+    return displayed if displayed is Status.RECOVERED and not is_data_at_risk else overall
 
 
 def _with_status(case: Case, full: Sequence[Sentence], brief: Sequence[Sentence], accepted: str) -> AtEnd:
@@ -262,8 +268,7 @@ def _write_below_status(
     """Return what follows the displayed status. It leaves the data on an old node to the box about that hazard."""
     of_data = {finding.id for finding in find_left_data(leading)} if lead else set()
     others = [finding for finding in leading if finding.id not in of_data]
-    shown = Status.RECOVERED if lead and lead.is_over_for_guests else status
-    return write_status(index.without_ongoing(of_data), shown, others, impact, stated)
+    return write_status(index.without_ongoing(of_data), status, others, impact, stated)
 
 
 def _findings_of_idle_guests(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:
@@ -273,27 +278,38 @@ def _findings_of_idle_guests(incidents: Sequence[AssessedIncident], lead: Assess
     return {finding.id for incident in idle for finding in incident.view.findings}
 
 
-def _status_of_lead(index: CaseIndex, lead: AssessedIncident | None, overall: Status) -> Status | None:
-    """Return the status of a leading failure if only other incidents, which are listed with it, are ongoing."""
-    is_past_failure = lead is not None and lead.has_failed and not lead.long_standing and not lead.ongoing
-    if lead is None or not is_past_failure or overall is not Status.ONGOING:
-        return None
-    if index.case.guest_story is not None and not lead.is_only_reported:
-        return None
-    return Status.UNKNOWN if rests_on_partial_export(index) else lead.status
+def _select_news_status(news: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> Status | None:
+    """Return the status of what the headline is about, or None if that is everything. `news` lacks the known problems."""
+    lead = opening.incident
+    is_known_problem = lead is not None and lead.long_standing and lead.rank == 1
+    if is_known_problem and (is_nothing_new(news, incidents) or is_without_outage(news, incidents)):
+        return Status.NO_FAILURE
+    if lead and lead.has_failed:
+        return None if _is_about_guest_in_doubt(news, opening, incidents) else lead.shown_status
+    return _sum_without_known_problems(news, opening, incidents)
 
 
-def _status_of_news(news: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> Status | None:
-    """Return the status without the known problems, or None if there are none."""
+def _sum_without_known_problems(
+    news: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]
+) -> Status | None:
+    """Return the status of all incidents other than the known problems, or None if there are no such problems."""
     others = [incident.status for incident in incidents if not incident.long_standing]
     if len(others) == len(incidents):
         return None
-    if opening.incident and opening.incident.long_standing and opening.incident.rank == 1:
-        is_quiet = is_nothing_new(news, incidents) or is_without_outage(news, incidents)
-        return Status.NO_FAILURE if is_quiet else None
     status = overall_status(news, opening.status, others)
     is_uneventful = opening.incident is None and opening.status is Status.NO_FAILURE and is_nothing_new(news, incidents)
     return Status.NO_FAILURE if is_uneventful and status is Status.RECOVERED else status
+
+
+def _is_about_guest_in_doubt(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedIncident]) -> bool:
+    """Return whether the guest of `--guest` may still be out, although the incident that leads its report is over."""
+    lead = opening.incident
+    if lead is None or index.case.guest_story is None:
+        return False
+    is_chosen = bool(index.case.options.at or lead.tickets)
+    is_out = any(keeps_guest_out(row) for incident in incidents for row in incident.impact)
+    is_out |= any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in index.case.at_end.guests)
+    return opening.status is not lead.status or (is_out and not is_chosen)
 
 
 def _stated_above_status(opening: Opening, summary: Summary, incidents: Sequence[AssessedIncident]) -> StatedFacts:

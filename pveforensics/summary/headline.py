@@ -313,7 +313,9 @@ def _has_downtime(incident: AssessedIncident, headline: HeadlinePart) -> bool:
 def _doubt_about_end(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
     """Return the words without which errors that merely stopped, as with their poller, would read as a recovery."""
     have_only_fallen_silent = all(guest.last.end and guest.last.end_bound == "earliest" for guest in guests)
-    return ", with no confirmed recovery" if have_only_fallen_silent and not incident.is_main_failure_over else ""
+    are_running = incident.restarted_guests.issuperset(guest.first.subject for guest in guests)
+    is_confirmed = are_running or incident.is_main_failure_over
+    return ", with no confirmed recovery" if have_only_fallen_silent and not is_confirmed else ""
 
 
 def _earlier_start(incident: AssessedIncident, guests: Sequence[SubjectTotal], clock: WallClock) -> str:

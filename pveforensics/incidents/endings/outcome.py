@@ -1,6 +1,7 @@
 """The one outcome of each incident: its status, when it was over, how exact that time is, and what it rests on."""
 
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
+from typing import NamedTuple
 
 from msgspec import Struct
 
@@ -48,25 +49,71 @@ def date_return(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant 
     return sum_rows(estimated, main_end.meant_as(Meaning.DETECTED) if main_end else None).end
 
 
+class EndEvidence(NamedTuple):
+    """What is known about the end of an incident."""
+
+    has_failed: bool
+    persists: bool
+    is_over: bool
+    """Whether its main failure has ended, its guests are back, and none of their data is in doubt."""
+    recovery: Recovery | None
+    recovery_despite_data: Recovery | None = None
+    """The return of its guests, if nothing else is wrong than the data that a failover left on their old node."""
+    restarted_guests: frozenset[str] = frozenset()
+
+    @property
+    def status(self) -> Status:
+        """Without a sign of work after the last error, nothing has recovered."""
+        if self.persists:
+            return Status.ONGOING
+        if not self.has_failed:
+            return Status.NO_FAILURE
+        return Status.RECOVERED if self.is_over and self.recovery else Status.UNKNOWN
+
+    @classmethod
+    def from_rows(cls, rows: Sequence[OutageRow], back: Instant | None) -> "EndEvidence":
+        """Return the evidence for what somebody missed although nothing failed. A ticket proves no recovery."""
+        measured = [row for row in rows if not row.is_reported]
+        is_over = bool(measured) and all(row.end for row in measured)
+        return cls(True, any(row.ongoing for row in measured), is_over, Recovery(back))
+
+    @classmethod
+    def from_stored_status(cls, status: str, back: Instant | None) -> "EndEvidence":
+        """Return the evidence behind the status in an older report, which lacks the observations."""
+        return cls(status != Status.NO_FAILURE, status == Status.ONGOING, status == Status.RECOVERED, Recovery(back))
+
+
+class IncidentEnd(NamedTuple):
+    """The decision about one incident. Data on an old node keeps its `status` open, but not its `outcome`."""
+
+    status: Status
+    outcome: IncidentOutcome
+    recovery: Recovery | None = None
+    """The sign of work, if it has recovered."""
+
+
 def decide_outcome(
-    status: str,
+    evidence: EndEvidence,
     category: str,
     head: Finding | schema.Finding | None,
     rows: Sequence[OutageRow],
-    recovery: Recovery | None,
     tickets: Sequence[Ticket] = (),
-) -> IncidentOutcome:
-    """Return the outcome of an incident from its rows. Without a `recovery`, nothing has recovered."""
+) -> IncidentEnd:
+    """Return how an incident ended. No later step revises this for the page."""
+    status = evidence.status
+    recovery = evidence.recovery_despite_data or (evidence.recovery if status is Status.RECOVERED else None)
     # A ticket makes an outage of a stop that somebody undid, but nothing had failed.
     if category in (IncidentCategory.PLANNED, IncidentCategory.RISK) or (head and is_undone_stop(head)):
-        return _outcome_without_failure(category, head, recovery)
-    if head and head.needs_ticket and rows and all(row.is_reported for row in rows):
-        return _outcome_as_reported(tickets)
-    if status == Status.ONGOING:
-        return _outcome_while_ongoing(head, rows)
-    if status == Status.RECOVERED and recovery is not None:
-        return _ended(OutcomeStatus.GUEST_REMOVED if recovery.is_removal else OutcomeStatus.RECOVERED, recovery)
-    return _outcome_in_doubt(rows)
+        outcome = _outcome_without_failure(category, head, evidence.recovery)
+    elif head and head.needs_ticket and rows and all(row.is_reported for row in rows):
+        outcome = _outcome_as_reported(tickets)
+    elif recovery:
+        outcome = _ended(OutcomeStatus.GUEST_REMOVED if recovery.is_removal else OutcomeStatus.RECOVERED, recovery)
+    elif evidence.persists:
+        outcome = _outcome_while_ongoing(head, rows)
+    else:
+        outcome = _outcome_in_doubt(rows, evidence.restarted_guests)
+    return IncidentEnd(status, outcome, recovery)
 
 
 def as_failed_request(outcome: IncidentOutcome) -> IncidentOutcome:
@@ -76,9 +123,10 @@ def as_failed_request(outcome: IncidentOutcome) -> IncidentOutcome:
     return IncidentOutcome(OutcomeStatus.FAILED_REQUEST, basis=OutcomeBasis.LOGGED)
 
 
-def _outcome_in_doubt(rows: Sequence[OutageRow]) -> IncidentOutcome:
+def _outcome_in_doubt(rows: Sequence[OutageRow], restarted_guests: Collection[str]) -> IncidentOutcome:
     outages = [row for row in rows if row.kind != "replication"]
-    are_over = all(row.end and (row.end_bound != "earliest" or row.end_close) for row in outages)
+    with_open_end = {row.subject for row in outages if row.end_bound == "earliest" and not row.end_close}
+    are_over = all(row.end for row in outages) and with_open_end.issubset(restarted_guests)
     if are_over and any(row.kind == "guest" and row.effect == "down" for row in outages):
         return IncidentOutcome(OutcomeStatus.PARTLY_CONFIRMED, basis=OutcomeBasis.LOGGED)
     return IncidentOutcome(OutcomeStatus.UNCONFIRMED)

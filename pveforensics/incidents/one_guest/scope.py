@@ -5,12 +5,11 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.endings.left_data import find_recovery_of_guests, show_status
 from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.status import confirm_status, find_recovery_of, status_of_incident
+from pveforensics.incidents.status import find_end_evidence
 from pveforensics.incidents.totals import sum_rows
 from pveforensics.model import (
     Case,
@@ -65,9 +64,12 @@ def _restrict_incident(
     """Return an incident with the status and the rating that follow from the rows and the `problems` of one guest."""
     rows = [row for row in incident.impact if row.guest == guest]
     own = _without_other_guests(incident.rows, guest)
-    recovery = _recovery_of_guest(scope, incident, own)
-    status = confirm_status(status_of_incident(scope, incident.view, rows), recovery)
-    shown = show_status(status, recovery, find_recovery_of_guests(scope, incident.view, rows, own, None))
+    # If the guest was out, only its own return counts.
+    back = date_return([row for row in own if row.kind == "guest"], None)
+    evidence = find_end_evidence(scope, incident.view, rows, own, None if back else incident.totals.end)
+    if back:
+        evidence = evidence._replace(recovery=Recovery(back))
+    status, outcome, _ = decide_outcome(evidence, incident.category, incident.view.head, own)
     return replace(
         incident,
         rows=own,
@@ -75,18 +77,11 @@ def _restrict_incident(
         guests=tuple(outage for outage in incident.guests if outage.guest == guest),
         impact=rows,
         status=status,
-        outcome=decide_outcome(shown.status, incident.category, incident.view.head, own, shown.recovery),
+        outcome=outcome,
         rating=rate_impact(scope, problems, rows, status),
         ongoing=[failure for failure in incident.ongoing if failure.id in of_guest],
         milestones=[milestone for milestone in incident.milestones if milestone.guest in ("", guest)],
     )
-
-
-def _recovery_of_guest(scope: CaseIndex, incident: AssessedIncident, rows: Sequence[OutageRow]) -> Recovery | None:
-    """Return when an incident was over for the owner of a guest. If that was out, only its return counts."""
-    if back := date_return([row for row in rows if row.kind == "guest"], None):
-        return Recovery(back)
-    return find_recovery_of(scope, incident.view, rows, date_return(rows, incident.totals.end))
 
 
 def _without_other_guests(rows: Sequence[OutageRow], guest: str) -> list[OutageRow]:

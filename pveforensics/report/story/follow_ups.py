@@ -113,7 +113,7 @@ def _choose_best(remaining: list[FollowUp], tests: list[FollowUp], prevention: l
 
 def _find_checks_of_status(report: ReportContent) -> list[FollowUp]:
     """Return the checks that would decide an unknown status. They belong to no finding, and thus to no incident."""
-    if report.summary.status != Status.UNKNOWN or report.has_found_nothing:
+    if Status.UNKNOWN not in (report.summary.status, report.doc.summary.status) or report.has_found_nothing:
         return []
     checks = (action for action in report.immediate if action.is_check and not action.finding_ids)
     return [FollowUp(check.text, action=check) for check in checks if _is_goal(check)][:_MOST_FOLLOW_UPS]

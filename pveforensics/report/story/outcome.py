@@ -38,7 +38,7 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.ONGOING: "Ongoing",
     OutcomeStatus.POSSIBLY_ONGOING: hedge(StoryBasis.POSSIBLE, "{Adverb} ongoing"),
     OutcomeStatus.UNCONFIRMED: "Recovery not confirmed",
-    OutcomeStatus.PARTLY_CONFIRMED: "Recovery not confirmed",
+    OutcomeStatus.PARTLY_CONFIRMED: "Full recovery not confirmed",
     OutcomeStatus.RECOVERED: "Recovered",
     OutcomeStatus.GUEST_REMOVED: "Guest removed",
     OutcomeStatus.FAILED_REQUEST: "Failed request",
@@ -68,50 +68,42 @@ def name_outcome(outcome: schema.IncidentOutcome) -> str:
 
 def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name, and whether the box that has it names anything as down."""
+    worded = _word_incident(view) if view.shows_outcome else _word_bundle(view)
     if not view.is_lead:
-        return replace(_name_status(view), is_anything_down=False)
+        return worded
     at_end = view.report.doc.at_end
     guests = (guest for guest in at_end.guests if view.guest is None or guest.guest == view.guest.guest)
     states = {*(guest.state for guest in guests), *(node.state for node in at_end.nodes if view.guest is None)}
-    return replace(_name_status(view), is_anything_down=not states.isdisjoint(_OUT_OF_SERVICE))
+    return replace(worded, is_anything_down=not states.isdisjoint(_OUT_OF_SERVICE))
 
 
-def _name_status(view: Viewpoint) -> schema.StoryOutcome:
-    """Return the outcome with its name. Without a failure, the lead has the report's status."""
+def _word_bundle(view: Viewpoint) -> schema.StoryOutcome:
+    """Word the status of the whole bundle, or of its one guest."""
+    report = view.report
+    stated = {} if view.is_failure or view.status == Status.ONGOING else report.quote_statements(view.id)
+    if stated and any(fact.topic == ANALYSIS_RESULT for fact in report.summary.facts):
+        # The headline is the statement of the administrator, which an all-clear would deny.
+        name = "Reported as fixed" if FIX in stated else _NAMES[OutcomeStatus.REPORTED_OPEN]
+        return replace(_without_end(view, name), status=Status.UNKNOWN.value, is_over=FIX in stated)
+    name = label_of(_STATUSES_OF_FAILURES, view.status) if view.is_failure else report.status_name
+    if stated and report.has_found_nothing and not view.is_requested_stop:
+        name = name_outcome(view.incident.outcome)
+    is_undone = report.may_be_mistake(view.id) and not report.is_still_stopped
+    return _ended(view, name) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
+
+
+def _word_incident(view: Viewpoint) -> schema.StoryOutcome:
     outcome = view.incident.outcome
-    if view.is_lead and not view.is_failure:
-        return _with_statement(view, _of_whole_report(view, outcome))
     name = name_outcome(outcome)
     if outcome.status in _WITHOUT_TIME:
         return schema.StoryOutcome(status=view.status, name=name)
     if outcome.status == OutcomeStatus.REPORTED_OPEN and view.status == Status.RECOVERED:
         return replace(_without_end(view, name), status=Status.UNKNOWN.value)  # Only an earlier outage has recovered.
-    # The owner of a guest also sees what another incident still costs them.
-    if not view.has_status_of_incident and outcome.basis != OutcomeBasis.REPORTED:
-        return _of_whole_report(view, outcome)
-    return _ended(view, name, outcome) if outcome.status in _ENDED else _without_end(view, name)
+    return _ended(view, name) if outcome.status in _ENDED else _without_end(view, name)
 
 
-def _with_statement(view: Viewpoint, found: schema.StoryOutcome) -> schema.StoryOutcome:
-    """Return an outcome that does not deny the outage whose cause or fix the administrator has stated."""
-    stated = view.report.quote_statements(view.id)
-    if not stated or found.status == Status.ONGOING:
-        return found
-    if any(fact.topic == ANALYSIS_RESULT for fact in view.report.summary.facts):
-        name = "Reported as fixed" if FIX in stated else _NAMES[OutcomeStatus.REPORTED_OPEN]
-        return replace(_without_end(view, name), status=Status.UNKNOWN.value, is_over=FIX in stated)
-    is_denial = view.report.has_found_nothing and not view.is_requested_stop
-    return replace(found, name=name_outcome(view.incident.outcome)) if is_denial else found
-
-
-def _of_whole_report(view: Viewpoint, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
-    report = view.report
-    name = label_of(_STATUSES_OF_FAILURES, view.status) if view.is_failure else report.status_name
-    is_undone = report.may_be_mistake(view.id) and not report.is_still_stopped
-    return _ended(view, name, outcome) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
-
-
-def _ended(view: Viewpoint, name: str, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
+def _ended(view: Viewpoint, name: str) -> schema.StoryOutcome:
+    outcome = view.incident.outcome
     ended = schema.StoryOutcome(status=view.status, name=name, is_over=True, end=outcome.end)
     ended = replace(ended, evidence=view.incident.lines.outcome if outcome.end else [])
     if outcome.basis == OutcomeBasis.REPORTED:

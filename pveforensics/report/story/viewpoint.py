@@ -5,8 +5,8 @@ from collections.abc import Iterable, Sequence
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
-from pveforensics.model import IncidentCategory, Status
-from pveforensics.model.outcomes import OutcomeStatus
+from pveforensics.model import IncidentCategory
+from pveforensics.model.outcomes import service_status
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import has_lost_data, worst_first
 from pveforensics.report.story.statements import split_sentences
@@ -70,26 +70,14 @@ class Viewpoint:
         if self.is_lead and not self.is_failure:
             self.findings.update(report.summary.findings)
         self.impact = self._select_impact()
-        status = self.incident.status if self._has_own_status() else report.summary.status
-        self.has_status_of_incident = status == self.incident.status
-        self.status = self._displayed(status)
+        self._own_status = service_status(self.incident.status, self.incident.outcome.status)
+        self.status = report.summary.status if self.is_lead else self._own_status
         """The displayed status. It tells whether the guests work, because a hazard to their data has its own box."""
 
-    def _has_own_status(self) -> bool:
-        """Return whether the status is that of the incident, and not that of the report or of its one guest."""
-        if not self.is_lead:
-            return True
-        if not (self.is_failure and self.is_led_by_guest):
-            return self.is_failure
-        # A ticket or `--at` can choose an outage that is over, while another one still affects the guest.
-        lasting = {row.incident for row in self.impact if row.ongoing}
-        is_over = self.incident.status == Status.RECOVERED and self.id not in lasting
-        return bool(self.report.summary.selection) and is_over and bool(lasting)
-
-    def _displayed(self, status: str) -> str:
-        has_recovered = self.incident.outcome.status == OutcomeStatus.RECOVERED
-        is_any_out = any(row.ongoing and row.effect not in ("data_lost", "unknown") for row in self.impact)
-        return Status.RECOVERED if self.has_status_of_incident and has_recovered and not is_any_out else status
+    @property
+    def shows_outcome(self) -> bool:
+        """Whether the status is that of the incident, and not that of the whole bundle or of its one guest."""
+        return not self.is_lead or self.is_only_reported or (self.is_failure and self.status == self._own_status)
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""

@@ -2,7 +2,7 @@
 
 import pytest
 
-from pveforensics.incidents.endings.outcome import Recovery, date_return, decide_outcome, find_recovery
+from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, decide_outcome, find_recovery
 from pveforensics.model import IncidentCategory, OutageRow, Status
 from pveforensics.timebase import SECOND, Instant, Meaning
 
@@ -15,8 +15,9 @@ def row(subject, start, end, **fields):
     return OutageRow(subject, "down", "logged", at(start), end and at(end), **fields)
 
 
-def outcome_of(status, rows=(), recovery=None):
-    return decide_outcome(status, IncidentCategory.OUTAGE, None, rows, recovery)
+def decide(rows=(), *, persists=False, is_over=False, recovery=None, **more):
+    evidence = EndEvidence(has_failed=True, persists=persists, is_over=is_over, recovery=recovery, **more)
+    return decide_outcome(evidence, IncidentCategory.OUTAGE, None, rows)
 
 
 @pytest.mark.parametrize("sign", [None, at(10), at(30, Meaning.LAST_LINE)], ids=["none", "earlier", "a last line"])
@@ -31,12 +32,23 @@ def test_the_first_sign_that_follows_the_last_error_dates_the_recovery():
 
 
 def test_undated_errors_need_no_dated_sign():
-    assert outcome_of(Status.RECOVERED, recovery=find_recovery(None)).status == "recovered"
+    assert decide(is_over=True, recovery=find_recovery(None)).outcome.status == "recovered"
 
 
 def test_nothing_has_recovered_without_a_recovery():
-    outcome = outcome_of(Status.RECOVERED, [row("storage:nas@alpha", 10, 20, end_bound="earliest")])
-    assert (outcome.status, outcome.end) == ("unconfirmed", None)
+    status, outcome, _ = decide([row("storage:nas@alpha", 10, 20, end_bound="earliest")], is_over=True)
+    assert (status, outcome.status, outcome.end) == (Status.UNKNOWN, "unconfirmed", None)
+
+
+def test_a_sign_of_work_ends_nothing_that_persists_or_is_not_over():
+    recovery = Recovery(at(30), at(20))
+    assert decide(persists=True, is_over=True, recovery=recovery).outcome.status == "ongoing"
+    assert decide(recovery=recovery).outcome.status == "unconfirmed"
+
+
+def test_data_on_an_old_node_keeps_only_the_status_open():
+    status, outcome, _ = decide(persists=True, recovery_despite_data=Recovery(at(30)))
+    assert (status, outcome.status, outcome.end) == (Status.ONGOING, "recovered", at(30))
 
 
 @pytest.mark.parametrize(
@@ -44,7 +56,7 @@ def test_nothing_has_recovered_without_a_recovery():
     [(Meaning.ITSELF, "exact", "logged"), (Meaning.DETECTED, "latest", "logged"), (Meaning.OUTPUT, "latest", "output")],
 )
 def test_the_sign_of_work_gives_the_bound_and_the_basis(meaning, bound, basis):
-    outcome = outcome_of(Status.RECOVERED, recovery=Recovery(at(30, meaning), at(20)))
+    outcome = decide(is_over=True, recovery=Recovery(at(30, meaning), at(20))).outcome
     assert (outcome.end, outcome.end_bound, outcome.basis) == (at(30), bound, basis)
 
 
@@ -55,5 +67,11 @@ def test_a_last_error_dates_no_return_however_close_it_is():
 
 def test_guests_that_are_back_confirm_a_part_of_the_recovery():
     back = row("vm:100", 10, 20)
-    assert outcome_of(Status.UNKNOWN, [back]).status == "partly_confirmed"
-    assert outcome_of(Status.UNKNOWN, [back, row("node:alpha", 10, None)]).status == "unconfirmed"
+    assert decide([back]).outcome.status == "partly_confirmed"
+    assert decide([back, row("node:alpha", 10, None)]).outcome.status == "unconfirmed"
+
+
+def test_an_order_to_start_counts_only_for_a_guest_that_is_running():
+    ordered = [row("vm:100", 10, 20, end_bound="earliest")]
+    assert decide(ordered).outcome.status == "unconfirmed"
+    assert decide(ordered, restarted_guests=frozenset({"vm:100"})).outcome.status == "partly_confirmed"
