@@ -23,9 +23,6 @@ class BackupState(enum.StrEnum):
     SUCCEEDED = "succeeded"
 
 
-UNSAVED_STATES = (BackupState.FAILED, BackupState.ABORTED, BackupState.NOT_RUN)
-
-
 class GuestBackup(Struct, frozen=True):
     """The last good backup of a guest at the end of the logs. `at` is its start, or None if none is known."""
 

@@ -6,7 +6,6 @@ from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.case_index import CaseIndex
@@ -14,12 +13,10 @@ from pveforensics.incidents.circumstances.final_state import (
     GuestLeftBehind,
     find_all_guests,
     find_guests_left_behind,
-    find_regained_quorum,
-    find_unsaved_guests,
     is_in_emergency_mode,
     is_likely_down,
 )
-from pveforensics.incidents.circumstances.last_messages import recurs_until_end, seconds_of_silence
+from pveforensics.incidents.circumstances.last_messages import recurs_until_end
 from pveforensics.incidents.circumstances.state_lines import (
     lines_of_guest_state,
     lines_of_node_state,
@@ -39,10 +36,8 @@ from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.downtime import is_presumably_down
 from pveforensics.incidents.impact.downtime_rows import row_of_outage
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest, is_left_shut_down
-from pveforensics.incidents.impact.impact_level import interrupts_backups
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job
 from pveforensics.incidents.outage_rows import row_of_guest
-from pveforensics.incidents.repeats import find_recurrence
 from pveforensics.incidents.seriousness import seriousness_of
 from pveforensics.incidents.status import find_missing_nodes, rests_on_partial_export
 from pveforensics.incidents.unanswered_commands import find_unanswered_commands
@@ -70,10 +65,8 @@ from pveforensics.summary.clauses import as_sentence, title_of, write_clause
 from pveforensics.summary.headline_parts import StatedFacts
 from pveforensics.summary.impact import describe_unproven_effects
 from pveforensics.summary.incident_lines import lines_of_present
-from pveforensics.summary.last_messages import describe_repetition
 from pveforensics.summary.newer_data import describe_left_data
 from pveforensics.summary.times import Sentence
-from pveforensics.timebase import duration_words
 
 _MOST_FAILURES = 2
 _MOST_NAMED_NODES = 2
@@ -113,17 +106,14 @@ _CUT_OFF = ("network_failure", "quorum_loss", "node_lost")
 _IMPAIR_RUNNING_GUESTS = ("storage_failure", "network_failure")
 _SUSPENSIONS = ("ha-left-disarmed", "node-left-in-maintenance", "node-closed-to-transfers", "replication-switched-off")
 _NEVER_STOPPED = ("on_storage", "spared")
-_NO_RECOVERY = "A recovery could not be confirmed."
 _NO_RESYNC = (
     "This error persists until the replica is resynchronized, and no such repair is logged. "
     "Without it, a failover would lose all changes since the last successful sync."
 )
-_NO_FULL_RECOVERY = "A full recovery could not be confirmed."
 _OPEN_PROBLEM = "It is unknown whether the problem persists."
 _OPEN_CAUSE = "It is unknown whether the cause has been fixed."
-_OPEN_RETRY = "It is unknown whether a later attempt succeeded."
-_OPEN_LAST_RETRY = "It is unknown whether an attempt after the last failure succeeded."
-OPEN_OUTCOMES = frozenset({_NO_RECOVERY, _NO_FULL_RECOVERY, _OPEN_PROBLEM, _OPEN_CAUSE, _OPEN_RETRY, _OPEN_LAST_RETRY})
+_OPEN_RETRY = "It is unknown whether an attempt after the last failure succeeded."
+OPEN_OUTCOMES = frozenset({_OPEN_PROBLEM, _OPEN_CAUSE, _OPEN_RETRY})
 """The sentences that only say that the outcome is unknown. A status that the administrator states answers them."""
 _UNDATED = "The bundle has no system log that dates the state of the nodes."
 _NO_STATE = "The state of the nodes is unknown."
@@ -156,7 +146,7 @@ def write_status(
         at_end = _without_bystanders(index, at_end, leading, impact)
     undecided = _find_undecided_stops(impact)
     good = _describe_good_news(index, at_end, status, leading, stated, has_undecided=bool(undecided))
-    unknown = _describe_unknown(index, _with_guests_in_doubt(at_end, impact))
+    unknown = _describe_unknown(index, at_end, impact)
     if status is Status.ONGOING:
         unknown += describe_unproven_effects(undecided)
     if at_end.at is None and not good and not bad:
@@ -164,7 +154,7 @@ def write_status(
     doubt = _describe_doubt(index, status, leading, has_known_effect=bool(bad or known.guests or known.nodes))
     bad += _describe_guests_of_absent_nodes(index, status)
     remarks = list(filter(None, [describe_left_data(leading)] if status is Status.UNKNOWN else []))
-    remarks += doubt if stated is None else _without_heading(doubt)
+    remarks += doubt
     # No line shows that something is unknown.
     parts = (
         [*bad, *map(Phrase, remarks)],
@@ -211,11 +201,6 @@ def _find_undecided_stops(impact: Sequence[ImpactRow]) -> list[ImpactRow]:
     return [row for row in impact if row.undecided and row.observed == "stopped"]
 
 
-def _without_heading(doubt: Sequence[str]) -> list[str]:
-    """Leave out that the recovery is not confirmed, because the heading below a headline says so."""
-    return [sentence for sentence in doubt if sentence not in (_NO_RECOVERY, _NO_FULL_RECOVERY)]
-
-
 def _describe_good_news(
     index: CaseIndex,
     at_end: AtEnd,
@@ -231,7 +216,7 @@ def _describe_good_news(
         return [*_describe_last_sign(index, unrecovered), *_node_sentences(index, at_end, _GOOD_NODES)]
     if stated is None:
         return _describe_working(index, at_end)
-    totals = _describe_totals(index, at_end, leading, stated, has_undecided=has_undecided)
+    totals = _describe_totals(index, at_end, stated, has_undecided=has_undecided)
     return totals or _describe_working_briefly(index, _without_stated(at_end, stated), status)
 
 
@@ -315,9 +300,7 @@ def _describe_working_briefly(index: CaseIndex, at_end: AtEnd, status: Status) -
     return [*_node_sentences(index, at_end, _GOOD_NODES), running]
 
 
-def _describe_totals(
-    index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding], stated: StatedFacts, *, has_undecided: bool
-) -> list[Phrase]:
+def _describe_totals(index: CaseIndex, at_end: AtEnd, stated: StatedFacts, *, has_undecided: bool) -> list[Phrase]:
     """Return the state of the nodes with the number of running guests, or nothing if that number is unknown."""
     # Guests on a failed storage or network may be running, but their number would read as an all-clear.
     is_misleading = any(map(_may_impair_running_guests, index.look_up(at_end.ongoing)))
@@ -332,8 +315,6 @@ def _describe_totals(
     if not guests:
         return []
     lines = _lines_of_count(index)
-    if quorum := find_regained_quorum(index, at_end, leading):
-        return [cited(f"The cluster has quorum, and {guests}.", [*quorum.evidence[:1], *lines])]
     nodes = list(_node_sentences(index, at_end, _GOOD_NODES))
     if len(nodes) == 1:
         return [cited(f"{nodes[0].text.removesuffix('.')}, and {guests}.", lines)]
@@ -360,11 +341,12 @@ def _may_impair_running_guests(failure: Finding) -> bool:
     return failure.class_ in _IMPAIR_RUNNING_GUESTS and not is_unused_storage
 
 
-def _describe_unknown(index: CaseIndex, at_end: AtEnd) -> list[str]:
+def _describe_unknown(index: CaseIndex, at_end: AtEnd, impact: Sequence[ImpactRow]) -> list[str]:
     in_emergency = {node.name for node in at_end.nodes if is_in_emergency_mode(index, node.name)}
     nodes = _node_sentences(index, _without_nodes(_without_hosts(at_end), in_emergency), _UNKNOWN_NODES)
     hosts = _guests_out_of_reach(index.case.at_end)
     others = replace(at_end, guests=tuple(guest for guest in at_end.guests if guest.guest not in hosts))
+    others = _with_guests_in_doubt(index, others, impact)
     likely_down = {state.guest: "likely_down" for state in others.guests if is_likely_down(index, state.guest)}
     sentences = [each.text for each in (*nodes, *_guest_sentences(index, others, _UNKNOWN_GUESTS, likely_down))]
     hosts = {guest: node for guest, node in hosts.items() if not is_left_shut_down(index, node)}
@@ -411,48 +393,30 @@ def _is_failing_job(failure: Finding) -> bool:
     return bool(failure.jobs) and (failure.class_ == "replication_failure" or failure.rule == "no-common-snapshot")
 
 
-def _with_guests_in_doubt(at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
-    """Leave out the guests of unknown state if nothing suggests that they ever stopped."""
-    untouched = {row.guest for row in impact if row.observed in _NEVER_STOPPED}
-    untouched -= {row.guest for row in impact if row.observed not in _NEVER_STOPPED}
-    guests = (guest for guest in at_end.guests if guest.state is not GuestState.UNKNOWN or guest.guest not in untouched)
+def _with_guests_in_doubt(index: CaseIndex, at_end: AtEnd, impact: Sequence[ImpactRow]) -> AtEnd:
+    """Leave out the guests whose rows show that they are back, or do not suggest that they ever stopped."""
+    open_rows = (row for row in impact if row.observed not in _NEVER_STOPPED and not _shows_return(row))
+    settled = {row.guest for row in impact} - {row.guest for row in open_rows}
+    guests = (each for each in at_end.guests if each.guest not in settled or is_likely_down(index, each.guest))
     return replace(at_end, guests=tuple(guests))
 
 
-def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, has_known_effect: bool) -> list[str]:
-    """Return the sentences on what exactly is unknown about the recovery from the leading findings.
+def _shows_return(row: ImpactRow) -> bool:
+    return row.end is not None and row.end_bound != "earliest"
 
-    `has_known_effect` means that the status line already names something that is still wrong.
-    """
+
+def _describe_unknown_outcome(index: CaseIndex, leading: Sequence[Finding], *, has_known_effect: bool) -> list[str]:
+    """Return what is unknown about the leading findings. `has_known_effect` means that something is named as down."""
     if {finding.class_ for finding in leading} - {"planned_shutdown", "misconfiguration"} == {"task_failure"}:
-        return _describe_unknown_retry(index, leading)
+        return [] if all(_is_settled_by_listing(index, finding) for finding in leading) else [_OPEN_RETRY]
     if all(finding.class_ == "evidence_gap" for finding in leading):
         return ["It is unknown whether the restart was planned."]
     if any(each.is_node_end for each in leading):
-        return [_NO_FULL_RECOVERY]
+        return []  # The states of its nodes and guests are the reason.
     if any(recurs_until_end(index, finding) for finding in leading):
         return ["The failure was still occurring at the end of the logs."]
-    if recurrence := find_recurrence(index, leading):
-        return [describe_repetition(index, recurrence)]
-    if (job := agreed_fields(matches_of(leading, "job"))).get("admitted_at"):
-        return [f"{job['refused_by']} accepted logins from the source again at {job['admitted_at']}."]
-    if has_known_effect:  # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
-        return [_OPEN_CAUSE]
-    if silence_s := seconds_of_silence(index, leading):
-        silence = duration_words(silence_s)
-        return [_NO_RECOVERY, f"No further such message was logged in the {silence} that followed."]
-    return [_OPEN_PROBLEM]
-
-
-def _describe_unknown_retry(index: CaseIndex, leading: Sequence[Finding]) -> list[str]:
-    if all(_is_settled_by_listing(index, finding) for finding in leading):
-        return []
-    unsaved = find_unsaved_guests(index)
-    if all(interrupts_backups(finding) and finding.guests and unsaved >= set(finding.guests) for finding in leading):
-        return ["No later successful backup is logged."]
-    # Where the logs show a retry that failed too, only what followed that one is unknown.
-    is_repeated = any(finding.intermittent for finding in leading)
-    return [_OPEN_LAST_RETRY if is_repeated else _OPEN_RETRY]
+    # After "VM 101 is down", doubt about "the problem" would read as doubt about that.
+    return [_OPEN_CAUSE if has_known_effect else _OPEN_PROBLEM]
 
 
 def _is_settled_by_listing(index: CaseIndex, finding: Finding) -> bool:

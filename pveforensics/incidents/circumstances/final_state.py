@@ -1,19 +1,14 @@
 """Finds the details of the state at the end of the logs that the status line reports."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection
 from typing import NamedTuple
 
 from pveforensics.history.guests.records import GuestRecord
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest, is_left_shut_down
 from pveforensics.model import (
-    AtEnd,
-    Finding,
     GuestState,
-    Interval,
-    NodeState,
 )
-from pveforensics.model.backups import UNSAVED_STATES
 
 
 class GuestLeftBehind(NamedTuple):
@@ -39,11 +34,6 @@ def _was_shut_down_by_node(index: CaseIndex, record: GuestRecord) -> bool:
     return is_listed or is_left_shut_down(index, record.configured_on)
 
 
-def find_unsaved_guests(index: CaseIndex) -> set[str]:
-    """Return the guests whose last backup failed, was aborted or did not run."""
-    return {row.guest for row in index.case.history.guest_backups if row.state in UNSAVED_STATES}
-
-
 def is_in_emergency_mode(index: CaseIndex, node: str) -> bool:
     """Return whether the last boot of a node has not left the emergency mode."""
     return any(period.end is None for period in index.intervals(f"node:{node}", "emergency"))
@@ -54,17 +44,6 @@ def is_likely_down(index: CaseIndex, guest: str) -> bool:
     unstarted = index.record_of(guest).unstarted
     is_undecided = find_state_of_guest(index, guest).state is GuestState.UNKNOWN
     return is_undecided and unstarted is not None and unstarted.fields["down"] == "likely"
-
-
-def find_regained_quorum(index: CaseIndex, at_end: AtEnd, leading: Sequence[Finding]) -> Interval | None:
-    """Return one node's output with quorum, if quorum was lost and later output shows every node with it."""
-    lost = max((loss.start for loss in leading if loss.class_ == "quorum_loss" and loss.start), default=None)
-    online = [node.name for node in at_end.nodes if node.state is NodeState.ONLINE]
-    if lost is None or not 1 < len(online) == index.count_nodes():
-        return None
-    outputs = [index.working.get(f"quorum@{name}") for name in online]
-    are_all_later = all(output and output.start and output.start > lost for output in outputs)
-    return outputs[0] if are_all_later else None
 
 
 def find_all_guests(index: CaseIndex) -> set[str]:

@@ -6,9 +6,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.series import EventSeries
 from pveforensics.model import Course, Ending, Event, Finding
-from pveforensics.timebase import MINUTE, SECOND, Instant
-
-_LEAST_SILENCE_US = 5 * MINUTE
+from pveforensics.timebase import SECOND
 
 
 def recurs_until_end(logs: LogContext, finding: Finding) -> bool:
@@ -30,35 +28,6 @@ def is_logged_again(index: CaseIndex, finding: Finding) -> bool:
     return any(us is not None and us > finding.end.us + SECOND for us in times_us)
 
 
-def seconds_of_silence(index: CaseIndex, findings: Sequence[Finding]) -> float | None:
-    """Return for how long the logs of all nodes continue without a message of the kinds that the findings cite.
-
-    The result is None if a finding did not end with its last message, if such a message recurs, or if the silence is
-    shorter than five minutes.
-    """
-    last = max((each.end for each in findings if each.end), default=None)
-    if last is None or not all(map(_ends_with_message, findings)):
-        return None
-    cited = [event for each in findings for event in index.events_cited_by(each)]
-    times_us = (us for series in _series_of(index, cited) for us in series.last_logged_us.values())
-    if not cited or any(us > last.us + SECOND for us in times_us):
-        return None
-    silence_us = min(_covered_us(index, node, last) for node in {event.node for event in cited})
-    return silence_us / SECOND if silence_us >= _LEAST_SILENCE_US else None
-
-
-def _ends_with_message(finding: Finding) -> bool:
-    """Return whether a finding is an outage that ends only because its messages stop."""
-    is_outage = finding.course is Course.OUTAGE and finding.end is not None
-    return is_outage and finding.ending in (Ending.SILENCE, Ending.LAST_MESSAGE)
-
-
 def _series_of(index: CaseIndex, cited: Sequence[Event]) -> list[EventSeries]:
     """Return the events of the same nodes and kinds as the cited ones."""
     return [index.event_series(node, kind) for node, kind in {(event.node, event.kind) for event in cited}]
-
-
-def _covered_us(index: CaseIndex, node: str, since: Instant) -> int:
-    """Return how long the node's log goes on without a gap, which would hide further messages."""
-    spans = index.nodes[node].coverage if node in index.nodes else ()
-    return max((end.us - since.us for start, end in spans if start.us <= since.us), default=0)

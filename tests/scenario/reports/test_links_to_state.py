@@ -21,7 +21,6 @@ def first_line(case, words):
 @pytest.mark.parametrize(
     ("episode", "words", "line"),
     [
-        ("09-ring-cable-of-ha-node-fails", "The cluster has quorum", r"^Quorate: +Yes"),
         ("09-ring-cable-of-ha-node-fails", "HA did not manage VM 123", r"VM 123 started"),
     ],
 )

@@ -2,11 +2,13 @@
 
 import re
 
+from pveforensics.model.wording import guest_label
 from pveforensics.timebase import DAY, HOUR
 from support.checks.case_facts import leading_incident, leading_rows
 
 _VITAL = ("guest", "node", "quorum")
 _DENIAL = re.compile(r"\b(?:no (?:failure|outage)|nothing new) was found", re.IGNORECASE)
+_DOUBTED_GUESTS = re.compile(r"unknown whether ([^.]+) (?:is|are) running")
 
 
 def _other_dated_outages(case):
@@ -83,7 +85,62 @@ def no_all_clear_heads_an_interruption(case):
             yield f"the headline denies a failure, although {row.subject} was {row.effect} at {row.start}"
 
 
+def _measured_rows(case, incident):
+    """Return the unplanned rows of guests, nodes and quorum, other than those that only a ticket states."""
+    rows = (row for row in case.outages if row.incident == incident.incident and row.kind in _VITAL)
+    return [row for row in rows if not row.planned and not row.is_reported]
+
+
+def _shows_return(row):
+    return row.end is not None and row.end_bound != "earliest"
+
+
+def no_outcome_contradicts_a_row(case):
+    for incident in case.summary.incidents:
+        rows, outcome = _measured_rows(case, incident), incident.outcome.status
+        if outcome in ("recovered", "guest_removed", "running_again", "partly_confirmed"):
+            yield from (f"{incident.title} is {outcome}, but {row.subject} is out" for row in rows if row.ongoing)
+        own = [row for row in case.outages if row.incident == incident.incident and row.kind != "replication"]
+        were_guests_down = any(row.kind == "guest" and row.effect == "down" for row in rows)
+        if outcome == "unconfirmed" and were_guests_down and all(map(_shows_return, own)):
+            yield f"{incident.title} has no confirmed recovery, but all of its rows have ended"
+
+
+def no_all_clear_stands_beside_an_open_row(case):
+    """Nothing has failed if a guest was merely left off. Its status then reads "Still stopped", like its row."""
+    lead = leading_incident(case)
+    others = (incident for incident in case.summary.incidents if incident.outcome.status != "still_stopped")
+    rows = [row for incident in others for row in _measured_rows(case, incident) if row.ongoing]
+    if case.summary.status in ("recovered", "no_failure"):
+        yield from (f"the bundle is {case.summary.status}, but {row.subject} is out" for row in rows)
+    if lead and not lead.long_standing and case.summary.news_status in ("recovered", "no_failure"):
+        own = (row for row in rows if row.incident == lead.incident)
+        yield from (f"the headline is {case.summary.news_status}, but {row.subject} is out" for row in own)
+
+
+def no_status_doubts_a_guest_that_is_back(case):
+    doubted = " ".join(_DOUBTED_GUESTS.findall(f"{case.at_end.brief} {case.at_end.detail}"))
+    open_subjects = {row.subject for row in case.outages if not _shows_return(row)}
+    open_subjects |= {row.guest for row in case.impact if row.end is None and row.effect == "unknown"}
+    for guest in {row.subject for row in case.outages if row.kind == "guest" and not row.planned} - open_subjects:
+        if re.search(rf"\b{guest_label(guest)}\b", doubted):
+            yield f"{guest} is back, but the status does not know whether it is running"
+
+
+def a_leading_failure_has_its_own_status(case):
+    lead = leading_incident(case)
+    if lead is None or lead.category not in ("outage", "warning") or lead.long_standing or case.guest_story:
+        return
+    expected = "recovered" if lead.outcome.status == "recovered" else lead.status
+    if (case.summary.news_status or case.summary.status) != expected:
+        yield f"the headline is {case.summary.news_status or case.summary.status}, but its incident is {expected}"
+
+
 LAWS_OF_STATUS = (
+    no_outcome_contradicts_a_row,
+    no_all_clear_stands_beside_an_open_row,
+    no_status_doubts_a_guest_that_is_back,
+    a_leading_failure_has_its_own_status,
     no_all_clear_heads_an_interruption,
     a_guest_that_never_ran_displaces_no_outage,
     an_ended_lesser_failure_displaces_no_outage_of_its_hour,

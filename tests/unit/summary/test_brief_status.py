@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from small_cases import account, downtime, finding, interval, rebooted, reset
+from small_cases import account, downtime, interval, rebooted, reset
 from support.checks.invariants import find_unknown_columns
 from support.shared_cases import recording_case
 
@@ -59,13 +59,6 @@ def test_a_long_failure_does_not_displace_the_guest_that_is_down():
 def test_guests_are_counted_only_if_all_are_accounted_for(third, homes, total):
     case = with_history(one_guest_down(listed("vm:102", "running"), *third), guest_nodes=homes)
     assert case.at_end.brief == f"All 3 nodes are online{total}."
-
-
-@pytest.mark.parametrize(("collected", "has_quorum"), [(3590, True), (100, False)])
-def test_quorum_is_stated_only_from_output_after_its_loss(collected, has_quorum):
-    outputs = [interval(f"working:quorum@{node}", "working", collected, collected) for node in HOMES.values()]
-    case = account(finding(), intervals=[*outputs, *(listed(guest, "running") for guest in HOMES)])
-    assert ("The cluster has quorum" in with_history(case, guest_nodes=HOMES).at_end.brief) is has_quorum
 
 
 @pytest.mark.parametrize(("name", "label"), [("web", "VM 101 (web)"), ("VM101", "VM 101")])

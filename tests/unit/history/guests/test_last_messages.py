@@ -22,13 +22,12 @@ def test_rare_timeouts_continue_a_hang_until_the_end_of_the_logs():
 def test_a_message_that_recurs_is_not_the_last():
     result = case(syslog("alpha", *timeouts(101, 10), timeouts(101, 90)[0]))
     assert not any(row.text.startswith("Last message") for row in result.story)
-    assert "No further" not in result.at_end.statement
 
 
 def test_messages_that_stop_are_not_a_recovery():
     result = case(syslog("alpha", (10, HANG), (11, HANG), (12, HANG)))
     assert result.summary.status == "unknown"
-    assert "No further such message was logged in the 1 h 47 min that followed." in result.at_end.statement
+    assert "It is unknown whether the problem persists." in result.at_end.statement
 
 
 def test_an_smb_outage_starts_when_the_server_fell_silent():
