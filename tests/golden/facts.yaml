@@ -1625,16 +1625,23 @@ network.member-link-drops-briefly:
   status: recovered 2027-01-03T06:57:01
   status_of_bundle: recovered
 network.network-edit-after:
-  lead: guest-ports-attached-again card:vmbr1@pmx-a 2026-12-29T01:44:57
-  guests: ct:300 vm:110 vm:120
+  lead: self-fence node:pmx-a 2026-12-29T01:06:53
+  guests: ct:300 ct:301 vm:110 vm:111 vm:112 vm:120 vm:121 vm:122
   periods:
-  - ct:300 down (2026-12-29T01:44:57, 2026-12-29T01:46:56)
-  - vm:110 unreachable (by 2026-12-29T01:44:57, 2026-12-29T01:47:16)
-  - vm:120 unreachable (by 2026-12-29T01:44:57, 2026-12-29T01:47:16)
-  cause: guest-ports-attached-again card:vmbr1@pmx-a stated
-  fix:
-  - likely_fix 2026-12-29T01:46:44 jlee
-  status: recovered 2026-12-29T01:47:16
+  - node:pmx-b down (detected 2026-12-29T01:05:53, 2026-12-29T01:11:36)
+  - ct:301 down (detected 2026-12-29T01:05:53, 2026-12-29T01:12:20)
+  - vm:111 down (detected 2026-12-29T01:05:53, 2026-12-29T01:11:31)
+  - vm:112 down (detected 2026-12-29T01:05:53, 2026-12-29T01:12:14)
+  - node:pmx-c down (detected 2026-12-29T01:05:54, 2026-12-29T01:11:37)
+  - vm:121 down (detected 2026-12-29T01:05:54, 2026-12-29T01:12:18)
+  - vm:122 down (detected 2026-12-29T01:05:54, 2026-12-29T01:12:21)
+  - quorum:pmx-a down (2026-12-29T01:05:59, 2026-12-29T01:08:40)
+  - node:pmx-a down (after 2026-12-29T01:06:53, 2026-12-29T01:07:23)
+  - ct:300 down (about 2026-12-29T01:06:53, 2026-12-29T01:08:57)
+  - vm:110 down (about 2026-12-29T01:06:53, 2026-12-29T01:10:30)
+  - vm:120 down (about 2026-12-29T01:06:53, 2026-12-29T01:08:51)
+  cause: boot-without-shutdown node:pmx-b stated
+  status: recovered 2026-12-29T01:12:21
   status_of_bundle: recovered
 network.network-edit-during:
   lead: guests-without-network card:vmbr1@pmx-a 2026-12-29T01:44:53
@@ -2631,12 +2638,12 @@ services.pmxcfs-stopped-with-sudo:
   status: recovered 2027-01-03T07:15:32
   status_of_bundle: recovered
 services.proxy-listens-on-foreign-address:
-  lead: daemon-start-limit service:pveproxy@kauri 2027-01-01T06:34:28
+  lead: guest-process-ended guest:vm:137 2027-01-01T06:40:44
+  guests: vm:137
   periods:
-  - service:pveproxy@kauri down (2027-01-01T06:34:28, 2027-01-01T06:35:47)
-  - service:pveproxy@kauri down (2027-01-01T06:37:39, 2027-01-01T06:39:01)
-  cause: daemon-start-limit service:pveproxy@kauri stated
-  status: recovered 2027-01-01T06:39:01
+  - vm:137 down (2027-01-01T06:40:44, 2027-01-01T06:41:47)
+  cause: guest-process-ended guest:vm:137 stated
+  status: recovered 2027-01-01T06:41:47
   status_of_bundle: recovered
 services.proxy-log-directory-missing:
   lead: proxy-without-access-log node:larch 2027-01-02T01:31:05
