@@ -154,7 +154,7 @@ package: $(BUILDER)/.installed
 $(BUILDER)/.installed: constraints.txt pyproject.toml
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Python 3.11 or newer is needed; set PYTHON=/path/to/it"; exit 1; }
 	@$(PYTHON) -m venv --clear $(BUILDER) || { echo "python3 -m venv failed; on Debian: apt install python3-venv"; exit 1; }
-	@$(BUILDER)/bin/python -I -m pip install -q --disable-pip-version-check -c constraints.txt build hatchling jinja2 msgspec packaging pyyaml typer
+	@$(BUILDER)/bin/python -I -m pip install -q --disable-pip-version-check -c constraints.txt build chardet hatchling jinja2 msgspec packaging pyyaml typer
 	@touch $@
 
 # Fuzz all readers for ten minutes, half with seeded damage and half with atheris. Failing inputs are saved in fuzz-findings/.
