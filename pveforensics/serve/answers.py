@@ -13,7 +13,7 @@ from starlette.requests import Request
 from starlette.responses import FileResponse, HTMLResponse, RedirectResponse, Response
 
 from pveforensics.report import serve_pages
-from pveforensics.serve.record import OUTPUTS, CaseRecord, CaseState
+from pveforensics.serve.record import OUTPUTS, CaseRecord, CaseState, UploadedFile
 from pveforensics.serve.refusal import RefusedRequestError
 from pveforensics.serve.settings import ServerSettings
 
@@ -98,7 +98,7 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
         **{key: value for key, value in msgspec.to_builtins(record.result).items() if key not in _INTERNAL_RESULTS},
         **msgspec.structs.asdict(record.options.without_secrets()),  # An earlier release stored notes as typed.
         "reading": record.reading,
-        "files": msgspec.to_builtins(record.files),
+        "files": list(map(_describe_file, record.files)),
         "id": record.id,
         "source": record.source,
         "by": record.by,
@@ -108,6 +108,11 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
         **{key: f"{page}/{name}" if record.state == CaseState.DONE else None for key, name in OUTPUTS.items()},
         "link": {"address": f"{settings.address}/out/{link.token}", "until": _timestamp(link.until)} if link else None,
     }
+
+
+def _describe_file(file: UploadedFile) -> dict[str, Any]:
+    """Return a file with the keys that its sender gave, and the bytes that have arrived."""
+    return {key: value for key, value in msgspec.structs.asdict(file).items() if value is not None}
 
 
 def list_cases(records: Sequence[CaseRecord], query: str, settings: ServerSettings) -> dict[str, Any]:

@@ -84,7 +84,8 @@ def test_malformed_requests_are_refused_and_leave_nothing(client, data):
 
 def test_pieces_must_continue_the_file(client, data):
     page = announce(client, a=6, empty=0).json()["page"]
-    assert send_piece(client, f"{page}/0", 0, b"abc", 6).json()["state"] == "receiving"
+    case = send_piece(client, f"{page}/0", 0, b"abc", 6).json()
+    assert (case["state"], case["files"][0]) == ("receiving", {"name": "a", "size": 6, "received": 3})
     for first in (0, 4):
         answer = send_piece(client, f"{page}/0", first, b"x", 6)
         assert (answer.status_code, answer.json()["files"][0]["received"]) == (409, 3)
