@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.index.sorted_times import TimeSequence
+from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.model import Coverage, Event, Timeline
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.sources.logfiles import rotation_of
@@ -56,9 +56,9 @@ def _origin_of(path: str) -> str:
 def _find_uptimes(spans: Sequence[Coverage], events: Sequence[Event]) -> Iterator[_Uptime]:
     """Yield what the boots and the tasks in each span show."""
     by_path = group_by_key((line.path, event) for event in events for line in event.evidence)
-    in_order = {path: TimeSequence(own, lambda event: event.at) for path, own in by_path.items()}
+    by_time = {path: SpanIndex(own, lambda event: span_of_times(event.at)) for path, own in by_path.items()}
     for span in spans:
-        own = in_order[span.path].between(span.start.us, span.end.us) if span.path in in_order else ()
+        own = by_time[span.path].touching(span.start.us, span.end.us) if span.path in by_time else []
         tasks = (_uptime_of_task(span, event) for event in own if event.kind == "task.start")
         # Of the many tasks that agree on a boot, the last shows the most.
         yield from {task.booted_us // MINUTE: task for task in tasks}.values()
