@@ -292,12 +292,18 @@ def _was_worked_on(incident: AssessedIncident) -> bool:
 
 def _list_starts_of_lasting(index: CaseIndex, incident: AssessedIncident) -> list[Instant | None]:
     """Return when each guest, node, quorum, web interface, storage of guests or replication failed that is still out."""
-    starts = [row.start for row in incident.rows if row.ongoing and not row.planned and row.kind in _NEEDED]
+    starts = [row.start for row in _rows_of_losses(incident) if _is_still_out(row)]
     starts += (failure.start for failure in incident.ongoing if is_loss(failure) or _stops_replication(failure))
     is_critical = bool(incident.ongoing) and incident.rating.level is ImpactLevel.CRITICAL
     if is_critical or _has_left_guest_down(index, incident) or _holds_up_guest(index, incident):
         starts.append(incident.at)
     return starts
+
+
+def _is_still_out(row: OutageRow) -> bool:
+    """Return True also for a guest without a known restart, so that a repaired outage does not hide it."""
+    lacks_restart = (row.kind, row.effect, row.end) == ("guest", "down", None)
+    return lacks_restart or (row.ongoing and row.kind in _NEEDED)
 
 
 def _stops_replication(failure: Finding) -> bool:

@@ -76,6 +76,13 @@ def test_replication_that_is_still_failing_leads_over_a_repaired_crash():
     assert weeks(LAST_NIGHT, NEW_JOB).summary.findings[0] == NEW_JOB.id
 
 
+def test_a_guest_without_a_known_restart_leads_over_an_outage_that_ended_later():
+    start = NOW - HOUR_S
+    repaired, open_ended = reset("beta", start, start + 600), reset("alpha", start + 300, start + 400)
+    guests = downtime("vm:101", start, start + 600, node_before="beta") + downtime("vm:100", start + 300, None)
+    assert weeks(repaired, open_ended, intervals=guests).summary.findings[0] == open_ended.id
+
+
 def test_a_risk_alone_is_no_failure_and_has_no_cause():
     summary = weeks(RISK).summary
     assert (summary.findings, summary.root_cause) == ((RISK.id,), None)
