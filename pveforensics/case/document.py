@@ -62,6 +62,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         findings=twins.convert(case.all_findings),
         summary=twins.convert(case.summary),
         at_end=twins.convert(case.at_end),
+        pages=twins.convert(case.pages),
         impact=twins.convert(case.impact),
         downtimes=_downtimes(case, twins),
         outages=twins.convert(case.outages),
@@ -104,7 +105,19 @@ def _masked_parts(case: model.Case) -> schema.Document:
 
 def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the incident summary and the actions of the case that was restored from it."""
-    return replace_parts(document, case, ("summary", "at_end", "impact", "story", "sequences", "steps", "repairs"))
+    keys = ("summary", "at_end", "pages", "impact", "story", "sequences", "steps", "repairs")
+    return replace_parts(document, case, keys)
+
+
+def turn_to_page(document: schema.Document, page: schema.IncidentPage) -> schema.Document:
+    """Return a report as it would be if the incident of one of its pages led it."""
+    return replace(
+        document,
+        summary=replace(page.summary, incidents=document.summary.incidents),
+        at_end=replace(page.at_end, nodes=document.at_end.nodes, guests=document.at_end.guests),
+        steps=page.steps,
+        repairs=[replace(repair, immediate=repair.id in page.repairs) for repair in document.repairs],
+    )
 
 
 def replace_parts(document: schema.Document, case: model.Case, keys: Iterable[str]) -> schema.Document:

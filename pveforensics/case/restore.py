@@ -100,6 +100,7 @@ def restore_summary(case: model.Case, document: schema.Document) -> model.Case:
         case,
         summary=restorer.twin(model.Summary, document.summary),
         at_end=restorer.twin(model.AtEnd, document.at_end),
+        pages=restorer.twins(model.IncidentPage, document.pages),
         impact=restorer.twins(model.ImpactRow, document.impact),
         story=restorer.twins(model.StoryRow, document.story),
         sequences=restorer.twins(EventSequence, document.sequences),

@@ -842,6 +842,15 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     without_cause: str = ""
 
 
+class IncidentPage(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    """The keys that would differ if the incident of its `summary` led. `repairs` has the IDs of the immediate ones."""
+
+    summary: Summary = Summary()
+    at_end: AtEnd = AtEnd()
+    steps: list[AdvisedStep] = []
+    repairs: list[str] = []
+
+
 class DowntimeRow(ImpactRow, frozen=True, kw_only=True, gc=False):
     planned: bool | None = None
     node_before: str = ""
@@ -1035,6 +1044,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     complete: bool = True
     summary: Summary = Summary()
     stories: list[Story] = []
+    pages: list[IncidentPage] = []
     original_summary: list[OriginalPassage] = []
     at_end: AtEnd = AtEnd()
     impact: list[ImpactRow] = []

@@ -90,7 +90,7 @@ def _without_digits(text: str) -> str:
 def make_excerpts(
     case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack
 ) -> tuple[LogExcerpt, ...]:
-    """Return the excerpts of the leading incident and of the other outages, those of each incident in order of time."""
+    """Return the excerpts of the incidents that have a page, those of each incident in order of time."""
     incidents = list(choose_incidents(case))
     writer = _ExcerptWriter(case, sources, names, dated, pack)
     with collect_secrets() as found:

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from pveforensics.case.incident_lookup import MOST_IN_FULL, has_only_findings, listed_incidents
+from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.common.grouping import group_by_key
 from pveforensics.excerpts.log_lines import ExcerptPeriod
 from pveforensics.model import Case, Evidence, Finding, NarrativeRole
@@ -29,12 +29,9 @@ class ExcerptExtent(NamedTuple):
 
 LEADING = ExcerptExtent(3 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
 """The kernel reports a hang only after two minutes, so the lines that explain it are older than that."""
-LINES_OF_OTHERS = 1_200
-"""The other incidents share this many lines."""
-_MOST_LINES_OF_OTHER = 300
-_LEAST_LINES_FOR_WIDE_MARGINS = 150
+LINES_OF_OTHERS = 3_000
+"""The other pages share this many lines, so that the file stays small. Routine lines are the first to go."""
 _CHARACTERS_PER_LINE = LEADING.characters // LEADING.lines
-_NARROW = ExcerptExtent(20 * SECOND, 10 * SECOND, 2 * MINUTE, 0, 0)
 
 
 class IncidentStep(NamedTuple):
@@ -54,15 +51,11 @@ def _find_leading(case: Case) -> str:
 
 
 def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
-    """Yield the leading incident, and then the other listed ones. The nth of these gets 1/n of the first one's share."""
+    """Yield the leading incident, and then those of the other pages."""
     yield _find_leading(case), LEADING
-    others = listed_incidents(case.summary)[:MOST_IN_FULL]
-    weights = [1 / position for position in range(1, len(others) + 1)]
-    total_weight = sum(weights)
-    for incident, weight in zip(others, weights, strict=True):
-        lines = min(int(LINES_OF_OTHERS * weight / total_weight), _MOST_LINES_OF_OTHER)
-        margins = LEADING if lines >= _LEAST_LINES_FOR_WIDE_MARGINS else _NARROW
-        yield incident, margins._replace(lines=lines, characters=lines * _CHARACTERS_PER_LINE)
+    for page in case.pages:
+        lines = min(LINES_OF_OTHERS // len(case.pages), LEADING.lines)
+        yield page.summary.incident or "", LEADING._replace(lines=lines, characters=lines * _CHARACTERS_PER_LINE)
 
 
 class IncidentSteps:
@@ -71,6 +64,7 @@ class IncidentSteps:
     def __init__(self, case: Case) -> None:
         self._summary = case.summary
         self._leading = _find_leading(case)
+        self._summaries = {each.incident: each for each in (case.summary, *(page.summary for page in case.pages))}
         self._lists = {sequence.incident: sequence.rows for sequence in case.sequences}
         self._rows = group_by_key((row.incident, row) for row in case.story)
         self._narratives = {entry.incident: entry.narrative for entry in case.summary.incidents}
@@ -87,17 +81,15 @@ class IncidentSteps:
         return [*self._find_other_steps(incident), *listed]
 
     def _find_other_steps(self, incident: str) -> list[IncidentStep]:
-        """Return the timeline and the narrative. Of an incident that does not lead, only the key rows count."""
+        """Return the timeline and the narrative."""
         if incident == NO_INCIDENT:
             worst = (self._findings[key] for key in self._summary.findings)
             return [IncidentStep(None, finding.proof or finding.evidence[:1]) for finding in worst]
-        is_leading = incident == self._summary.incident
-        rows = [row for row in self._rows[incident] if is_leading or row.key]
+        rows = list(self._rows[incident])
         if len(rows) > 2 * _MOST_ROWS_AT_EACH_END:
             del rows[_MOST_ROWS_AT_EACH_END:-_MOST_ROWS_AT_EACH_END]
         steps = [IncidentStep(row.at, row.evidence, row.text if row.basis == "logged" else "") for row in rows]
-        sentences = list(self._summary.narrative) if is_leading else []
-        sentences += self._narratives.get(incident, ())
+        sentences = (*self._summaries[incident].narrative, *self._narratives.get(incident, ()))
         return steps + [
             IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
         ]

@@ -75,6 +75,12 @@ class CaseIndex:
         self._returns: dict[str, SortedTimes] = {}
         self._joins: dict[str, SpanIndex[tuple[Instant, Evidence]]] = {}
 
+    def asked_at(self, at: str | None) -> Self:
+        """Return the index as if this were the time of `--at`. It shares its lookups."""
+        asked = copy.copy(self)
+        asked.case = replace(self.case, options=replace(self.case.options, at=at))
+        return asked
+
     def without_ongoing(self, findings: Collection[str]) -> Self:
         """Return the index as if these findings were not ongoing and kept no guest down. It shares its lookups."""
         ongoing = tuple(key for key in self.case.at_end.ongoing if key not in findings)

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 
 from pveforensics.bundle.names import is_archive_name
 from pveforensics.case import schema
+from pveforensics.case.document import turn_to_page
 from pveforensics.case.secrets import mask_document
 from pveforensics.case.withdrawals import update_unchecked_repairs, withdraw_unsafe_advice, withdraw_unsafe_repairs
 from pveforensics.common.stored_formats import require_known_format
@@ -30,6 +31,7 @@ from pveforensics.migration.sentences import (
 from pveforensics.migration.sequences import add_sequences
 from pveforensics.migration.summaries import add_downtimes, add_news_status, add_outages, add_outcomes, complete_summary
 from pveforensics.summary.missing_logs import doubt_all_clear
+from pveforensics.summary.stored_incidents import add_pages
 
 MOST_BYTES = 1 << 30  # This program never writes a report that unpacks to more.
 
@@ -93,7 +95,8 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
     """Return a report in today's shape. Whatever is derived rests on the masked text and on the advice that stands."""
     if any(repair.requires is None for repair in older.repairs or ()):
         document = update_unchecked_repairs(document)
-    document = withdraw_unsafe_advice(withdraw_unsafe_repairs(document), has_repairs=older.repairs is not None)
+    pages = [replace(page, steps=_withdraw(turn_to_page(document, page), older).steps) for page in document.pages]
+    document = replace(_withdraw(document, older), pages=pages)
     document = mask_document(add_missing_keys(keep_original_summary(document, older), older))
     if any(node.periods is None for node in older.nodes):
         document = add_periods(document)
@@ -113,7 +116,13 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
     if older.summary.without_cause is None:
         document = add_short_headlines(document)
     document = replace(document, summary=doubt_all_clear(document.summary, document.not_read))
-    return add_citations(document) if older.summary.citations is None else document
+    if older.summary.citations is None:
+        document = add_citations(document)
+    return add_pages(document) if older.pages is None else document
+
+
+def _withdraw(document: schema.Document, older: OlderKeys) -> schema.Document:
+    return withdraw_unsafe_advice(withdraw_unsafe_repairs(document), has_repairs=older.repairs is not None)
 
 
 def _one_line(error: Exception | str) -> str:

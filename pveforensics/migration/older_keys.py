@@ -75,6 +75,7 @@ class OlderKeys(Struct, frozen=True):
     downtimes: Any = None
     outages: Any = None
     stories: Any = None
+    pages: Any = None
     sequences: Any = None
 
 

@@ -23,7 +23,7 @@ from pveforensics.model.basics import (
     is_id_name,
     join_names,
 )
-from pveforensics.model.case import Case, NextFailure, NodeEndQuery, Options
+from pveforensics.model.case import Case, IncidentPage, NextFailure, NodeEndQuery, Options
 from pveforensics.model.changes import Change
 from pveforensics.model.evidence import (
     LAPSED_AT,
@@ -197,6 +197,7 @@ __all__ = [
     "Incident",
     "IncidentCategory",
     "IncidentCause",
+    "IncidentPage",
     "IncidentSummary",
     "Interval",
     "KeyFact",

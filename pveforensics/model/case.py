@@ -5,7 +5,7 @@ from collections.abc import Mapping
 from msgspec import Struct, field
 
 from pveforensics.metrics.store import MetricStore
-from pveforensics.model.advice import DoneMeasure, Repair
+from pveforensics.model.advice import AdvisedStep, DoneMeasure, Repair
 from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
@@ -103,6 +103,19 @@ class NextFailure(Struct, frozen=True):
     offline: tuple[str, ...] = ()
 
 
+class IncidentPage(Struct, frozen=True):
+    """What would differ in a report if another incident led it. `summary.incident` is that incident.
+
+    The summary lacks the incidents, and the state at the end its nodes and guests, because those would be the same.
+    `steps` lacks those of the repairs that can wait, and `repairs` has the IDs of the immediate ones.
+    """
+
+    summary: Summary
+    at_end: AtEnd
+    steps: tuple[AdvisedStep, ...] = ()
+    repairs: tuple[str, ...] = ()
+
+
 class Case(Verdicts, frozen=True, kw_only=True):
     """The complete result of a run, from which all outputs are produced."""
 
@@ -123,6 +136,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     annotations: tuple[Annotation, ...] = ()
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()
+    pages: tuple[IncidentPage, ...] = ()
     impact: tuple[ImpactRow, ...] = ()
     downtimes: tuple[ImpactRow, ...] = ()
     outages: tuple[OutageRow, ...] = ()

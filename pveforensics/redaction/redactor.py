@@ -156,7 +156,7 @@ class Redactor:
             plain = make_document(case)
         collect_names(self.known_secrets.remove_everywhere(distinct), self.collector)
         document = self.redact_document(plain, events)
-        field_names = ("summary", "at_end", "impact", "story", "benign", "notes", "options", "next_failure")
+        field_names = ("summary", "at_end", "pages", "impact", "story", "benign", "notes", "options", "next_failure")
         parts = {name: self.redact(getattr(case, name)) for name in field_names}
         parts["log_excerpts"] = restore_excerpts(document)
         parts["options"] = replace(parts["options"], accept=None, guest_logs=(), redact=True)

@@ -81,7 +81,8 @@ class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
     def __init__(self, document: AnyDocument) -> None:
-        stored = head_with_statement(describe_unnamed_nodes(parse_document(document)))
+        self.stored = describe_unnamed_nodes(parse_document(document))
+        stored = head_with_statement(self.stored)
         self.statements = find_statements(stored)
         self.stated_causes = self.statements[CAUSE]
         self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self.statements[FIX])

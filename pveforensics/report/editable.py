@@ -80,7 +80,6 @@ def row_attributes(reading: StoryReading, row: schema.StoryStatement, outside: s
 def repair_attributes(reading: TeamReading) -> Attributes:
     """Return the attributes of the repair. A stated status replaces one that only asks for that status."""
     return {
-        "id": "repair",
         "data-key": "repair",
         "data-warning": _flag(is_set=reading.protects_data),
         "data-replaced-by": _STATUS if _only_checks_status(reading.report) else None,
@@ -122,7 +121,7 @@ def title_attributes(reading: StoryReading, word: Callable[[str], str] = str) ->
     report, incident = reading.report, reading.report.summaries.get(reading.story.incident)
     if incident is None:
         return {"data-key": "title"}
-    source = report.summary if incident.incident == report.lead_id else incident
+    source = report.summary
     forms = {
         "data-without-cause": "" if source.headline.startswith(source.without_cause) else source.without_cause,
         "data-without-status": incident.without_status,
@@ -139,7 +138,7 @@ def local_time(clock: ReportClock, us: int | None) -> str | None:
 
 def _has_outage(reading: StoryReading) -> bool:
     story = reading.story
-    is_not_ruled_out = story.incident == reading.report.lead_id and reading.report.summary.unjudged
+    is_not_ruled_out = reading.report.summary.unjudged
     is_failure = bool(story.incident) and story.outcome.status != Status.NO_FAILURE and not is_not_ruled_out
     return bool(story.impact) or is_failure
 

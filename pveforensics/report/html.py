@@ -15,7 +15,7 @@ from pveforensics.report.subject_choices import list_choices, name_guests_of
 _TICKET_OPTIONS = ("guest", "at", "since", "until", "baseline")
 _EDITOR_SCRIPTS = (
     *("source", "edits", "times", "rows", "impact", "echoes", "draw", "compose"),
-    *("copy", "save", "dialog", "tasks", "own_outage", "editor", "served"),
+    *("copy", "save", "dialog", "tasks", "own_outage", "pages", "editor", "served"),
 )
 """They come first, because `source.js` needs the page before any script has changed it."""
 
@@ -23,19 +23,20 @@ _EDITOR_SCRIPTS = (
 def report_html(document: AnyDocument | ToldReport) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
     report = tell_report(document)
-    has_many_guests = max(len(report.doc.impact), len(report.lead_impact)) > MOST_UNGROUPED
+    has_many_guests = len(report.doc.impact) > MOST_UNGROUPED
     page = Page(report)
+    reading = page.parts[0].reading
     lookup = prepare_lookup(report)
     choices = list_choices(report.doc, name_guests_of(report.doc))
     return render_page(
         "report.html.j2",
         report.clock,
-        title=plain_prose(page.reading.title.text, page.reading.clock, page.reading.near),
+        title=plain_prose(reading.title.text, reading.clock, reading.near),
         origins=_origins(report),
         report=report,
         page=page,
         lookup=lookup,
-        briefs=BriefDrafts(report, page.incidents_with_brief),
+        briefs=BriefDrafts(report),
         subjects={choice.subject: as_one_line(choice.label) for choice in choices},
         editor_style=inline_asset("editor/editor.css"),
         saved_format=SAVED_FORMAT,
@@ -45,6 +46,7 @@ def report_html(document: AnyDocument | ToldReport) -> str:
             "log_pane.css",
             "overview.css",
             "lead_up.css",
+            *(("pages.css",) if report.pages else ()),
             *(("guest_table.css",) if has_many_guests else ()),
             *(("chains.css",) if report.doc.requirements else ()),
             *(("outage_lookup.css",) if lookup else ()),

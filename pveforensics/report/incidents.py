@@ -1,12 +1,9 @@
-"""The order in which other incidents get space, and the findings of an incident as the outputs show them."""
+"""The option that selects an incident, and its findings as the outputs show them."""
 
 from collections.abc import Sequence
-from itertools import zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.case.incident_lookup import MOST_IN_FULL, listed_incidents
-from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import is_claimed
 from pveforensics.incidents.causes.root_cause import cause_name
@@ -15,7 +12,6 @@ from pveforensics.model import CONFIRMED, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.labels import CLASSES, ROLES, label_of
-from pveforensics.report.next_incidents import NextIncidents
 from pveforensics.report.phrases import time_us
 from pveforensics.report.rerun_commands import option_time
 from pveforensics.timebase import SECOND, rfc3339
@@ -30,36 +26,6 @@ def at_option(incident: schema.IncidentSummary, report: ReportContent) -> str:
     if us is None:
         return ""
     return rfc3339(us) if us % SECOND else option_time(us)
-
-
-def incidents_in_full(report: ReportContent) -> list[str]:
-    """Return the other incidents for which the page has room to tell their stories."""
-    return list(share_space(report, sort_into_kinds(report)))[:MOST_IN_FULL]
-
-
-def sort_into_kinds(report: ReportContent) -> list[Sequence[schema.IncidentSummary]]:
-    """Return the other incidents by kind, newest first, with outages and current problems before warnings."""
-    others = [each for each in report.summary.incidents if each.incident != report.lead_id]
-    others.sort(key=lambda each: each.start or each.end or "", reverse=True)
-    listed = set(listed_incidents(report.summary))
-    others.sort(key=lambda incident: incident.incident not in listed)
-    return list(group_by_key(((each.kind, each.incident in listed), each) for each in others).values())
-
-
-def share_space(report: ReportContent, kinds: Sequence[Sequence[schema.IncidentSummary]]) -> dict[str, int]:
-    """Return each incident's position in the queue for space.
-
-    The next incidents come first, then each row of the overview, each kind, and the other outages and problems.
-    After them, the kinds take turns.
-    """
-    listed = listed_incidents(report.summary)
-    upcoming = (key for key in NextIncidents(report).ids if key in report.summaries and key != report.lead_id)
-    newest_of_rows = {key for row in report.summary.overview.rows for key in row.incidents[:1]}
-    rows_by_rank = (key for key in listed if key in newest_of_rows)
-    newest_of_kinds = (members[0].incident for members in kinds)
-    in_turns = (incident.incident for turn in zip_longest(*kinds) for incident in turn if incident is not None)
-    ordered = dict.fromkeys([*upcoming, *rows_by_rank, *newest_of_kinds, *listed, *in_turns])
-    return {key: position for position, key in enumerate(ordered)}
 
 
 class WeighedCause(NamedTuple):

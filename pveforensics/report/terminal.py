@@ -299,7 +299,7 @@ class _Screen(TextScreen):
     def _key_facts(self) -> Iterator[str]:
         """Yield the background of the story as the report has it, and the notable metrics in place of their charts."""
         report = self.report
-        for row in describe_background(report, report.lead_id):
+        for row in describe_background(report):
             yield from self._wrap(f"{row.name} {row.text}", near=row.near)
         for metrics in report.doc.metrics:
             if metrics.incident == report.lead_id and metrics.notable and metrics.text:

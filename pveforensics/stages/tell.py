@@ -22,6 +22,7 @@ from pveforensics.summary.ambiguous_hours import warn_about_times
 from pveforensics.summary.assemble import choose_opening, write_summary
 from pveforensics.summary.latest_evidence import add_latest_evidence
 from pveforensics.summary.missing_logs import doubt_all_clear
+from pveforensics.summary.pages import as_page, choose_paged, find_selecting_times, on_every_page
 from pveforensics.summary.stories.teller import Storyteller
 
 
@@ -33,15 +34,36 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     errors = ErrorMessages(given.alarms, case, pack)
     teller = Storyteller(pack.stories, CircumstanceFinder(observed.view), errors)
     if case.options.guest is not None:
-        from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
-
-        case = _add_lead_ups(restrict_to_guest(case, assessment, case.options.guest, planner, teller))
+        case = _add_lead_ups(_tell_of_guest(case, assessment, case.options.guest, planner, teller))
     else:
         case = write_summary(case, assessment, choose_opening, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
-    case = warn_about_times(case, given.timeline.ambiguous_hours)
-    case = _add_latest_evidence(case, assessment, errors, observed.view)
-    return replace(case, summary=doubt_all_clear(case.summary, case.not_read))
+
+    def finish(led: Case) -> Case:
+        led = warn_about_times(led, given.timeline.ambiguous_hours)
+        led = _add_latest_evidence(led, assessment, errors, observed.view)
+        return replace(led, summary=doubt_all_clear(led.summary, led.not_read))
+
+    return on_every_page(case, finish)
+
+
+def _tell_of_guest(case: Case, assessment: Assessment, guest: str, planner: RepairPlanner, teller: Storyteller) -> Case:
+    """Return the case about one guest, with the pages that `--at` gives for its other incidents."""
+    from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
+
+    def tell_at(at: str | None) -> Case:
+        return restrict_to_guest(
+            replace(case, options=replace(case.options, at=at)), assessment, guest, planner, teller
+        )
+
+    led = tell_at(case.options.at)
+    own = {entry.incident for entry in led.summary.incidents}
+    incidents = [incident for incident in assessment.incidents if incident.id in own]
+    times = find_selecting_times(incidents)
+    # A ticket leads whatever the time is.
+    others = [] if case.reported else [each.id for each in choose_paged(led, incidents) if each.id in times]
+    pages = {key: as_page(tell_at(times[key])) for key in others if key != led.summary.incident}
+    return replace(led, pages=tuple(page for key, page in pages.items() if page.summary.incident == key))
 
 
 def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEvents, pack: RulePack) -> Case:
@@ -91,8 +113,9 @@ def _predict(case: Case, observed: Observed) -> Case:
 
     accepted = [finding for finding in case.findings if finding.accepted]
     case = replace(case, next_failure=predict_next_failure(state, accepted))
-    if not any(step.remedy.goal and step.remedy.step == "later" for step in case.steps):
+    steps = (*case.steps, *(step for page in case.pages for step in page.steps))
+    if not any(step.remedy.goal and step.remedy.step == "later" for step in steps):
         return case
     from pveforensics.whatif.hindsight import add_hindsight  # noqa: PLC0415 - Only a few measures can be replayed.
 
-    return replace(case, steps=add_hindsight(case, state))
+    return on_every_page(case, lambda led: replace(led, steps=add_hindsight(led, state)))

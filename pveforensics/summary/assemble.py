@@ -16,7 +16,7 @@ from pveforensics.advice.prevention import choose_prevention
 from pveforensics.advice.recording import advise_on_recorder
 from pveforensics.advice.repair_selection import find_concurrent_faults, merge_with_repairs, select_repairs
 from pveforensics.advice.repairs import RepairPlanner
-from pveforensics.case.incident_lookup import MOST_IN_FULL
+from pveforensics.common.attempts import attempt
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.assess import Assessment, assess_case
 from pveforensics.incidents.case_index import CaseIndex
@@ -43,6 +43,7 @@ from pveforensics.model import (
     GuestState,
     ImpactRow,
     IncidentCategory,
+    IncidentPage,
     IncidentSummary,
     KeyFact,
     Status,
@@ -81,6 +82,7 @@ from pveforensics.summary.other_problems import (
     list_other_problems,
 )
 from pveforensics.summary.overview import add_overview, count_times
+from pveforensics.summary.pages import as_page, choose_paged, find_selecting_times
 from pveforensics.summary.recent_changes import describe_pending_changes
 from pveforensics.summary.repetitions import count_earlier_incidents
 from pveforensics.summary.requested_time import describe_requested_time
@@ -104,8 +106,7 @@ from pveforensics.timebase import DAY, Instant
 
 ChooseOpening = Callable[[CaseIndex, TimePhrases, Sequence[AssessedIncident]], Opening]
 
-MOST_PAST_WARNINGS = 2 * MOST_IN_FULL
-"""This is more than a page has room for, so that the page can break ties in its own way."""
+MOST_PAST_WARNINGS = 120
 
 
 def add_summary(case: Case) -> Case:
@@ -132,7 +133,26 @@ def write_summary(
         case = planner.add_repairs(case, index, incidents)
     opening = open_report(case, assessment, choose)
     case = describe_incidents(mark_relevant_changes(case, index, incidents), index, incidents, opening, teller)
-    return add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
+    led = add_repairs_to_findings(write_first_screen(case, index, incidents, opening))
+    notes = list(led.notes)
+    loss = "the pages of the other incidents were left out"
+    pages = attempt(notes, led.pages, write_pages, case, assessment, led.summary.incident, loss=loss)
+    return replace(led, pages=pages, notes=tuple(notes))
+
+
+def write_pages(case: Case, assessment: Assessment, lead_id: str | None) -> tuple[IncidentPage, ...]:
+    """Return the pages of the incidents that do not lead, each as `--at` gives it. The incidents must be described."""
+    index, incidents, table = assessment
+    times = find_selecting_times(incidents)
+
+    def write(incident: AssessedIncident) -> IncidentPage:
+        asked = index.asked_at(times.get(incident.id))
+        own = replace(case, options=asked.case.options)
+        opening = open_report(own, Assessment(asked, incidents, table), partial(choose_opening, requested=incident))
+        return as_page(write_first_screen(own, asked, incidents, opening))
+
+    pages = {incident.id: write(incident) for incident in choose_paged(case, incidents) if incident.id != lead_id}
+    return tuple(page for key, page in pages.items() if page.summary.incident == key)
 
 
 def open_report(case: Case, assessment: Assessment, choose: ChooseOpening) -> Opening:
@@ -150,7 +170,8 @@ def describe_incidents(
     """Return the case with the summary, the impact and the timeline of each of these incidents."""
     times = TimePhrases(index.clock, index.start, index.end)
     teller = teller or Storyteller()
-    narrated = choose_narrated(incidents, opening.incident)
+    paged = {incident.id for incident in choose_paged(case, incidents)}
+    narrated = choose_narrated(incidents, opening.incident) | paged
     earlier = dict(count_earlier_incidents(index, incidents))
     summaries = []
     for incident in incidents:
@@ -159,7 +180,7 @@ def describe_incidents(
         summaries.append(replace(summary, earlier=earlier.get(incident.id, "")))
     known = {incident.id for incident in incidents if incident.long_standing}
     narratives = {summary.incident: summary.narrative for summary in summaries if summary.incident in narrated}
-    sources = SequenceSources(narratives, teller.errors, case.guest_story.guest if case.guest_story else "")
+    sources = SequenceSources(narratives, teller.errors, case.guest_story.guest if case.guest_story else "", paged)
     sequences, timeline, leads = write_sequences(index, incidents, opening, sources)
     return replace(
         case,
@@ -323,10 +344,15 @@ def _stated_above_status(opening: Opening, summary: Summary, incidents: Sequence
     return opening.stated | StatedFacts(frozenset(failure.id for group in groups for failure in group))
 
 
-def choose_opening(index: CaseIndex, times: TimePhrases, incidents: Sequence[AssessedIncident]) -> Opening:
+def choose_opening(
+    index: CaseIndex,
+    times: TimePhrases,
+    incidents: Sequence[AssessedIncident],
+    requested: AssessedIncident | None = None,
+) -> Opening:
     """Return the headline of the requested or highest-ranked incident, or one that says that nothing failed."""
     lead = first_ranked(incidents)
-    requested = find_requested(index, incidents)
+    requested = requested or find_requested(index, incidents)
     if requested and (requested.tickets or not (requested is lead and is_orderly_shutdown(requested.view.head))):
         return Opening.with_own_headline(requested, write_own_headline(index, requested, times))
     if lead is None or not (lead.has_failed or lead.is_requested_stop or lead.is_undone_stop):
@@ -494,7 +520,7 @@ def _key_facts(index: CaseIndex, opening: Opening, incidents: Sequence[AssessedI
 
 
 def choose_narrated(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:
-    """Return the IDs of all incidents except the older of many warnings. As on the page, their kinds take turns.
+    """Return the IDs of all incidents except the older of many warnings. Their kinds take turns.
 
     These get a narrative. A long log has thousands of warnings that no output shows in full.
     """

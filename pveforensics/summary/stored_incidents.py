@@ -7,12 +7,12 @@ from functools import partial
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.case.document import replace_summary
+from pveforensics.case.document import replace_parts, replace_summary, turn_to_page
 from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.case.restore import restore_case, restore_summary
 from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import UsageError
-from pveforensics.incidents.assess import assess_incident
+from pveforensics.incidents.assess import Assessment, assess_incident
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.downtime_rows import list_stored_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
@@ -29,10 +29,11 @@ from pveforensics.model import (
 from pveforensics.model.response import ResponseStep
 from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.assemble import choose_opening, write_first_screen
+from pveforensics.summary.assemble import choose_opening, write_first_screen, write_pages
 from pveforensics.summary.incident_summary import summarize_incident
 from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.opening import Opening
+from pveforensics.summary.pages import as_page, on_every_page
 from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
 from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.summary.times import TimePhrases
@@ -44,6 +45,37 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
         raise UsageError("This report covers only one guest. Analyze the bundle again with --guest and --at.")
     if has_only_findings(document.summary):
         return document
+    case, (index, incidents, _) = _assess_again(document, at)
+    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
+    pages = (as_page(case), *case.pages) if case.summary.incident else case.pages
+    if opening.incident is not None:
+        case = _with_narrative(case, index, opening.incident, opening)
+    led = _doubt_all_clear(write_first_screen(case, index, incidents, opening))
+    generator = replace(document.generator, options={**document.generator.options, "at": at})
+    retold = replace_summary(replace(document, generator=generator), replace(led, pages=pages))
+    own = next((page for page in document.pages if page.summary.incident == led.summary.incident), None)
+    if own is None:
+        return retold
+    # That page was written from the whole bundle.
+    return turn_to_page(retold, replace(own, summary=replace(own.summary, selection=retold.summary.selection)))
+
+
+def add_pages(document: schema.Document) -> schema.Document:
+    """Return a stored report from before the pages with them. One about a guest lacks the records for that."""
+    has_others = any(each.incident != document.summary.incident for each in document.summary.incidents)
+    if document.guest_story is not None or not has_others:
+        return document
+    case, assessment = _assess_again(document, None)
+    case = replace(case, pages=write_pages(case, assessment, case.summary.incident))
+    return replace_parts(document, on_every_page(case, _doubt_all_clear), ["pages"])
+
+
+def _doubt_all_clear(case: Case) -> Case:
+    return replace(case, summary=doubt_all_clear(case.summary, case.not_read))
+
+
+def _assess_again(document: schema.Document, at: str | None) -> tuple[Case, Assessment]:
+    """Return the case of a stored report with this time for `--at`, and the records of its incidents."""
     case = restore_summary(restore_case(document), document)
     case = replace(restore_outages(case), options=replace(case.options, at=at))
     index = CaseIndex(without_accepted(case))
@@ -56,13 +88,7 @@ def lead_with_time(document: schema.Document, at: str) -> schema.Document:
         replace(each, rating=ratings[each.id], long_standing=each.id in known)
         for each in assess_stored_incidents(index)
     ]
-    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
-    if opening.incident is not None:
-        case = _with_narrative(case, index, opening.incident, opening)
-    generator = replace(document.generator, options={**document.generator.options, "at": at})
-    case = write_first_screen(case, index, incidents, opening)
-    case = replace(case, summary=doubt_all_clear(case.summary, case.not_read))
-    return replace_summary(replace(document, generator=generator), case)
+    return case, Assessment(index, incidents, OutageTable(case.downtimes, case.outages))
 
 
 def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident, opening: Opening) -> Case:

@@ -64,7 +64,10 @@ def mail_parts(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) 
 
 def _describe_separately(report: ToldReport, incident: schema.IncidentSummary) -> str:
     """Return the beginning of another story, as one paragraph of the mail."""
-    reading = TextReading(report, incident.incident)
+    if incident.incident not in report.pages:
+        headline = plain_prose(incident.headline, report.clock.with_dates(), time_us(incident.start))
+        return "\n".join(["SEPARATE INCIDENT", *wrap_lines(headline, MAIL_WIDTH)])
+    reading = TextReading(report.pages[incident.incident])
     opening = " ".join(passage.plain for passage in (reading.headline, *reading.introduction))
     texts = (opening, reading.status(), *(passage.plain for passage in (*reading.alert_lines, *reading.explanation)))
     return "\n".join(["SEPARATE INCIDENT", *(line for text in texts for line in wrap_lines(text, MAIL_WIDTH))])

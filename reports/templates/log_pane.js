@@ -78,13 +78,13 @@
     pane.classList.add("live");
     find(".controls").hidden = false;
     update();
-    // A pane in a closed fold has no height yet, so it is scrolled when it first appears.
+    // A pane in a closed fold or on another page has no height yet, so it is scrolled when it first appears.
     const observer = new IntersectionObserver(entries => {
       if (!entries.some(entry => entry.isIntersecting)) return;
       observer.disconnect();
       if (box.scrollTop === 0) keepPosition();
     });
-    if (pane.closest("details")) observer.observe(box);
+    if (pane.closest("details, [hidden]")) observer.observe(box);
     else keepPosition();
   };
 

@@ -2,6 +2,7 @@
 
 import html
 import re
+from functools import cached_property
 
 from msgspec.structs import replace
 
@@ -22,10 +23,11 @@ _READ_CLIPBOARD = """async () => {
 
 
 class ReportWithActivity(ToldReport):
-    """A report whose stories have the same three rows of other activity, whatever its logs show."""
+    """A report whose story has the same three rows of other activity, whatever its logs show."""
 
-    def story_of(self, incident):
-        story = super().story_of(incident)
+    @cached_property
+    def story(self):
+        story = super().story
         start = time_us(story.at) or self.end_of_logs
 
         def row(minutes, text, **values):

@@ -34,7 +34,7 @@ from pveforensics.timebase import DAY, FOREVER_US, SECOND, parse_moment
 
 MOST_ACTIVITY = 200
 _MOST_ACTIVITY_OF_OTHERS = 20
-"""The limit for an incident that does not lead."""
+"""The limit for an incident without a page."""
 
 
 class Listing(NamedTuple):
@@ -64,9 +64,9 @@ class SequenceBuilder:
         states: Sequence[Entry],
         narrative: Sequence[NarrativeSentence],
         *,
-        leads: bool,
+        has_page: bool,
     ) -> Listing:
-        """Return the list of an incident. Unless it `leads`, its activity is only what that list has no room for."""
+        """Return the list of an incident. Without a page, its activity is only what that list has no room for."""
         subjects = IncidentSubjects(self._index, incident)
         chosen = list(choose_states(incident, add_sentences(states, narrative, incident)))
         chosen += self._find_other_states(incident, subjects)
@@ -79,9 +79,11 @@ class SequenceBuilder:
         rows = shorten(entries)
         surplus = [entry for entry in entries if entry not in rows]
         focus = subjects.onset_us, subjects.end_us
-        if not leads:
+        if not has_page:
             return _limit(rows, surplus, focus, _MOST_ACTIVITY_OF_OTHERS)
-        period = min(subjects.onset_us, self._requested_us or FOREVER_US) - LOOK_BACK_US, FOREVER_US
+        requested_us = self._requested_us or FOREVER_US
+        is_asked_earlier = requested_us < min(subjects.onset_us, incident.start_us - SECOND)
+        period = (requested_us if is_asked_earlier else subjects.onset_us) - LOOK_BACK_US, FOREVER_US
         others = [*surplus, *self._find_others(period, (*entries, *chosen))]
         return _limit(rows, others, (period[0], subjects.end_us), MOST_ACTIVITY)._replace(period=period)
 

@@ -24,11 +24,11 @@ class LabeledText(NamedTuple):
 
 
 class Brief(StoryReading):
-    """The content of the brief about one incident, by default the leading one. Every text has been anonymized."""
+    """The content of the brief about the leading incident. Every text has been anonymized."""
 
-    def __init__(self, report: ToldReport, incident: str | None = None, private: Anonymizer | None = None) -> None:
+    def __init__(self, report: ToldReport, private: Anonymizer | None = None) -> None:
         self._private = private = private or Anonymizer(report)
-        story = report.story if incident is None else report.story_of(incident)
+        story = report.story
         # Each statement keeps its position, by which the editor knows it in the report too.
         statements = [
             replace(each, text=private.word(each), short="", phrases=[], command=None) for each in story.statements

@@ -1,6 +1,6 @@
 """The briefs that the editor in the report opens, and what it needs to keep accounts out of them."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -22,18 +22,16 @@ _PART_OF_NAME = LazyPattern(r"\w[\w.-]*\w")
 class BriefDrafts:
     """`frame` is a page without title and content, and `bodies` has the content by incident."""
 
-    def __init__(self, report: ToldReport, others: Iterable[str]) -> None:
+    def __init__(self, report: ToldReport) -> None:
         self._report = report
         self._private = Anonymizer(report)
         self._hidden: set[str] = set()
         self.frame = render_frame()
-        briefs = {key: Brief(report, key, self._private) for key in (report.lead_id, *others)}
-        self.bodies = {key: render_body(brief, is_draft=True) for key, brief in briefs.items()}
+        self._pages = (report, *report.pages.values())
+        self.bodies = {page.lead_id: render_body(Brief(page, self._private), is_draft=True) for page in self._pages}
 
     def outside_text(self, reading: StoryReading, row: schema.StoryStatement) -> str | None:
         """Return the words of a row in the brief: empty if they are the same, and None if it must stay out."""
-        if reading.story.incident not in self.bodies:
-            return None
         text = self._anonymize(row)
         if row.is_internal or self._report.focus.is_about_others(row.text):
             return None
@@ -48,8 +46,8 @@ class BriefDrafts:
 
         This comes after all rows were written, so that it lists no name that the page does not show anyway.
         """
-        for incident in self.bodies:
-            for statement in self._report.story_of(incident).statements:
+        for page in self._pages:
+            for statement in page.story.statements:
                 self._anonymize(statement)
         replaced = {name: role for name in sorted(self._hidden) if (role := self._private.stand_in(name)) != name}
         without_realm = {name.partition("@")[0]: role for name, role in replaced.items()}

@@ -13,22 +13,15 @@ from pveforensics.report.story.viewpoint import Viewpoint
 _TOLD_BY_STORY = ("confidence", "missing_evidence", "missing_logs", "root_cause", "unexplained_boot")
 
 
-def describe_background(report: ToldReport, incident: str) -> Iterator[Row]:
-    """Yield the rating, the details, and the key facts that the story leaves out."""
-    summary = report.summaries.get(incident)
+def describe_background(report: ToldReport) -> Iterator[Row]:
+    """Yield the rating, the details, the key facts that the story leaves out, and the prevention that is done."""
+    incident, summary = report.lead_id, report.lead
     near = time_us(summary.start) if summary else None
     if summary and report.is_failure(incident):
         yield Row("Impact level:", f"{capitalize(summary.impact_level)}. {summary.impact_reason}", near=near)
     narrative = summary.narrative if summary else ()
     for detail in (sentence for sentence in narrative if sentence.topic == NarrativeTopic.DETAIL):
         yield Row("Detail:", detail.text, lines=detail.evidence, near=near)
-    if incident == report.lead_id:
-        yield from _describe_leading(report, incident)
-
-
-def _describe_leading(report: ToldReport, incident: str) -> Iterator[Row]:
-    """Yield what only the leading incident has: the other key facts, and the prevention that is already done."""
-    summary = report.summaries.get(incident)
     in_story = select_facts(Viewpoint(report, summary, report.focus))
     for fact in report.summary.facts:
         if fact not in in_story and fact.topic not in _TOLD_BY_STORY:

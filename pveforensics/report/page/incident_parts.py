@@ -1,23 +1,34 @@
-"""The incidents in the appendix: the leading one, and as many others in full as the size allows."""
+"""The page of one incident with its part of the appendix, and the rows that the appendix has for all incidents."""
 
+import functools
 from collections.abc import Sequence
+from itertools import zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.case.incident_lookup import MOST_IN_FULL
-from pveforensics.model import FindingRole, join_names
-from pveforensics.model.wording import sort_names
-from pveforensics.report.guest_groups import GuestGroup, group_guests
+from pveforensics.common.grouping import group_by_key
+from pveforensics.model import Status, join_names
+from pveforensics.model.wording import count_words, sort_names
+from pveforensics.report.drawing.incident import Chart, draw_incident
+from pveforensics.report.drawing.lead_up import DrawnLeadUp
+from pveforensics.report.guest_groups import GuestGroup
 from pveforensics.report.impact_table import ImpactCells, impact_cells
-from pveforensics.report.incidents import Card, at_option, share_space, sort_into_kinds
+from pveforensics.report.incidents import Card, at_option
 from pveforensics.report.page.background import describe_background, quote_original_summary
+from pveforensics.report.page.log_pane import make_pane
+from pveforensics.report.page.requirement_chains import MOST_CHAINS, find_chains
+from pveforensics.report.page_parts import prose_html
+from pveforensics.report.phrases import capitalize
+from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.outcome import name_outcome
+from pveforensics.report.story.proofs import best_lines
+from pveforensics.report.story.reading import TeamReading
+from pveforensics.report.what_to_do import AdvisedAction
 
 MOST_LISTED = 300
 _MOST_CARDS = 20
 _MOST_LINKS = 100
-_MOST_GUESTS = 500
 
 
 class CausalLink(NamedTuple):
@@ -29,29 +40,83 @@ class CausalLink(NamedTuple):
 
 
 class IncidentPart:
-    """The background and the findings of one incident, or of a report that has none."""
+    """The page of the incident that leads a report, or of a report that has none. `prefix` begins its HTML ids."""
 
-    def __init__(self, report: ToldReport, incident: str, roles: Sequence[FindingRole]) -> None:
-        self.id = incident
-        self.background = list(describe_background(report, incident))
-        self.changes = report.changed_values if incident == report.lead_id else []
-        self.original_summary = quote_original_summary(report, incident)
-        if incident == report.lead_id:
-            impact, self.guest_groups = report.lead_impact, report.guest_groups
-            self.impact = _list_guests(self.guest_groups)
-        else:
-            impact = report.impacts[incident]
-            self.guest_groups = group_guests(impact)
-            # The limit keeps dozens of other outages from swelling the page.
-            self.impact = _list_guests(self.guest_groups)[:_MOST_GUESTS]
-        self.guests_left_out = len(impact) - len(self.impact)
-        groups = [(role.role, group) for role in roles if (group := report.look_up(role.findings))]
+    def __init__(self, report: ToldReport, prefix: str, lead_up: DrawnLeadUp | None) -> None:
+        self.report = report
+        self.id = report.lead_id
+        self.anchor = self.id or "result"
+        self.prefix = prefix
+        self.prose = functools.cache(functools.partial(prose_html, report.clock))
+        self.reading = TeamReading(report)
+        self.repair_anchors = {repair.id: prefix + repair.anchor for repair in reversed(self.reading.repairs.whole)}
+        self.charts = self._draw_timeline()
+        self.lead_up = lead_up
+        self.pane = make_pane(report, f"{prefix}logs")
+        self.has_pane_on_top = self.pane is not None and self.pane.has_focus
+        """Logs without a line that the story cites would only suggest that something in them matters."""
+        self.proofs = [] if self.has_pane_on_top else best_lines(report.story)
+        self.background = list(describe_background(report))
+        self.original_summary = quote_original_summary(report, self.id)
+        self.impact = _list_guests(report.guest_groups)
+        chains = find_chains([row for row in report.doc.requirements if row.incident == self.id], report.doc.evidence)
+        self.chains, self.chains_left_out = chains[:MOST_CHAINS], len(chains[MOST_CHAINS:])
+        groups = [(role.role, group) for role in report.lead_roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]
         self.cards_left_out = len(groups[_MOST_CARDS:])
-        record = report.incidents.get(incident)
+        record = report.incidents.get(self.id)
         self.links = _causal_links(report, record)[:_MOST_LINKS] if record else []
-        self.has_content = bool(self.background or self.cards or self.original_summary.rows)
+        self.has_details = bool(self.background or self.cards or self.original_summary.rows or self.pane)
+
+    def _draw_timeline(self) -> Chart | None:
+        """Return the chart. An all-clear has that of its latest activity."""
+        report = self.report
+        is_all_clear = report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows
+        key_rows = [] if is_all_clear else [row for row in report.timelines[self.id] if row.key]
+        return draw_incident(report, key_rows, self.reading.steps)
+
+    @property
+    def cites_metrics(self) -> bool:
+        """Whether a statement or a row of the story rests on the metrics, whose charts then stand above the logs."""
+        drawn, story = self.lead_up, self.report.story
+        if drawn is None or not drawn.plots:
+            return False
+        cited = {key for statement in story.statements for key in statement.evidence}
+        cited.update(key for row in story.impact for key in row.evidence)
+        has_row = any(drawn.source.guest in row.subjects for row in story.impact)
+        return has_row or (drawn.source.notable and not cited.isdisjoint(drawn.source.evidence))
+
+    @property
+    def other_data_repairs(self) -> list[DisplayedRepair]:
+        """The repairs that protect data and are no part of this story. A printout has them without the appendix too."""
+        protecting = (repair for repair in self.report.repairs if repair.protects_data)
+        return [repair for repair in protecting if repair.id not in self.repair_anchors]
+
+    @property
+    def other_data_steps(self) -> list[AdvisedAction]:
+        """The single steps of that kind. A user's rule has no whole repair."""
+        own = {key for role in self.report.lead_roles for key in role.findings}
+        protecting = (action for action in self.report.actions if action.is_immediate and action.protects_data)
+        return [action for action in protecting if action.finding_ids and own.isdisjoint(action.finding_ids)]
+
+    @property
+    def appendix_contents(self) -> str:
+        """The line of the closed appendix. It counts only what a reader of this incident may not expect."""
+        report = self.report
+        others = [other for other in report.happened if other.incident != self.id and not other.long_standing]
+        ongoing = sum(other.status == Status.ONGOING for other in others)
+        known = sum(problem.long_standing for problem in report.doc.summary.other_problems)
+        contents = (
+            others and count_words(len(others), "other incident") + (f" ({ongoing} ongoing)" if ongoing else ""),
+            known and count_words(known, "known problem"),
+            report.doc.findings and "findings",
+            self.lead_up and "metrics",
+            report.doc.changes and "changes",
+            "checks",
+            "sources",
+        )
+        return f"{capitalize(join_names([str(content) for content in contents if content], None))}."
 
 
 def _list_guests(groups: Sequence[GuestGroup]) -> list[ImpactCells]:
@@ -68,14 +133,12 @@ def _causal_links(report: ToldReport, incident: schema.Incident) -> list[CausalL
     return list({(each.cause.title, each.effect.title, each.why): each for each in links}.values())
 
 
-class OtherIncident(NamedTuple):
-    """An incident that does not lead the report. Without a `part` it has only its line."""
+class ListedIncident(NamedTuple):
+    """The row of an incident. `at_value` is the value of `--at` that makes it lead, if there is one."""
 
     summary: schema.IncidentSummary
     status: str
-    part: IncidentPart | None
     at_value: str
-    """The value of `--at` that makes this incident lead, if there is one."""
 
 
 class IncidentKind(NamedTuple):
@@ -85,37 +148,30 @@ class IncidentKind(NamedTuple):
     total: int
     nodes: str
     ongoing: int
-    incidents: list[OtherIncident]
+    incidents: list[ListedIncident]
 
 
-def other_incidents(report: ToldReport) -> list[IncidentKind]:
-    """Return the other incidents by kind, newest first, with outages and current problems before warnings."""
-    kinds = sort_into_kinds(report)
-    places = share_space(report, kinds)
-    groups = (_group_of_equal_incidents(report, members, places) for members in kinds)
+def list_incidents(report: ToldReport) -> list[IncidentKind]:
+    """Return the incidents by kind, the most important kind first. The leading one alone needs no list."""
+    if report.summaries.keys() <= {report.lead_id}:
+        return []
+    by_rank = sorted(report.summary.incidents, key=lambda each: each.rank)
+    kinds = list(group_by_key((each.kind, each) for each in by_rank).values())
+    kinds = [sorted(members, key=lambda each: each.start or each.end or "", reverse=True) for members in kinds]
+    # The kinds take turns, so that the repeats of one cannot displace another.
+    in_turns = (each.incident for turn in zip_longest(*kinds) for each in turn if each is not None)
+    listed = set(list(dict.fromkeys([report.lead_id, *report.pages, *in_turns]))[:MOST_LISTED])
+    groups = (_describe_kind(report, members, listed) for members in kinds)
     return [group for group in groups if group.incidents]
 
 
-def _group_of_equal_incidents(
-    report: ToldReport, members: Sequence[schema.IncidentSummary], places: dict[str, int]
-) -> IncidentKind:
-    """Return one group of equal incidents.
-
-    `places` has the position of each incident on the whole page, which decides whether it is shown in full, shown as
-    one line, or only counted.
-    """
-    listed = []
-    for each in members:
-        position = places[each.incident]
-        part = IncidentPart(report, each.incident, each.roles) if position < MOST_IN_FULL else None
-        if position < MOST_LISTED:
-            status = name_outcome(each.outcome)
-            listed.append(OtherIncident(each, status, part, at_option(each, report)))
+def _describe_kind(report: ToldReport, members: Sequence[schema.IncidentSummary], listed: set[str]) -> IncidentKind:
+    shown = (each for each in members if each.incident in listed)
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(
         title=members[0].title if is_one_title else members[0].kind_title,
         total=len(members),
         nodes="" if is_one_title else join_names(sort_names(node for each in members for node in each.nodes)),
         ongoing=sum(each.status == "ongoing" for each in members),
-        incidents=listed,
+        incidents=[ListedIncident(each, name_outcome(each.outcome), at_option(each, report)) for each in shown],
     )

@@ -4,25 +4,19 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Criticality, Status, join_names
+from pveforensics.model import Criticality
 from pveforensics.model.basics import severity_rank
-from pveforensics.model.wording import count_words
 from pveforensics.report import details
-from pveforensics.report.drawing.incident import Chart, draw_incident
 from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.status_lanes import draw_status
-from pveforensics.report.incidents import Card, incidents_in_full
+from pveforensics.report.incidents import Card
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
 from pveforensics.report.overview import listed_outages, warnings_by_kind
-from pveforensics.report.page.incident_parts import IncidentPart, other_incidents
-from pveforensics.report.page.log_pane import LogPanes
+from pveforensics.report.page.background import quote_original_summary
+from pveforensics.report.page.incident_parts import IncidentPart, list_incidents
 from pveforensics.report.page.quotes import Quotes
-from pveforensics.report.page.requirement_chains import MOST_CHAINS, RequirementChain, find_chains
-from pveforensics.report.phrases import capitalize
 from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.story.proofs import best_lines
-from pveforensics.report.story.reading import TeamReading
 from pveforensics.report.what_to_do import group_actions
 
 _MOST_OTHER_CARDS = 100
@@ -30,24 +24,19 @@ _MOST_CITED_PER_PART = 40
 
 
 class Page:
-    """Everything that the template needs: the story, what follows it, and the appendix."""
+    """Everything that the template needs: the pages of the incidents, and the appendix that they share."""
 
     def __init__(self, report: ToldReport) -> None:
         self._report = report
-        self.reading = TeamReading(report)
-        self.panes = LogPanes(report)
-        self.lead_pane = self.panes.start(report.story)
-        self.has_pane_on_top = self.lead_pane is not None and self.lead_pane.has_focus
-        """Logs without a line that the story cites would only suggest that something in them matters."""
-        self.proofs = [] if self.has_pane_on_top else best_lines(report.story)
-        self.quotes = Quotes(report.doc.evidence, self.panes)
-        self.lead = IncidentPart(report, report.lead_id, report.lead_roles)
-        self.charts = self._draw_timeline()
-        self._in_full = incidents_in_full(report)
-        self.lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *self._in_full], report.clock)
-        self.other_repairs = [repair for repair in report.repairs if repair not in self.reading.repairs.whole]
+        self.quotes = Quotes(report.doc.evidence)
+        lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *report.pages], report.clock)
+        self.parts = [
+            IncidentPart(each, f"p{number}-" if number else "", lead_ups.get(each.lead_id))
+            for number, each in enumerate((report, *report.pages.values()))
+        ]
+        self.other_repairs = self._select_other_repairs()
         self.actions = group_actions(report.actions)
-        self.kinds = other_incidents(report)
+        self.kinds = list_incidents(report)
         self.outages = listed_outages(report)
         self.warnings = warnings_by_kind(report)
         self.status_chart = draw_status(report)
@@ -61,31 +50,29 @@ class Page:
             for each in report.look_up(card.ids)
         )
         self.folds = details.folds_by_group(report)
-        self._incidents = {report.lead_id, *(other.summary.incident for kind in self.kinds for other in kind.incidents)}
-        self._repairs = {repair.id: repair for repair in reversed(report.repairs)}
-        self._requirements = group_by_key((row.incident, row) for row in report.doc.requirements)
+        self._listed = {listed.summary.incident for kind in self.kinds for listed in kind.incidents}
+        self._repair_anchors = {key: anchor for part in self.parts for key, anchor in part.repair_anchors.items()}
+        self._repair_anchors.update((repair.id, repair.anchor) for repair in reversed(self.other_repairs))
         self._targets = self._find_targets()
         self._anchored: set[str] = set()
 
-    def read(self, incident: str) -> TeamReading:
-        """Return the story of another incident."""
-        return TeamReading(self._report, incident)
+    def _select_other_repairs(self) -> list[DisplayedRepair]:
+        """Return the repairs that no page has, and those that a page needs without having them."""
+        on_pages = {key for part in self.parts for key in part.repair_anchors}
+        needed: set[str] = set()
+        for part in self.parts:
+            needed.update({statement.repair for statement in part.report.story.statements} - part.repair_anchors.keys())
+            needed.update(repair.id for repair in part.other_data_repairs)
+        others = (repair for repair in self._report.repairs if repair.id in needed or repair.id not in on_pages)
+        return [repair._replace(anchor=f"other-{repair.anchor}") for repair in others]
 
-    def repair_of(self, key: str) -> DisplayedRepair | None:
-        """Return the repair that a statement refers to."""
-        return self._repairs.get(key) if key else None
+    def anchor_of_repair(self, key: str, part: IncidentPart) -> str:
+        """Return the anchor of a repair's steps for a link on one page; empty if there is no such repair."""
+        return part.repair_anchors.get(key) or self._repair_anchors.get(key, "")
 
-    @property
-    def cites_metrics(self) -> bool:
-        """Whether a statement or a row of the story rests on the metrics, whose charts then stand above the logs."""
-        drawn = self.lead_ups.get(self._report.lead_id)
-        if drawn is None or not drawn.plots:
-            return False
-        story = self._report.story
-        cited = {key for statement in story.statements for key in statement.evidence}
-        cited.update(key for row in story.impact for key in row.evidence)
-        has_row = any(drawn.source.guest in row.subjects for row in story.impact)
-        return has_row or (drawn.source.notable and not cited.isdisjoint(drawn.source.evidence))
+    def original_summary(self, incident: str) -> details.Fold:
+        """Return what an earlier release wrote about an incident."""
+        return quote_original_summary(self._report, incident)
 
     @property
     def problems(self) -> dict[str, Sequence[schema.OtherProblem]]:
@@ -93,35 +80,10 @@ class Page:
         problems = self._report.doc.summary.other_problems
         return dict(group_by_key((KNOWN_PROBLEMS if each.long_standing else OTHER_PROBLEMS, each) for each in problems))
 
-    @property
-    def appendix_contents(self) -> str:
-        """The line of the closed appendix. It counts only what a reader of this incident may not expect."""
-        report = self._report
-        others = [other for other in report.happened if other.incident != report.lead_id and not other.long_standing]
-        ongoing = sum(other.status == Status.ONGOING for other in others)
-        known = len(self.problems.get(KNOWN_PROBLEMS, ()))
-        contents = (
-            others and count_words(len(others), "other incident") + (f" ({ongoing} ongoing)" if ongoing else ""),
-            known and count_words(known, "known problem"),
-            report.doc.findings and "findings",
-            self.lead_ups and "metrics",
-            report.doc.changes and "changes",
-            "checks",
-            "sources",
-        )
-        return f"{capitalize(join_names([str(content) for content in contents if content], None))}."
-
-    def _draw_timeline(self) -> Chart | None:
-        """Return the chart of the leading incident. An all-clear has that of its latest activity."""
-        report = self._report
-        is_all_clear = report.story.outcome.status == Status.NO_FAILURE and not self.reading.rows
-        key_rows = [] if is_all_clear else [row for row in report.timelines[report.lead_id] if row.key]
-        return draw_incident(report, key_rows, self.reading.steps)
-
     def _other_cards(self) -> list[Card]:
-        """Return the findings that belong to no incident of the summary, the most severe first."""
+        """Return the findings that no page has, the most severe first."""
         report = self._report
-        roles = [*report.lead_roles, *(role for each in report.summary.incidents for role in each.roles)]
+        roles = [role for part in self.parts for role in part.report.lead_roles]
         placed = {key for role in roles for key in role.findings}
         others = [each for each in report.foreground_findings if each.id not in placed and not each.accepted]
         others.sort(key=lambda each: -severity_rank(each.criticality))
@@ -134,34 +96,25 @@ class Page:
         A card is the box that shows a finding and lists similar ones. A finding that is shown or listed has its own
         anchor. One that is only included in a card's count gets the anchor of that card's main finding.
         """
-        parts = [each.part for kind in self.kinds for each in kind.incidents if each.part]
-        cards = [*self.lead.cards, *(card for part in parts for card in part.cards), *self.other_cards]
+        cards = [*(card for part in self.parts for card in part.cards), *self.other_cards]
         counted = {key: card.finding.id for card in cards for key in card.ids}
         return counted | {each.id: each.id for card in cards for each in (card.finding, *card.equals)}
 
-    @property
-    def incidents_with_brief(self) -> list[str]:
-        """The other incidents with their own part. A report on one guest has a brief only about its subject."""
-        if self._report.doc.guest_story:
-            return []
-        return [other.incident for other in self._report.happened if other.incident in self._in_full]
-
-    def chains_of(self, incident: str) -> tuple[list[RequirementChain], int]:
-        """Return the diagrams of an incident's unmet requirements, and how many more it has."""
-        chains = find_chains(self._requirements.get(incident, ()), self._report.doc.evidence)
-        return chains[:MOST_CHAINS], len(chains[MOST_CHAINS:])
-
     def has_incident(self, incident: str) -> bool:
-        """Return whether a link can lead to an incident. Of very many incidents, some are only counted."""
-        return incident in self._incidents
+        """Return whether an incident has a page. Its ID is the anchor of that page."""
+        return incident == self._report.lead_id or incident in self._report.pages
+
+    def has_anchor(self, incident: str) -> bool:
+        """Return whether an incident has a page or at least a row. Of very many incidents, some are only counted."""
+        return self.has_incident(incident) or incident in self._listed
 
     def target(self, finding: str) -> str:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""
         return self._targets.get(finding, "")
 
     def target_of_problem(self, problem: schema.OtherProblem) -> str:
-        """Return the anchor of the incident or else the finding that explains a problem; empty if there is none."""
-        if problem.incident and problem.incident != self._report.lead_id and self.has_incident(problem.incident):
+        """Return the anchor of the page or else the finding that explains a problem; empty if there is none."""
+        if problem.incident in self._report.pages:
             return problem.incident
         return next(filter(None, map(self.target, problem.findings)), "")
 

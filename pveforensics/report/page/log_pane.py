@@ -4,7 +4,6 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.model import join_names
 from pveforensics.model.wording import sort_names
@@ -14,6 +13,7 @@ from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.rerun_commands import timeline_command
 from pveforensics.report.safe_text import shorten
+from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.proofs import best_lines
 
 MOST_PRINTED = 10
@@ -51,19 +51,14 @@ class LogPane:
     """The excerpts of one incident, of which each has at least one line. `name` is the HTML id of the pane."""
 
     def __init__(
-        self,
-        report: ReportContent,
-        story: schema.Story,
-        name: str,
-        excerpts: Sequence[schema.LogExcerpt],
-        cited: set[_Location],
+        self, report: ReportContent, story: schema.Story, name: str, excerpts: Sequence[schema.LogExcerpt]
     ) -> None:
-        """`cited` holds the lines that the report cites anywhere."""
         self.name = name
         lines = [line for excerpt in excerpts for line in excerpt.lines]
         focus = find_focus(report, story, excerpts)
         self.has_focus = focus is not None
         self._focus, self._label = focus or (min(lines, key=lambda line: line.routine), "")
+        cited = set(map(_location_key, report.doc.evidence.values()))
         self._linkable = (set(map(_location_key, lines)) & cited) | {_location_key(self._focus)}
         proving = {_location_key(report.doc.evidence[key]) for key in best_lines(story)}
         self._printed = _choose_printed(lines, self._focus, proving)
@@ -83,6 +78,10 @@ class LogPane:
         self.printed_count = len(self._printed)
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
         self.incomplete_nodes = _incomplete_nodes(excerpts)
+
+    def anchor_of(self, line: schema.Evidence) -> str:
+        """Return the anchor of the row that shows a cited line, or nothing if there is none."""
+        return self.anchors.get(_location_key(line), "")
 
     def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> LogRow:
         location = _location_key(line)
@@ -106,33 +105,10 @@ class LogPane:
         )
 
 
-class LogPanes:
-    """The panes on the page. Links lead only into panes that were started, so that each link has a target."""
-
-    def __init__(self, report: ReportContent) -> None:
-        self._report = report
-        self._excerpts = group_by_key((each.incident, each) for each in report.doc.log_excerpts if each.lines)
-        self._cited = {_location_key(line) for line in report.doc.evidence.values() if line.line}
-        self._started = 0
-        self._first_anchors: dict[_Location, str] = {}
-        self._current: LogPane | None = None
-
-    def start(self, story: schema.Story) -> LogPane | None:
-        """Return the pane of an incident, which the caller must put on the page. The links that follow prefer it."""
-        self._current = None
-        if excerpts := self._excerpts.get(story.incident):
-            self._started += 1
-            self._current = LogPane(self._report, story, f"logs{self._started}", excerpts, self._cited)
-            for location, anchor in self._current.anchors.items():
-                self._first_anchors.setdefault(location, anchor)
-        return self._current
-
-    def anchor_of(self, line: schema.Evidence) -> str:
-        """Return the anchor of the row that shows a cited line, or nothing if no pane has it."""
-        location = _location_key(line)
-        if self._current and location in self._current.anchors:
-            return self._current.anchors[location]
-        return self._first_anchors.get(location, "")
+def make_pane(report: ToldReport, name: str) -> LogPane | None:
+    """Return the pane of the leading incident, if it has any lines."""
+    excerpts = [each for each in report.doc.log_excerpts if each.incident == report.lead_id and each.lines]
+    return LogPane(report, report.story, name, excerpts) if excerpts else None
 
 
 def _location_key(line: schema.Evidence | schema.ExcerptLine) -> _Location:

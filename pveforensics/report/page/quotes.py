@@ -7,7 +7,7 @@ from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.metrics.columns import find_subject
 from pveforensics.report.content import location_of
-from pveforensics.report.page.log_pane import LogPanes
+from pveforensics.report.page.log_pane import LogPane
 from pveforensics.report.safe_text import shorten, split_at_match
 
 MOST_ADDITIONAL = 500
@@ -35,13 +35,12 @@ class Quote(NamedTuple):
 class Quotes:
     """Keeps track of quoted and linked lines while the page is written, so that every link has exactly one target."""
 
-    def __init__(self, evidence: Mapping[str, schema.Evidence], panes: LogPanes) -> None:
+    def __init__(self, evidence: Mapping[str, schema.Evidence]) -> None:
         self._evidence = evidence
-        self._panes = panes
         self._quoted: set[str] = set()
         self._linked: dict[str, None] = {}
 
-    def quote(self, key: str) -> Quote:
+    def quote(self, key: str, pane: LogPane | None = None) -> Quote:
         """Return the log line with the evidence id `key`, prepared for the page, and record that it was quoted.
 
         Only the first quotation of a line gets an HTML anchor. To limit the size of the page, the surrounding lines and
@@ -54,10 +53,10 @@ class Quotes:
         before, after = (_join_lines(side) if has_context else "" for side in (line.before, line.after))
         parts = split_at_match(line.text, line.match, _LONGEST_LINE)
         written = line.written if has_context and not line.derived else ""
-        row = self._panes.anchor_of(line)
+        row = pane.anchor_of(line) if pane else ""
         return Quote(anchor, location_of(line), parts, written, before, after, not _has_own_timestamp(line), row)
 
-    def link(self, keys: Iterable[str]) -> tuple[str, str] | None:
+    def link(self, keys: Iterable[str], pane: LogPane | None = None) -> tuple[str, str] | None:
         """Return the anchor of the first of these lines, and link text such as `syslog line 43 (alpha)`.
 
         The anchor is that of the line's row in the merged logs if it has one, and otherwise that of its quotation.
@@ -67,7 +66,8 @@ class Quotes:
             return None
         self._linked[key] = None
         line = self._evidence[key]
-        return self._panes.anchor_of(line) or key, _link_text(line)
+        row = pane.anchor_of(line) if pane else ""
+        return row or key, _link_text(line)
 
     def remaining(self, cited: Iterable[str]) -> tuple[list[str], int]:
         """Return the linked and cited lines that are not quoted yet, file by file, and how many more are left out."""

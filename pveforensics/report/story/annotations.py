@@ -24,6 +24,6 @@ def tell_annotations(view: Viewpoint) -> Iterator[schema.StoryStatement]:
         part, kind, label = _STATEMENTS[name]
         yield replace(state(part, kind, StoryBasis.STATED, quotation), label=label)
     own = [note for note in report.doc.annotations if (note.incident or report.lead_id) == view.id]
-    for note in report.doc.annotations if view.is_lead else own:
+    for note in report.doc.annotations:
         statement = state(StoryPart.NOTES, StatementKind.NOTE, StoryBasis.STATED, quote_note(note))
         yield replace(statement, at=note.at, is_internal=note not in own[:_MOST_NOTES])

@@ -5,12 +5,11 @@ from functools import cached_property
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.case.document import turn_to_page
 from pveforensics.model import Phrase
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent
-from pveforensics.report.incidents import incidents_in_full
-from pveforensics.report.phrases import time_us
 from pveforensics.report.statements import head_with_statement
 from pveforensics.report.story.annotations import tell_annotations
 from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
@@ -33,11 +32,10 @@ _ORDER[StoryPart.STEPS.value] = _ORDER[StoryPart.EVENTS.value]  # The rows of bo
 
 
 class ToldReport(ReportContent):
-    """A JSON report with its stories. They are written again, because options of `render` can change the record."""
+    """A JSON report with its story, which is written again because options of `render` can change the record."""
 
     def __init__(self, document: AnyDocument) -> None:
         super().__init__(document)
-        self._stories: dict[str, schema.Story] = {}
         self.focus = GuestFocus(self.doc)
 
     @cached_property
@@ -45,24 +43,27 @@ class ToldReport(ReportContent):
         """The accounts and addresses that stay within the team."""
         return PrivateNames(self.doc)
 
-    @property
+    @cached_property
     def story(self) -> schema.Story:
         """The story of the leading incident, or of the whole bundle if none leads."""
-        return self.story_of(self.lead_id)
+        story = _write_story(Viewpoint(self, self.lead, self.focus))
+        marked = list(map(self.private_names.mark, story.statements))
+        activity = list(map(self.private_names.mark, story.activity))
+        return replace(story, statements=marked, activity=activity)
 
-    def story_of(self, incident: str) -> schema.Story:
-        """Return the story of an incident."""
-        if incident not in self._stories:
-            view = Viewpoint(self, self.summaries.get(incident), self.focus)
-            story = _write_story(view)
-            marked = list(map(self.private_names.mark, story.statements))
-            activity = list(map(self.private_names.mark, story.activity))
-            self._stories[incident] = replace(story, statements=marked, activity=activity)
-        return self._stories[incident]
+    @cached_property
+    def pages(self) -> dict[str, "ToldReport"]:
+        """The report as each other incident with a page would lead it, by the ID of that incident."""
+        stored = {page.summary.incident: page for page in self.stored.pages}
+        others = (key for key in stored if key in self.summaries and key != self.lead_id)
+        reports = {key: ToldReport(turn_to_page(self.stored, stored[key])) for key in others}
+        for report in reports.values():
+            report.private_names, report.keys_of_lines = self.private_names, self.keys_of_lines
+        return reports
 
     def clock_for(self, story: schema.Story) -> ReportClock:
         """Return the clock with which every output writes the times and durations of a story."""
-        return _choose_clock(self, story.incident, story.at, shows_seconds=story.shows_seconds)
+        return self.clock.with_rounding(is_rounded=not story.shows_seconds)
 
     def with_stories(self, document: schema.Document) -> schema.Document:
         """Return the document of this report with its headline as shown, and with the stories that the page has."""
@@ -71,7 +72,7 @@ class ToldReport(ReportContent):
         stored = head_with_statement(document).summary
         summary = replace(stored, headline=" ".join((title, *remarks)), headline_parts=parts)
         summary = replace(summary, citations=cite_headline(self.story))
-        stories = list(map(self.story_of, (self.lead_id, *incidents_in_full(self))))
+        stories = [report.story for report in (self, *self.pages.values())]
         return replace(document, summary=summary, stories=stories)
 
 
@@ -85,16 +86,10 @@ def add_stories(document: schema.Document) -> schema.Document:
     return ToldReport(document).with_stories(document)
 
 
-def _choose_clock(report: ReportContent, incident: str, at: str | None, *, shows_seconds: bool) -> ReportClock:
-    near = time_us(at)
-    clock = report.clock if incident == report.lead_id or near is None else report.clock.for_day(near)
-    return clock.with_rounding(is_rounded=not shows_seconds)
-
-
 def _write_story(view: Viewpoint) -> schema.Story:
     at = view.incident.start or view.incident.end
     table = write_table(view)
-    clock = _choose_clock(view.report, view.id, at, shows_seconds=table.shows_seconds)
+    clock = view.report.clock.with_rounding(is_rounded=not table.shows_seconds)
     sequence = tell_sequence(view)
     repair = choose_repair(view)
     alerts = [*tell_alerts(view), *tell_hazard(view, repair)]

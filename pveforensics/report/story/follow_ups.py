@@ -45,15 +45,13 @@ class FollowUp(NamedTuple):
 
 def choose_follow_ups(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
     """Return the next step, if there is one, the best of the other goals, and the collection of missing logs."""
-    collection = _find_log_collection(view.report) if view.is_lead else []
-    return [*_choose_goals(view, has_question=has_question), *collection]
+    return [*_choose_goals(view, has_question=has_question), *_find_log_collection(view.report)]
 
 
 def _choose_goals(view: Viewpoint, *, has_question: bool) -> list[FollowUp]:
     report, incident = view.report, view.incident
     if not (report.is_failure(view.id) or view.is_requested_stop):
-        checks = _find_checks_of_status(report) if view.is_lead else []
-        return _for_reader(view, [*checks, *_find_leftovers(report, incident)])
+        return _for_reader(view, [*_find_checks_of_status(report), *_find_leftovers(report, incident)])
     is_cause_open = has_question or (incident.cause.basis == CauseBasis.UNKNOWN and not incident.cause.brief)
     candidates = _find_candidates(report, incident, is_open=is_cause_open and view.is_failure)
     remaining, prevention, tests = (_for_reader(view, kind) for kind in candidates)
@@ -143,9 +141,7 @@ def _find_candidates(
     """Return what is left, the prevention and the tests of one incident."""
     findings = {key for role in incident.roles for key in role.findings}
     own = list(filter(_is_goal, report.actions_for(findings)))
-    # Only the leading incident has steps on the first screen.
-    is_lead = incident.incident == report.lead_id
-    prominent = [action for action in own if action.is_immediate or not (is_lead or action.is_check)]
+    prominent = [action for action in own if action.is_immediate]
     related = _find_other_spare_storages(report, incident) | _find_leftovers_of_guests(report, incident)
     repairs = _find_repairs(report, findings | related)
     measures = report.doc.prevention_done if incident.status != Status.ONGOING else ()
@@ -169,7 +165,7 @@ def _find_leftovers_of_guests(report: ReportContent, incident: schema.IncidentSu
 
 def _find_other_spare_storages(report: ReportContent, incident: schema.IncidentSummary) -> set[str]:
     """Return the storages without guests that have long been offline, if an all-clear is about one. It names them all."""
-    if not report.has_found_nothing or incident.incident != report.lead_id:
+    if not report.has_found_nothing:
         return set()
     heads = report.look_up([known.head for known in report.summaries.values() if known.long_standing])
     spare = {head.id for head in heads if head.rule == _OFFLINE_STORAGE and not head.guests}

@@ -189,7 +189,7 @@ def _tell_exposed_guests(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> s
 
 def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     """Yield the latest downtimes of the guest of `--guest` that belong to other incidents, or to none."""
-    downtimes = view.report.doc.downtimes if view.guest and view.is_lead else ()
+    downtimes = view.report.doc.downtimes if view.guest else ()
     others = [row for row in downtimes if row.start and not (view.id and row.incident == view.id)]
     if not (view.guest and others and view.report.outages_of(view.id)):
         return

@@ -94,9 +94,8 @@ def _select_narrative(view: Viewpoint) -> list[schema.NarrativeSentence]:
 
 def _split_headline(view: Viewpoint) -> tuple[list[str], list[list[str]]]:
     """Return the title and the sentences of the headline with which the lead begins, and the lines of each."""
-    summary, incident = view.report.summary, view.incident
-    stored = (summary.headline, summary.citations) if view.is_lead else (incident.headline, incident.lines.headline)
-    title, *remarks = split_with_lines(*stored) or [("The logs show no incident.", [])]
+    summary = view.report.summary
+    title, *remarks = split_with_lines(summary.headline, summary.citations) or [("The logs show no incident.", [])]
     shown = [title, *((text, lines) for text, lines in remarks if view.concerns_reader(text))]
     return [text for text, _ in shown], [lines for _, lines in shown]
 

@@ -11,7 +11,7 @@ from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, Outag
 from pveforensics.model.incidents import SKIPPED_AT_BOOT
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
-from pveforensics.model.wording import count_words, list_guests
+from pveforensics.model.wording import list_guests
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.next_incidents import describe_duration, describe_incident
@@ -32,7 +32,7 @@ _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
 def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequence[str]) -> list[schema.StoryStatement]:
     """Return one line about another problem or outage, one about a later outage, and each further hazard to data."""
-    hazards = [*_tell_hazards(view, own_repairs), *_tell_saving_steps(view)] if view.is_lead else []
+    hazards = [*_tell_hazards(view, own_repairs), *_tell_saving_steps(view)]
     if view.guest:
         return hazards
     lines = _tell_worst_other(view, clock)
@@ -84,18 +84,16 @@ def _tell_nearby(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StorySt
         # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
         is_lead = margin_us == 0 and view.is_only_reported
         if outages := [other for other in nearby if is_lead or list_noticeable_rows(report, other)]:
-            first, *rest = outages
+            first = outages[0]
             line = describe_incident(clock, first, describe_duration(report, first))
-            is_counted = rest and not view.is_lead  # The leading story has a line for each.
-            more = f" The logs show {count_words(len(rest), 'more outage')} around that time." if is_counted else ""
-            yield _about(view, first, StatementKind.OTHER_OUTAGE, f"Another outage {when}: {line}{more}")
+            yield _about(view, first, StatementKind.OTHER_OUTAGE, f"Another outage {when}: {line}")
             return
 
 
 def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
     """Yield the most recent outage that began after the leading one was over. The two may still share a cause."""
     report, end = view.report, view.incident.end
-    if not (view.is_lead and view.has_proof and end):
+    if not (view.has_proof and end):
         return
     lesser = [other for other in report.happened if other != view.incident and _has_unintended_stop(report, other)]
     outages = [other for other in report.other_outages if list_noticeable_rows(report, other)]

@@ -32,7 +32,7 @@ _MOST_LINES = 6
 def tell_other_outages(view: Viewpoint, clock: ReportClock, named: Collection[str]) -> list[schema.StoryStatement]:
     """Return the lines below the table of the leading story, for the team. The top has the `named` incidents."""
     report = view.report
-    if not view.is_lead or view.guest or report.end_of_logs is None:
+    if view.guest or report.end_of_logs is None:
         return []
     in_headline = (each.incident for each in report.happened if each.head in view.findings)
     covered = {view.id, *named, *in_headline}

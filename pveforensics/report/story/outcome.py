@@ -69,8 +69,6 @@ def name_outcome(outcome: schema.IncidentOutcome) -> str:
 def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
     """Return the stored outcome of an incident with its name, and whether the box that has it names anything as down."""
     worded = _word_incident(view) if view.shows_outcome else _word_bundle(view)
-    if not view.is_lead:
-        return worded
     at_end = view.report.doc.at_end
     guests = (guest for guest in at_end.guests if view.guest is None or guest.guest == view.guest.guest)
     states = {*(guest.state for guest in guests), *(node.state for node in at_end.nodes if view.guest is None)}
@@ -137,15 +135,14 @@ def describe_outcome(outcome: schema.StoryOutcome, clock: ReportClock) -> str:
 def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryStatement]:
     """Yield what is true at the end of the logs, and what may be missing. An all-clear says what it cannot cover."""
     report = view.report
-    if view.is_lead:
-        of_time_since = [schema.Citation() for _ in split_sentences(report.summary.since_then)]
-        sentences = dict(split_with_lines(report.status_text, [*of_time_since, *report.doc.at_end.citations]))
-        for text in filter(view.concerns_reader, sentences):
-            yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, sentences[text])
-        if view.status == Status.NO_FAILURE and not has_rows and not view.guest:
-            search = () if report.quote_statements(view.id) else _describe_search(view)
-            for text in (*search, _NOT_CHECKED):
-                yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, text)
+    of_time_since = [schema.Citation() for _ in split_sentences(report.summary.since_then)]
+    sentences = dict(split_with_lines(report.status_text, [*of_time_since, *report.doc.at_end.citations]))
+    for text in filter(view.concerns_reader, sentences):
+        yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, sentences[text])
+    if view.status == Status.NO_FAILURE and not has_rows and not view.guest:
+        search = () if report.quote_statements(view.id) else _describe_search(view)
+        for text in (*search, _NOT_CHECKED):
+            yield state(StoryPart.STATUS, StatementKind.GAP, StoryBasis.UNKNOWN, text)
     yield from _tell_unread(view)
 
 
@@ -172,12 +169,12 @@ def _tell_unread(view: Viewpoint) -> Iterator[schema.StoryStatement]:
         yield _unread(f"{reason}, so events may be missing.")
     elif report.has_internal_error:
         yield _unread("Part of the analysis failed, so events may be missing.")
-    elif report.is_incomplete and view.is_lead:
+    elif report.is_incomplete:
         text = "Not all results are listed, because there are too many." if is_intact else _UNREADABLE
         yield replace(_unread(text), is_internal=True)
-    if view.is_lead and (archives := describe_broken_archives(report.doc.not_read)):
+    if archives := describe_broken_archives(report.doc.not_read):
         yield replace(_unread(archives), is_internal=True)
-    if view.is_lead and (unplaced := describe_unplaced_files(report.doc)):
+    if unplaced := describe_unplaced_files(report.doc):
         yield replace(_unread(unplaced), is_internal=True)
 
 

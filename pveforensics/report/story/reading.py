@@ -80,8 +80,8 @@ class StoryReading:
 class TeamReading(StoryReading):
     """The story for those who also get its repair. A goal whose steps follow in full is not repeated."""
 
-    def __init__(self, report: ToldReport, incident: str | None = None) -> None:
-        story = report.story if incident is None else report.story_of(incident)
+    def __init__(self, report: ToldReport) -> None:
+        story = report.story
         super().__init__(report, story, (statement for statement in story.statements if not statement.in_repair))
         self.repairs = RepairSelection([repair for repair in report.repairs if repair.id in story.repairs])
         self.has_repair = bool(self.repairs.whole or self.actions or self.cautions)

@@ -21,9 +21,7 @@ class StoryRepair(NamedTuple):
 
 
 def choose_repair(view: Viewpoint) -> StoryRepair:
-    """Return what is pressing. Only the leading story has a repair, and the appendix has those of the others."""
-    if not view.is_lead:
-        return StoryRepair([], [], [])
+    """Return what is pressing."""
     own = [action for action in view.report.actions if action.is_immediate and _is_own(view, action.finding_ids)]
     if view.is_old_news and not _is_data_at_risk(view, own):
         # Under an all-clear, the repair of a known problem is only a follow-up.

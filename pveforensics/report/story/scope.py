@@ -22,15 +22,14 @@ _WITHOUT_FAILURE = _ALWAYS | {"accepted", "not_checked", "working"}
 
 
 def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield these statements for the leading story."""
-    if view.is_lead:
-        statements = (*_tell_selection(view), *_tell_gaps(view), *map(_state_fact, select_facts(view)))
-        yield from (replace(statement, is_internal=True) for statement in statements)
+    """Yield these statements."""
+    statements = (*_tell_selection(view), *_tell_gaps(view), *map(_state_fact, select_facts(view)))
+    yield from (replace(statement, is_internal=True) for statement in statements)
 
 
 def tell_missing_logs(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield for the leading story the boot that its failure began with, and the alert that asks for further logs."""
-    for fact in view.report.summary.facts if view.is_lead else ():
+    """Yield the boot that a failure began with, and the alert that asks for further logs."""
+    for fact in view.report.summary.facts:
         if fact.topic == UNEXPLAINED_BOOT:
             yield state(StoryPart.LEAD, StatementKind.GAP, StoryBasis.DERIVED, fact.answer, fact.evidence)
         elif fact.topic == MISSING_LOGS:

@@ -36,7 +36,7 @@ class StorySequence(NamedTuple):
 def tell_sequence(view: Viewpoint) -> StorySequence:
     """Return the list of an incident. A page without an outage has the latest activity of the bundle instead."""
     sequences = view.report.sequences
-    is_of_bundle = view.is_lead and "" in sequences and (view.is_old_news or not view.id or view.id not in sequences)
+    is_of_bundle = "" in sequences and (view.is_old_news or not view.id or view.id not in sequences)
     sequence = sequences.get("" if is_of_bundle else view.id, schema.EventSequence())
     # The sentence of a rule can be about another guest without naming it as its object.
     own = (row for row in sequence.rows if row.guests or view.concerns_reader(row.text, row.evidence))

@@ -52,8 +52,7 @@ class Viewpoint:
         self.focus = focus
         self.incident = incident or schema.IncidentSummary(incident="", category=IncidentCategory.RISK)
         self.id = self.incident.incident
-        self.is_lead = self.id == report.lead_id
-        self.is_old_news = self.is_lead and self.incident.long_standing and report.has_found_nothing
+        self.is_old_news = self.incident.long_standing and report.has_found_nothing
         """If nothing new has failed, the worst known problem has only its sentence and its repair."""
         self.is_failure = report.is_failure(self.id) and not self.is_old_news
         self.has_happened = self.incident.category != IncidentCategory.RISK
@@ -61,23 +60,23 @@ class Viewpoint:
         self.has_proof = self.is_failure and not self.is_only_reported
         """Whether lines prove a failure. That of a change which is only close in time would read as blame."""
         self.guest = report.doc.guest_story
-        self.is_led_by_guest = self.is_lead and self.guest is not None
-        """Whether its headline and its status are those of the guest of `--guest`. Other incidents keep their own."""
+        self.is_led_by_guest = self.guest is not None
+        """Whether its headline and its status are those of the guest of `--guest`."""
         self.head = report.findings.get(self.incident.head)
         self.is_requested_stop = self.head is not None and self.head.class_ == "guest_stopped"
         """Whether it is about guests that were stopped on request, which is neither a failure nor an all-clear."""
         self.findings = {key for role in self.incident.roles for key in role.findings}
-        if self.is_lead and not self.is_failure:
+        if not self.is_failure:
             self.findings.update(report.summary.findings)
         self.impact = self._select_impact()
         self._own_status = service_status(self.incident.status, self.incident.outcome.status)
-        self.status = report.summary.status if self.is_lead else self._own_status
+        self.status = report.summary.status
         """The displayed status. It tells whether the guests work, because a hazard to their data has its own box."""
 
     @property
     def shows_outcome(self) -> bool:
         """Whether the status is that of the incident, and not that of the whole bundle or of its one guest."""
-        return not self.is_lead or self.is_only_reported or (self.is_failure and self.status == self._own_status)
+        return self.is_only_reported or (self.is_failure and self.status == self._own_status)
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""

@@ -35,9 +35,10 @@ from pveforensics.summary.lead_up.gauges import (
 from pveforensics.summary.lead_up.guest_graphs import make_guest_graph
 from pveforensics.summary.lead_up.relevance import MetricRelevance
 from pveforensics.summary.lead_up.sentence import describe_courses
+from pveforensics.summary.pages import MOST_PAGES
 from pveforensics.timebase import Instant, Meaning
 
-_MOST_INCIDENTS = 8
+_MOST_INCIDENTS = 1 + MOST_PAGES
 _MOST_CHARTS = 4
 _MOST_STORAGES = 2
 _FINE_PERIOD_S = 3600
@@ -87,7 +88,8 @@ def make_lead_ups(case: Case) -> tuple[LeadUp, ...]:
     """Return the lead-ups of the most important failures that have metrics, the leading incident first."""
     categories = (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
     failures = [summary for summary in case.summary.incidents if summary.category in categories]
-    failures.sort(key=lambda summary: (summary.incident != case.summary.incident, summary.rank))
+    paged = {page.summary.incident for page in case.pages}
+    failures.sort(key=lambda each: (each.incident != case.summary.incident, each.incident not in paged, each.rank))
     lead_ups = map(_LeadUpMaker(case).make, failures)
     return tuple(islice(filter(None, lead_ups), _MOST_INCIDENTS))
 

@@ -44,6 +44,8 @@ class SequenceSources(NamedTuple):
     narratives: Mapping[str, Sequence[NarrativeSentence]]
     errors: ErrorMessages | None = None
     guest: str = ""
+    paged: Collection[str] = ()
+    """The IDs of the incidents that have a page, whether or not they lead."""
 
 
 def write_sequences(
@@ -61,7 +63,8 @@ def write_sequences(
     for incident in incidents:
         if incident.id in sources.narratives and incident.category is not IncidentCategory.RISK:
             narrative = sources.narratives[incident.id]
-            listing = builder.list_incident(incident, states[incident.id], narrative, leads=incident is lead)
+            has_page = incident is lead or incident.id in sources.paged
+            listing = builder.list_incident(incident, states[incident.id], narrative, has_page=has_page)
             fix = incident.response.fix if incident.response else IncidentFix()
             sequences.append(_write_sequence(index, incident.id, listing, fix))
             leads[incident.id] = _select_leads(index, incident, listing, sequences[-1])

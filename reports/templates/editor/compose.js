@@ -1,41 +1,13 @@
 // Puts the finished report and brief together. The screen, the printout, the copy and the saved file all show these.
 
-// Another incident gets the header of the report, and its headings move up.
-const promote = story => {
-  const opening = first(story, ".opening"), about = clone(first(SOURCE, ".about"));
-  for (const part of [".day", ".zone"]) first(about, part).replaceWith(first(opening, part));
-  for (const button of all(about, "[data-prepare]")) button.dataset.prepare = story.dataset.story;
-  const headline = make("h1", itemOf(opening, "title"));
-  removeAll(story, ".buttons, .headline, .analysis");
-  opening.replaceWith(make("header.top", about, headline, ...opening.childNodes));
-  for (const heading of all(story, "h4")) heading.replaceWith(make("h2", ...heading.childNodes));
-  const pane = first(story, ".pane");
-  if (pane) story.appendChild(make("section", pane)).dataset.key = "logs";
-};
-
-// Only the leading story warns about the data of other incidents, and no choice of outage may hide that.
-const carryHazards = (page, leading, outage) => {
-  for (const hazard of all(leading, "header > [data-kind=hazard], header > [data-warning][data-about]")) {
-    if (hazard.dataset.about === outage) continue;
-    const copy = first(page, "header").appendChild(clone(hazard));
-    copy.dataset.key = `leading-${keyOf(hazard)}`;
-  }
-};
-
+// Only the first page was delivered with the tools.
 const originalStory = outage => {
-  const story = clone(STORIES.get(outage));
-  if (outage !== LEADING) {
-    promote(story);
-    carryHazards(story, STORIES.get(LEADING), outage);
-  }
+  const story = Object.assign(clone(STORIES.get(outage)), { hidden: false });
+  if (outage !== LEADING) first(story, ".back").replaceWith(clone(first(SOURCE, ".tools")));
   return story;
 };
 
-const originalBrief = outage => {
-  const brief = make("main", clone(BRIEFS.get(outage)));
-  if (outage !== LEADING) carryHazards(brief, BRIEFS.get(LEADING), outage);
-  return brief;
-};
+const originalBrief = outage => make("main", clone(BRIEFS.get(outage)));
 
 const targetOf = link => link.getAttribute("href").slice(1);
 const targetsOf = root => all(root, "a[href^='#']").map(targetOf);
@@ -49,14 +21,11 @@ const makeFold = (title, contents, children, properties = {}) => {
 // The title of a repair repeats the follow-up that leads to it, so both go together.
 const keptRepairs = (story, withdrawn) => {
   const linked = targetsOf(story), orphaned = withdrawn.flatMap(targetsOf).filter(id => !linked.includes(id));
-  const isOwn = first(STORIES.get(story.dataset.story), "#repair");
-  const ofLeading = isOwn ? [] : copyOf("#repair").filter(part => isWarning(part) || hasTarget(part, linked));
-  for (const part of ofLeading) delete keyOf(part);
   const further = copyOf("#repairs");
   for (const repair of further.flatMap(part => all(part, ".repair"))) {
     if (!isWarning(repair) && hasTarget(repair, orphaned)) repair.remove();
   }
-  return [...ofLeading, ...further.filter(part => first(part, ".repair"))];
+  return further.filter(part => first(part, ".repair"));
 };
 
 // The findings and the other incidents would repeat what the administrator has corrected. The evidence stays.

@@ -6,7 +6,7 @@ const MOST_COPIED_LINES = 4;
 
 // The lines behind the headline and the marked rows, with their node instead of their path.
 const citedLines = page => {
-  const links = all(page, "h1 .cite, .sequence li:has(.mark) .cite");
+  const links = all(storyIn(page) ?? page, "h1 .cite, .sequence li:has(.mark) .cite");
   const lines = links.map(link => first(page, `[id="${targetOf(link)}"]`)).filter(Boolean);
   const write = line => line.matches("tr")
     ? [...line.cells].slice(0, 4).map(cell => cell.textContent).join(" ")

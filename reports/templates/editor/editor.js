@@ -37,7 +37,7 @@
 
   // A printout has the title in its page header, and that of the report can name an account.
   const show = page => {
-    const before = currentPage(), story = first(page, "[data-story]"), earlier = first(before, "[data-story]");
+    const before = currentPage(), story = storyIn(page), earlier = storyIn(before);
     before.replaceWith(page);
     document.title = titleOf(page);
     if (page === unedited || !story) return;
@@ -113,7 +113,7 @@
   };
 
   const open = (outage, version) => {
-    session.choose(outage);
+    session.begin(outage);
     versionField.value = version;
     if (!view) {
       opener = document.activeElement;
@@ -138,7 +138,8 @@
     useStyle("");
     removeAll(unedited, ".switch");
     show(session.isChanged ? compose(session).report : unedited);
-    (opener.isConnected ? opener : first(currentPage(), "[data-prepare]")).focus();
+    openPage(session.outage);
+    (opener.checkVisibility() ? opener : first(storyIn(currentPage()), "[data-prepare]")).focus();
   };
 
   const COMMANDS = {
@@ -198,12 +199,14 @@
     addSwitch(page, "Show the original", () => unedited);
     addSwitch(unedited, "Show your version", () => compose(session).report);
     const isSaved = first(SOURCE, `meta[name=pveforensics-format][content="${SETTINGS.format}"]`);
-    if (isSaved || session.isChanged || !first(page, ":scope > [data-no-outage]")) return;
-    const offer = makeButton("State the outage", "prepare", () => {
-      open(LEADING, "report");
-      run(button("stateOutage"));
-    });
-    first(page, ".status").after(make("p.offer.screen-only", "Was something out? ", offer));
+    if (isSaved || session.isChanged) return;
+    for (const story of all(page, ":scope > [data-no-outage]")) {
+      const offer = makeButton("State the outage", "prepare", () => {
+        open(story.dataset.story, "report");
+        run(button("stateOutage"));
+      });
+      first(story, ".status").after(make("p.offer.screen-only", "Was something out? ", offer));
+    }
   });
 
   addEventListener("click", ({ target }) => {

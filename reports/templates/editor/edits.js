@@ -23,9 +23,14 @@ const session = {
   get state() { return this.states.at(-1); },
   get outage() { return this.state.outage; },
   get edits() { return this.state.editsByOutage[this.outage] ?? noEdits(); },
-  get isChanged() { return this.outage !== LEADING || hasEdits(this.edits); },
+  get isChanged() { return hasEdits(this.edits); },
   choose(outage) {
     if (outage !== this.outage) this.states.push({ ...this.state, outage });
+  },
+  // Opening the editor on another page is no step that Undo could take back.
+  begin(outage) {
+    if (this.states.length === 1) this.state.outage = outage;
+    else this.choose(outage);
   },
   // `change` modifies a copy of the edits. Whatever it does is one step for Undo.
   edit(change) {

@@ -59,8 +59,9 @@ const subjectsOf = row => row.dataset.about?.split(" ") ?? [];
 const isRow = item => item.matches(".timed li");
 const isWarning = item => "warning" in item.dataset;
 const hasOutage = story => !("noOutage" in story.dataset);
+const storyIn = page => first(page, "[data-story]:not([hidden])");
 const titleOf = page => {
-  const headline = clone(first(page, "h1"));
+  const headline = clone(first(storyIn(page) ?? page, "h1"));
   removeAll(headline, "button");
   return lineOf(headline);
 };

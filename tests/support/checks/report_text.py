@@ -21,8 +21,9 @@ _DECORATIONS = ("legend", "break")
 
 
 class _PageReader(HTMLParser):
-    def __init__(self):
+    def __init__(self, incident):
         super().__init__()
+        self._incident = incident
         self.text = []
         self._open = []
         """The tag of each open element, and whether it hides its content."""
@@ -39,10 +40,14 @@ class _PageReader(HTMLParser):
         classes = attributes.get("class", "").split()
         is_other_log_line = "data-l" in attributes and "first" not in classes
         is_folded = tag == "details" and "open" not in attributes
-        is_unseen = tag in _UNSEEN or "hidden" in attributes or any(name in classes for name in _DECORATIONS)
+        is_unseen = tag in _UNSEEN or self._is_closed(attributes) or any(name in classes for name in _DECORATIONS)
         self._open.append((tag, is_unseen or is_folded or is_other_log_line))
         if not self._is_hidden():
             self.text.append(self._opening(tag, classes))
+
+    def _is_closed(self, attributes):
+        owner = attributes.get("data-story", attributes.get("data-page"))
+        return "hidden" in attributes if None in (owner, self._incident) else owner != self._incident
 
     def _opening(self, tag, classes):
         parent = self._open[-2][0] if self._open[1:] else ""
@@ -67,8 +72,9 @@ class _PageReader(HTMLParser):
             self.text.append(re.sub(r"\s+", " ", data))
 
 
-def report_text(page):
-    reader = _PageReader()
+def report_text(page, incident=None):
+    """Return the text of the first page, or that which a link to an incident opens."""
+    reader = _PageReader(incident)
     reader.feed(page)
     lines = (" ".join(line.strip(" |").split()) for line in "".join(reader.text).splitlines())
     return "".join(f"{line}\n" for line in lines if line).replace("\n## ", "\n\n## ")

@@ -2,6 +2,7 @@
 
 import json
 import re
+from functools import cached_property
 
 import pytest
 from msgspec.structs import replace
@@ -93,10 +94,9 @@ def test_the_marks_of_the_other_activity_have_only_what_changes():
 
 
 class BusyReport(ToldReport):
-    def story_of(self, incident):
-        story = super().story_of(incident)
-        if incident != self.lead_id:
-            return story
+    @cached_property
+    def story(self):
+        story = super().story
         times = (rfc3339(time_us(story.at) + 7 * position * SECOND) for position in range(500))
         return replace(story, activity=rows_at(*times))
 

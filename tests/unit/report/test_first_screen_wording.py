@@ -1,7 +1,6 @@
 """The parts of the first screen neither contradict nor repeat the headline."""
 
 from functools import cache
-from unittest import mock
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case import schema
@@ -44,5 +43,4 @@ def test_the_story_does_not_repeat_a_sentence_of_the_headline():
 
 def test_a_link_to_an_rrd_file_names_what_it_measures():
     line = schema.Evidence(path="alpha/var/lib/rrdcached/db/pve2-node/beta", line=1, node="alpha")
-    no_panes = mock.Mock(anchor_of=lambda _line: "")
-    assert Quotes({"e": line}, no_panes).link(["e"]) == ("e", "metrics of node beta")
+    assert Quotes({"e": line}).link(["e"]) == ("e", "metrics of node beta")

@@ -189,12 +189,11 @@ def test_a_missing_source_is_stated_once_with_the_areas_that_it_concerns(fenced)
 
 def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     document = completed(cases.many(incidents=400))
-    kinds = incident_parts.other_incidents(ToldReport(document))
+    kinds = incident_parts.list_incidents(ToldReport(document))
     listed = [each for kind in kinds for each in kind.incidents]
-    assert sum(kind.total for kind in kinds) == 399
+    assert sum(kind.total for kind in kinds) == 400
     assert len(listed) == incident_parts.MOST_LISTED
-    assert sum(each.part is not None for each in listed) == incident_parts.MOST_IN_FULL
-    assert all(kind.incidents[0].part.cards for kind in kinds)
+    assert {page.summary.incident for page in document.pages} < {each.summary.incident for each in listed}
     page = report_html(document)
     assert len(page) < 1_500_000
     assert re.search(r"The JSON report .{0,30} has \d+ more incidents", page)

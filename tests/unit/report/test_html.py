@@ -99,7 +99,7 @@ def test_markup_is_balanced_ids_are_unique_and_links_have_targets(name):
     assert len(parsed.ids) == len(set(parsed.ids))
     targets = {attrs["href"][1:] for tag, attrs in parsed.tags if tag == "a" and attrs.get("href", "").startswith("#")}
     assert targets <= set(parsed.ids)
-    assert sum(tag == "h1" for tag, _ in parsed.tags) == 1 + sum("data-brief" in attrs for _, attrs in parsed.tags)
+    assert sum(tag == "h1" for tag, _ in parsed.tags) == 2 * sum("data-brief" in attrs for _, attrs in parsed.tags)
     assert {"header", "main", "footer"} <= {tag for tag, _ in parsed.tags}
     assert all("scope" in attrs for tag, attrs in parsed.tags if tag == "th")
 

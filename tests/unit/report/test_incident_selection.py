@@ -8,10 +8,7 @@ from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
-from pveforensics.excerpts.steps import LINES_OF_OTHERS, choose_incidents
-from pveforensics.model import IncidentCategory, IncidentSummary, Overview, OverviewRow, Summary
 from pveforensics.report.downtime_table import downtime_csv
-from pveforensics.report.html import report_html
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.next_incidents import describe_duration
 from pveforensics.report.phrases import time_us
@@ -36,33 +33,10 @@ def past_outages(report):
     return outages
 
 
-def test_every_outage_can_be_read_on_the_page(report, past_outages):
-    page = report_html(report)
-    for outage in past_outages:
-        assert f'href="#{outage.incident}"' in page
-        part = page.partition(f'id="{outage.incident}"')[2].partition('<details class="incident">')[0]
-        for element in ('class="headline"', 'class="guests unavailable"', 'class="timed"', 'class="pane'):
-            assert element in part
-        assert "--at 2026-12-27T" in part
-        assert "What happened" in part
-
-
 def test_every_other_outage_has_its_impact_in_the_postmortem(report, past_outages):
     others = postmortem_markdown(report).partition("### Other outages")[2].partition("## Impact")[0]
     for outage in past_outages:
         assert MARKDOWN.prose(describe_duration(report, outage), report.clock, time_us(outage.start)) in others
-
-
-def test_many_outages_share_the_log_lines_and_repeats_come_last():
-    ids = [f"i{rank}" for rank in range(1, 101)]
-    incidents = [IncidentSummary(key, "", "", category=IncidentCategory.OUTAGE, rank=int(key[1:])) for key in ids]
-    rows = (OverviewRow(tuple(ids[:-1]), "Repeated"), OverviewRow(("i100",), "Single"))
-    summary = Summary(incident="i1", incidents=tuple(incidents), overview=Overview(rows))
-    _, *others = choose_incidents(replace(recording_case(CASE), summary=summary))
-    shares = [extent.lines for _, extent in others]
-    assert [key for key, _ in others[:3]] == ["i100", "i2", "i3"]
-    assert shares[0] > shares[1] > shares[-1] > 0
-    assert sum(shares) <= LINES_OF_OTHERS
 
 
 def test_other_problems_follow_the_story_in_the_terminal(report):

@@ -43,7 +43,7 @@ def with_changed(report, incident, **changes):
 
 
 def brief_of(report, incident):
-    return Brief(report, incident.incident)
+    return Brief(report.pages.get(incident.incident, report))
 
 
 @pytest.mark.parametrize("write", [terminal_answer, terminal_summary])

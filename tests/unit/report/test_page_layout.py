@@ -6,6 +6,7 @@ import cases
 import pytest
 from msgspec.structs import replace
 from small_cases import several_outages
+from support.checks.report_text import report_text
 from support.shared_cases import shared_case
 
 from pveforensics.case import schema
@@ -47,7 +48,7 @@ def test_the_story_comes_first_and_all_else_is_in_one_closed_appendix():
 def test_the_table_of_other_outages_is_in_the_appendix_which_counts_them():
     page = report_html(make_document(several_outages()))
     assert page.index('id="appendix"') < page.index('class="outages"')
-    assert "<b>Appendix</b> <span>5 other incidents," in page
+    assert "[folded] Appendix 5 other incidents," in report_text(page)
 
 
 def test_each_statement_links_to_its_first_line():

@@ -18,7 +18,7 @@ from pveforensics.model import NotRead, Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
-from pveforensics.report.page.incident_parts import other_incidents
+from pveforensics.report.page.incident_parts import list_incidents
 from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
@@ -126,7 +126,8 @@ def test_a_hazard_to_data_keeps_a_line_that_names_its_guest_and_leads_to_its_rep
     assert "VM 777" in line
     target = re.search(r'href="#([^"]+)"', line)[1]
     assert is_whole(hazard, appendix.partition(f'id="{target}"')[2].partition("</details>")[0])
-    assert hazard.cautions[0] not in top
+    on_screen, _, on_paper = top.partition('class="paper-only" hidden')
+    assert (hazard.cautions[0] in on_screen, is_whole(hazard, on_paper)) == (False, True)
 
 
 @pytest.mark.parametrize(
@@ -242,7 +243,7 @@ def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and
     lead = TeamReading(report)
     assert lead.story.outcome.status == "ongoing"
     assert [alert.kind for alert in lead.alerts] == ["still_affected"]
-    earlier = [TeamReading(report, each.incident) for each in report.happened if each.status == "recovered"]
+    earlier = [TeamReading(report.pages[each.incident]) for each in report.happened if each.status == "recovered"]
     assert earlier
     for reading in earlier:
         assert reading.title.text != lead.title.text
@@ -252,16 +253,17 @@ def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and
 
 def test_the_line_of_another_incident_has_the_status_of_its_story():
     report = ToldReport(make_document(recording_case("backup-without-acls")))
-    others = [other for kind in other_incidents(report) for other in kind.incidents]
+    others = [other for kind in list_incidents(report) for other in kind.incidents]
+    others = [other for other in others if other.summary.incident in report.pages]
     assert "Requested work" in {other.status for other in others}
     for other in others:
-        assert other.status == report.story_of(other.summary.incident).outcome.name
+        assert other.status == report.pages[other.summary.incident].story.outcome.name
 
 
 def test_a_quotation_in_the_lead_is_repeated_only_in_the_row_of_the_onset():
     report = ToldReport(make_document(recording_case("bridge-port-corrected-by-reload")))
     (backup,) = (each for each in report.happened if each.kind == "backup-task-failed")
-    statements = report.story_of(backup.incident).statements
+    statements = report.pages[backup.incident].story.statements
     # The row of the onset always has the failure's own reason.
     assert [each.kind for each in statements if "sendmail" in each.text] in (
         ["remark", "step"],

@@ -1,7 +1,6 @@
 """What a report states and quotes of task logs and command output."""
 
 import re
-from unittest import mock
 
 import pytest
 
@@ -55,8 +54,7 @@ def test_only_assembled_text_is_derived():
 @pytest.mark.parametrize(("text", "inherited"), [("2026-03-14 02:00:00 ERROR: x", False), ("TASK ERROR: x", True)])
 def test_a_timestamp_that_is_not_in_its_line_is_marked_as_inherited(text, inherited):
     line = schema.Evidence(path="task.log", line=1, text=text, written="2026-03-14 02:00:00")
-    no_panes = mock.Mock(anchor_of=lambda _line: "")
-    assert Quotes({"e": line}, no_panes).quote("e").inherits_time is inherited
+    assert Quotes({"e": line}).quote("e").inherits_time is inherited
 
 
 def test_no_stated_cause_has_a_pronoun_for_its_subject():
