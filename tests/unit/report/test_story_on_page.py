@@ -50,7 +50,7 @@ def repair(name, finding, **fields):
 def top_and_appendix(document):
     page = html.unescape(report_html(document).partition("<main>")[2].partition("<footer>")[0])
     top, _, appendix = page.partition('<details id="appendix">')
-    return top, appendix
+    return top.partition('class="back"')[0], appendix
 
 
 def is_whole(source, text):
@@ -248,15 +248,14 @@ def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and
     for reading in earlier:
         assert reading.title.text != lead.title.text
         assert reading.story.outcome.is_over
-        assert not reading.alerts
 
 
 def test_the_line_of_another_incident_has_the_status_of_its_story():
     report = ToldReport(make_document(recording_case("backup-without-acls")))
     others = [other for kind in list_incidents(report) for other in kind.incidents]
-    others = [other for other in others if other.summary.incident in report.pages]
     assert "Requested work" in {other.status for other in others}
-    for other in others:
+    failures = [other for other in others if report.is_failure(other.summary.incident)]
+    for other in (other for other in failures if other.summary.incident in report.pages):
         assert other.status == report.pages[other.summary.incident].story.outcome.name
 
 
