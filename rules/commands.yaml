@@ -10,7 +10,7 @@ programs: >-
   pve-firewall pvecm pvenode pveperf pveproxy pvereport pvesh pvesm pvesr pveversion pvs qemu-img qm qmrestore readlink rm scp sed showmount smartctl sort
   sqlite3 ss ssh sshd stat sync sysctl systemctl systemd-analyze systemd-delta systemd-tmpfiles tac tail tar tee test thin_check timedatectl timeout touch tr
   chown curl install iptables iptables-save mktemp set ssh-keygen umask usermod
-  chage faillock ifquery passwd pveum true umount uname uniq update-initramfs uptime vgcfgbackup vgs vzdump wc xargs zfs zpool
+  chage faillock ifquery passwd pveum true udevadm umount uname uniq update-initramfs uptime vgcfgbackup vgs vzdump wc xargs zfs zpool
 
 # These commands need a `caution` that explains the risk. In a user's pack, only the `strict` entries are errors.
 # Do not add that key to further entries, because packs that pass today would then fail.

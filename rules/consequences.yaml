@@ -39,6 +39,16 @@
   within: 3m
   because: the cluster gives up on a node that does not respond
 
+- causes: task_failure
+  effects: task_failure
+  cause_rules: backup-task-failed
+  effect_rules: backup-task-failed
+  shared: line
+  within: 1d
+  after_recovery: 1d
+  only_related: true
+  because: one backup job can fail for a different reason on each guest
+
 - causes: quorum_loss
   effects: quorum_loss
   cause_rules: lost-quorum
@@ -406,6 +416,15 @@
   within: 1m
   while_it_lasts: true
   because: a node that leaves the cluster takes its vote with it
+
+- causes: hardware_error
+  effects: planned_shutdown
+  cause_rules: thermal-shutdown
+  effect_rules: orderly-shutdown
+  shared: same
+  within: 1m
+  after_recovery: 1m
+  because: the kernel shuts the node down at a critical temperature
 
 - causes: planned_shutdown
   effects: quorum_loss

@@ -162,6 +162,14 @@
   fix:
     - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
 
+- id: corosync-key-truncated
+  means: damaged
+  match: 'bits of minimum \d+ bits from /etc/corosync/authkey'
+  because: "/etc/corosync/authkey was empty or truncated"
+  sample: "Could only read 0 bits of minimum 1024 bits from /etc/corosync/authkey."
+  fix:
+    - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
+
 - id: corosync-conf-syntax
   means: damaged
   match: 'parser error: (?P<path>\S*corosync\.conf):(?P<line>\d+):'
@@ -659,7 +667,7 @@
 - id: snapshot-held
   means: locked
   match: 'cannot destroy (?:snapshot )?''?(?P<snapshot>[^\s''@]+@[^\s'']+?)''?: (?:it''s being held|dataset is busy)'
-  because: "snapshot {error.fields.snapshot} was held"
+  because: "snapshot {error.fields.snapshot} was held or in use"
   sample: "zfs error: cannot destroy snapshot tank/vm-101-disk-0@before: it's being held. Run 'zfs holds -r tank/vm-101-disk-0@before' to see holders."
   fix:
     - text: "Check which tool holds snapshot {error.fields.snapshot}, and release the hold only if that tool no longer needs the snapshot. Do not force the removal, which only hides the snapshot from Proxmox VE"

@@ -173,7 +173,7 @@ states:
     cut_off_alive: {}
     last_word: {fields: source lrm mode entry stopped_guests, seen_by: any}
     quorum_contradiction: {fields: shown computed by members votes needed}
-    fence_claimed: {fields: acknowledged master seconds planned own_log to_unknown to_fence, seen_by: any, start_is_bound: true}
+    fence_claimed: {fields: recovered acknowledged master seconds planned own_log to_unknown to_fence, seen_by: any, start_is_bound: true}
     lock_renewal: {fields: mechanism daemon network lacks_last_lines witnessed quorate unarmed}
     votes_lost: {fields: lost how away absent qdevice rebooted faults}
     watchdog_expiring: {fields: outcome client why}
@@ -297,7 +297,7 @@ states:
     unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot vms_run option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied server, shown_by: guest_config}
 
   storage:
-    offline: {fields: storage lost_by ended_with_edit kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backing_up hung_backup overcommitted writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
+    offline: {fields: storage lost_by ended_with_edit kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backed_up_server backing_up hung_backup overcommitted writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
     without_inodes: {fields: storage mount, shown_by: inodes}
     slow: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed guest_io writing}
     degraded: {fields: storage kind source pool ids also holds how devices unusable phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
@@ -380,7 +380,7 @@ states:
     unfinished: {fields: guest operation}
     partial: {fields: guest error}
     left_guest_off: {fields: left_stopped restart_reason guest reason error}
-    failed: {fields: type how guest error reason further_reason volume named_volume helper lacks lacked_name left_on left_storage left_why unreplicated_disk detached_as dropped started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume named_volume helper lacks lacked_name left_on left_storage left_why unreplicated_disk detached_as dropped started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error error_kind backed_up_server failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

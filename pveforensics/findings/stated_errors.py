@@ -83,8 +83,8 @@ def find_stated_error(rule: Rule, draft: FindingDraft, values: Mapping[str, str]
 def _error_of_most_guests(
     members: Sequence[FindingDraft], errors: Sequence[StatedError], source: ErrorSource
 ) -> StatedError | None:
-    """Return the error that explains the failed starts of most guests, with that of the others or else their number."""
-    if source.during != "start":
+    """Return the error that explains the failed starts or backups of most guests, with that of the others or their number."""
+    if source.during not in ("start", "backup"):
         return None
     failed = [(guest, error) for member, error in zip(members, errors, strict=True) for guest in member.finding.guests]
     every = {guest for guest, _ in failed}

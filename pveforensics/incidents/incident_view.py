@@ -321,6 +321,8 @@ def _is_side_effect(problem: Finding, stops: Iterable[Finding]) -> bool:
     is_minor = problem.class_ in _SIDE_EFFECTS and problem.criticality.rank <= Criticality.MEDIUM.rank
     if not (is_minor or problem.class_ == "quorum_loss") or problem.start is None or problem.end is None:
         return False
+    if problem.guests and problem.traits.interrupts == "backups" and problem.recovered_by is None:
+        return False  # These guests still lack their backup.
     returned_at = max(filter(None, (stop.end for stop in stops)), default=None)
     return returned_at is None or (problem.start.us < returned_at.us and problem.end.us <= returned_at.us + _SETTLED_US)
 

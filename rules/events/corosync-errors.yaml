@@ -41,14 +41,14 @@
   kind: corosync_config_error
   says: Corosync cannot start because its configuration or key file is unreadable or invalid.
   program: [corosync]
-  match: '\[MAIN *\] (?P<error>Can''t read file \S+: .+|Could not read /\S+: .+|Could only read \d+ bits of minimum.+|No valid name found for local host|Nodeid \d+.* appears twice|Knet requires an explicit nodeid|Invalid (?:transport|ip_version) type|crypto_cipher requires crypto_hash|Priority value \S+ is invalid).*'
+  match: '\[MAIN *\] (?P<error>Can''t read file \S+: .+|Could not read /\S+: .+|Could only read \d+ bits of minimum(?: \d+ bits from (?P<key>/etc/corosync/authkey))?.+|No valid name found for local host|Nodeid \d+.* appears twice|Knet requires an explicit nodeid|Invalid (?:transport|ip_version) type|crypto_cipher requires crypto_hash|Priority value \S+ is invalid).*'
   source: 'corosync/corosync:exec/main.c, coroparse.c, totemconfig.c'
   severity: err
   samples:
     - line: 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Can''t read file /etc/corosync/corosync.conf: No such file or directory'
       fields: {error: 'Can''t read file /etc/corosync/corosync.conf: No such file or directory'}
     - line: 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Could only read 512 bits of minimum 1024 bits from /etc/corosync/authkey.'
-      fields: {error: 'Could only read 512 bits of minimum 1024 bits from /etc/corosync/authkey.'}
+      fields: {error: 'Could only read 512 bits of minimum 1024 bits from /etc/corosync/authkey.', key: '/etc/corosync/authkey'}
   not:
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [VOTEQ ] Due to this ambiguity, corosync will fail to start. Please fix your corosync.conf'
 - id: voteq.ambiguous_options

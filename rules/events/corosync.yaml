@@ -1283,13 +1283,14 @@
   kind: corosync_config_error
   says: Corosync cannot start because its authentication key (/etc/corosync/authkey) is missing or unreadable.
   program: [corosync]
-  match: '\[MAIN *\] Could not open /etc/corosync/authkey: (?P<error>.+)'
+  match: '\[MAIN *\] Could not open (?P<key>/etc/corosync/authkey): (?P<error>.+)'
   versions: '2.x - 3.x'
   source: 'corosync/corosync:exec/totemconfig.c (read_keyfile)'
   severity: err
   samples:
     - line: 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Could not open /etc/corosync/authkey: No such file or directory'
       fields:
+        key: '/etc/corosync/authkey'
         error: 'No such file or directory'
   not:
     - 'Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up'

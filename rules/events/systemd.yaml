@@ -258,7 +258,7 @@
   kind: clean_reboot_requested
   says: A clean reboot of the node was requested.
   program: [systemd-logind]
-  match: '^System is rebooting(?: \((?P<reason>[^)]*)\))?\.'
+  match: '^System is rebooting(?: \((?P<reason>.*)\))?\.'
   versions: Debian 10-13
   source: 'systemd/systemd:src/login/logind-dbus.c (bus_manager_log_shutdown)'
   severity: notice
@@ -272,7 +272,7 @@
   kind: clean_poweroff_requested
   says: A clean shutdown of the node was requested.
   program: [systemd-logind]
-  match: '^System is (?P<kind>powering down|halting|shutting down)(?: \((?P<reason>[^)]*)\))?\.'
+  match: '^System is (?P<kind>powering down|halting|shutting down)(?: \((?P<reason>.*)\))?\.'
   versions: Debian 10-13
   source: 'systemd/systemd:src/login/logind-dbus.c'
   severity: notice

@@ -2,12 +2,20 @@ id: corosync-down
 stage: quorum
 goal: Start corosync[[ on {node}]].
 goal_many: Start corosync on {subjects}.
+goal_when:
+  - text: Copy the corosync authkey from a working node to {subjects}, and then start corosync.
+    when: lacks_key
 table: {Node: node}
+cautions:
+  - {text: "Do not generate a new key, because it would not match that of the other nodes.", when: lacks_key}
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
   stopped_when: corosync.conf was invalid
 steps:
+  - role: change
+    when: lacks_key
+    text: Copy /etc/corosync/authkey from a working node or a backup to {node}, and make it readable only by root.
   - role: check
     text: Check the configuration of corosync.
     on: "{node}"
@@ -31,3 +39,13 @@ examples:
         Mar 14 02:13:07 alpha systemd[1]: corosync.service: Failed with result 'signal'.
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     expect: {commands: [corosync -t, systemctl start corosync, /etc/pve/.members]}
+  - name: the key is missing
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Could not open /etc/corosync/authkey: No such file or directory
+        Mar 14 02:13:07 alpha corosync[1532]:   [MAIN  ] Corosync Cluster Engine exiting with status 8 at main.c:1428.
+        Mar 14 02:13:07 alpha systemd[1]: corosync.service: Failed with result 'exit-code'.
+        Mar 14 02:15:00 alpha pvestatd[1820]: status update time (5.102 seconds)
+        Mar 14 02:17:01 alpha CRON[2201]: (root) CMD (true)
+    expect: {commands: [systemctl start corosync], says: [Copy /etc/corosync/authkey]}

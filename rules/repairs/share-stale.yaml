@@ -44,7 +44,7 @@ steps:
   - {include: guard-directories, when: has_no_disks}
   - {include: release-mount, unless: has_no_disks}
   - role: change
-    text: Unmount the share, which holds no guest disks.
+    text: Unmount the share, on which no guest uses a disk.
     on: "{node}"
     command: "umount -f -l {mount}"
     when: has_no_disks

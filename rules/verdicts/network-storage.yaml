@@ -17,7 +17,7 @@
 - kinds: [storage.pbs_error]
   verdict: trouble
   diagnose: [storages, storage-conf]
-  rules: [backup-server-offline]
+  rules: [backup-server-offline, backup-server-backs-up-itself]
 - kinds: [storage.full]
   verdict: trouble
   diagnose: [storages, volume-groups]

@@ -8,6 +8,7 @@ from pveforensics.advice.states.context import StateContext
 from pveforensics.advice.states.rejoining import rejoin_facts
 from pveforensics.advice.states.replicas import find_replica_needs
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import is_failure
 from pveforensics.model import NODE_ENDING_CLASSES, Cluster, Finding, GuestState, NodeAtEnd, NodeState
@@ -131,7 +132,8 @@ def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
     off = context.nodes_in(*_OFF)
     for node, of_node in group_by_key((node, each) for each in findings for node in each.nodes).items():
         if node not in off:
-            facts = {**rejoin_facts(context, node), "node": node}
+            lacks_key = any(error.fields.get("key") for error in matches_of(of_node, "refused"))
+            facts = {**rejoin_facts(context, node), "node": node, "lacks_key": lacks_key}
             yield Need("corosync-down", subject=node, facts=facts, findings=tuple(of_node), nodes=(node,))
 
 

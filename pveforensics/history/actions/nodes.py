@@ -142,6 +142,8 @@ def _between_boots(view: TimelineIndex, boot: Boot, following: Boot | None) -> I
     is_reboot = any(event.kind in _REBOOT_KINDS for _, event in lines)
     for at, event in lines[:1]:
         action = Action(at, boot.node, Verb.SHUT_DOWN, resource, ActionTrace.EFFECT, event.evidence[:1], end=boot.end)
+        if message := event.fields.get("reason"):
+            action = replace(action, detail=f"with the message “{message}”")
         if is_reboot:
             final_lines = view.events_between(boot.node, at.us, _span_us(boot)[1], *FINAL)
             action = replace(action, verb=Verb.REBOOT, end=boot.next_start, is_unconfirmed_reboot=not final_lines)

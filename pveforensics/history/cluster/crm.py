@@ -13,7 +13,7 @@ from pveforensics.history.nodes.states import NodeCondition, has_kept_its_lock, 
 from pveforensics.index.by_node import first_lines, for_every_node
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval
+from pveforensics.model import BootManner, ClosedBy, Event, Evidence, Interval, join_names
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _ONE_ROUND_US = 3 * SECOND
@@ -160,8 +160,17 @@ def _nodes_declared_lost(view: TimelineIndex) -> Iterator[Interval]:
     undated = (event for reporter in view.nodes for event in view.events_of(reporter, *_FENCES) if event.at is None)
     quoted = group_by_key((_node_of(view, event), event) for event in undated)
     for node in quoted.keys() - reader.pending.keys() - reader.fenced:
-        fields = {"acknowledged": "yes", "planned": "no", "own_log": "no"}
-        yield Interval(f"node:{node}", "fence_claimed", None, None, fields, first_lines(quoted[node], 4))
+        recoveries = _undated_recoveries(view, node)
+        recovered = join_names(sorted({f"{each.fields['sid']} on {each.fields['to']}" for each in recoveries}))
+        fields = {"acknowledged": "yes", "planned": "no", "own_log": "no", "recovered": recovered}
+        cited = (*first_lines(quoted[node], 4), *first_lines(recoveries, 2))
+        yield Interval(f"node:{node}", "fence_claimed", None, None, fields, cited)
+
+
+def _undated_recoveries(view: TimelineIndex, node: str) -> list[Event]:
+    """Return the lines without a timestamp in which HA moved a guest off a fenced node. They give no row of downtime."""
+    moves = (event for reporter in view.nodes for event in view.events_of(reporter, "ha_service_recovered"))
+    return [move for move in moves if move.at is None and view.resolve(move.fields["from"]) == node]
 
 
 def _node_of(view: TimelineIndex, event: Event) -> str:

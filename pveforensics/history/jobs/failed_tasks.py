@@ -127,7 +127,7 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
             failures.append(mark_ordinary_work(view, _with_waiting_guest(view, failure)))
     failures = _with_errors_of_qemu(view, node, failures)
     failures = _with_errors_of_mounts(_with_errors_of_retries(view, failures))
-    parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_off_written(view, failure)]
+    parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_by_error(view, failure)]
     for failure in (*parts, *_later_errors_without_task(view, node, parts)):
         yield _failure_interval(failure, _guests_of_undated_errors(view, node))
 
@@ -305,29 +305,46 @@ def _with_lines_of_backup(view: TimelineIndex, task: NodeTask) -> NodeTask:
 
 
 _FAILED_PRUNE = LazyPattern(r"error pruning backups|ERROR: prune '")
+_NUMBER = LazyPattern(r"\d+")
 
 
-def _split_off_written(view: TimelineIndex, task: NodeTask) -> Iterator[NodeTask]:
-    """Yield a failed task, in parts if some of its backups were written before their pruning or hook script failed."""
+def _split_by_error(view: TimelineIndex, task: NodeTask) -> Iterator[NodeTask]:
+    """Yield a failed task, in parts if the backups of its guests failed at different steps or for different reasons."""
     if task.type != "vzdump":
         yield task
         return
     guests = {guest.partition(":")[2]: guest for guest in task.guest.split()}
     logged = {event.fields["vmid"]: event for event in lines_of_backup(view, task, "backup.guest_failed")}
     errors = [logged[vmid] for vmid in guests if vmid in logged]
-    by_step = group_by_key((step_after_backup(error.fields.get("reason", "")), error) for error in errors)
-    if len(by_step) < 2:
-        step = next(iter(by_step)) if errors else _step_without_guest_error(task)
+    by_kind = group_by_key((_kind_of_error(error), error) for error in errors)
+    if len(by_kind) < 2:
+        step = _failed_step(errors[0]) if errors else _step_without_guest_error(task)
         yield _as_written(task, step) if step else _with_shared_error(_with_finished_backup(view, task), errors)
         return
-    for step, own in by_step.items():
+    for kind, own in by_kind.items():
+        step = _failed_step(own[0])
         part = replace(
             task,
             guest=" ".join(guests[error.fields["vmid"]] for error in own),
             reason=_cause_of(own[0]),
-            evidence=first_lines(own, 4),
+            # The result of the job is what links its parts.
+            evidence=distinct_lines(*first_lines(own, 3), *task.result_lines),
+            details={**task.details, "error_kind": kind},
         )
         yield _as_written(part, step) if step else _with_shared_error(part, own)
+
+
+def _failed_step(error: Event) -> str:
+    return step_after_backup(error.fields.get("reason", ""))
+
+
+def _kind_of_error(error: Event) -> str:
+    """Return what the errors of guests that failed alike have in common. Their texts differ in IDs and times."""
+    cause = _cause_of(error)
+    known = look_up_error(cause)
+    if known is None:
+        return _failed_step(error) or _NUMBER.sub("", cause)
+    return _failed_step(error) or f"{known.meaning.id} {known.fields.get('storage', '')}"
 
 
 def _cause_of(error: Event) -> str:

@@ -18,9 +18,10 @@ from pveforensics.index.recorded import RecordedPeriod, recorded_periods
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import LAPSED_AT, Interval, join_names
+from pveforensics.model import LAPSED_AT, BootManner, Interval, join_names
 from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US
 from pveforensics.model.dependencies import ResourceKind
+from pveforensics.rulepack.errors import what_error_means
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import LOCAL_STORAGE, Guest, Storage, name_guests
 from pveforensics.sources.task_types import STARTING_TASKS
@@ -49,6 +50,8 @@ def find_uses(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tu
         elif each.is_about("storage"):
             for fields in _impact_of_outage(view, each, records, shutdowns):
                 yield index, fields
+        elif each.qualified_state == "task.failed" and each.fields["how"] == "backup":
+            yield index, _server_in_backup(view, each)
         elif each.qualified_state == "filesystem.damaged":
             yield index, _impact_of_file_system(view, each, records)
         elif each.qualified_state == "disk.failing":
@@ -105,8 +108,29 @@ def _impact_of_outage(
     backup_targets = {job.id: job.scope.storage for job in setup.backup_jobs(outage.start).or_else(()) if job.id}
     if serves := _other_uses(enabled, backup_targets):
         yield {"serves": serves}
-    yield _server_that_was_off(view, enabled, outage)
-    yield _server_that_was_stopped(view, enabled, outage, shutdowns)
+    yield (
+        _server_that_was_off(view, enabled, outage)
+        or _server_that_was_stopped(view, enabled, outage, shutdowns)
+        or _backed_up_server(view, enabled, outage.fields.get("backing_up", ""), outage)
+    )
+
+
+def _backed_up_server(view: TimelineIndex, storages: Sequence[Storage], guests: str, fault: Interval) -> dict[str, str]:
+    """Return the guest that has the address of the storages' server as `backed_up_server`, if it is one of `guests`."""
+    addresses = {address for storage in storages for address in storage.servers}
+    server = only_name({sid for address in addresses for sid in setup_of(view).ids_with_address(address)})
+    if server not in guests.split():
+        return {}
+    is_client = server in _users(view, [storage.id for storage in storages], fault)
+    return {} if is_client else {"backed_up_server": server}
+
+
+def _server_in_backup(view: TimelineIndex, backup: Interval) -> dict[str, str]:
+    """Return the guest that serves the target of its own backup as `backed_up_server`, if that backup timed out."""
+    if what_error_means(backup.fields["reason"]) != "timeout":
+        return {}
+    target = _defined(view, [backup.fields["target"]], backup.start)
+    return _backed_up_server(view, target, backup.fields["guest"], backup)
 
 
 def _enabled_during(outage: Interval, storages: Sequence[Storage]) -> list[Storage]:
@@ -189,7 +213,11 @@ def _server_that_was_off(view: TimelineIndex, storages: Sequence[Storage], outag
     ):
         return {}
     host = moves_of(view, guest.sid).node_at(outage.start, guest.node)
-    went_down = view.ends_of_boots(host).any_between(outage.start.us - 10 * MINUTE, outage.start.us + 5 * MINUTE)
+    first_us, start_us = outage.start.us - 10 * MINUTE, outage.start.us
+    ends = view.ends_of_boots(host, BootManner.CLEAN, BootManner.UNCLEAN, BootManner.UNKNOWN)
+    # A log that merely ends after the outage began shows that its node was still running.
+    has_fallen_silent = view.ends_of_boots(host, BootManner.OPEN).any_between(first_us, start_us - 1)
+    went_down = has_fallen_silent or ends.any_between(first_us, start_us + 5 * MINUTE)
     came_back = outage.end is None or view.starts_of_boots(host).any_between(outage.start.us, outage.end.us)
     return {"server": guest.sid, "host": host} if went_down and came_back else {}
 

@@ -21,7 +21,9 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
     task = next(iter(entry.actions), None)
     if task is None or task.has_succeeded is not False or not task.guest or not isinstance(entry.source, Deeds):
         return entry
-    failures = _find_failures(index, task)
+    # A backup job has one result, although each of its guests has a reason of its own.
+    of_job = (other for other in entry.actions[1:] if other.verb is Verb.BACK_UP and other.guest != task.guest)
+    failures = list({each.id: each for own in (task, *of_job) for each in _find_failures(index, own)}.values())
     output = _find_output(errors, task) if errors and failures else None
     is_of_incident = any(failure in incident.view.findings for failure in failures)
     has_left_guest_down = task.verb is Verb.REBOOT and any(map(is_failed_start, failures))

@@ -5,6 +5,7 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.masking import mask_secrets
 from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.incidents.action_results import JudgedAction
@@ -97,6 +98,8 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
         yield _describe_part(steps)
     elif deeds.has_left_guest_down and len(steps) == 1:
         yield f"The guest stopped, and its start failed{_word_reason(deeds)}."
+    elif reasons := _describe_reasons_by_guest(deeds):
+        yield reasons
     elif steps[0].result is not ActionResult.ENDED and not is_fix:
         yield _what_followed(steps, _word_reason(deeds)) or _explain_replication_run(steps, others)
     if deeds.output:
@@ -107,6 +110,18 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
         yield f"The shutdown {effect} {list_guests(stopped)}."
     if harm := deeds.aggravation:
         yield _HARMS.get(harm.harm, "").format(guest=guest_label(harm.guest), node=harm.node)
+
+
+def _describe_reasons_by_guest(deeds: Deeds) -> str:
+    """Return a sentence for each reason if the guests of a step failed for different ones, or else nothing."""
+    failed = (step.action for step in deeds.steps if step.action.has_succeeded is False)
+    own = {task.guest: [each for each in deeds.failures if task.guest in each.guests] for task in failed}
+    by_reason = group_by_key((_word_reason(deeds._replace(failures=own[guest])), guest) for guest in own if own[guest])
+    if len(by_reason) < 2:
+        return ""
+    if len(by_reason) > _MOST_NAMES:
+        return "The attempts failed for different reasons."
+    return " ".join(f"For {list_guests(guests)}, it failed{reason}." for reason, guests in by_reason.items())
 
 
 def _describe_dropped_disk(deeds: Deeds) -> str:
@@ -211,9 +226,8 @@ def _is_rerun_of_job(step: JudgedAction) -> bool:
 
 
 def _describe_continuation(disruption: Disruption) -> str:
-    # A daemon that hangs logs no errors, and neither does a node that has halted.
-    is_silent = disruption.aspect in (Aspect.WORK, Aspect.WEB, Aspect.PRESENT) and disruption.is_lasting
-    return "The outage continued." if is_silent else "The errors continued."
+    # A state such as a hang or a lost quorum lasts without further errors.
+    return "The outage continued." if disruption.is_lasting else "The errors continued."
 
 
 def _time_after(step: Instant, at: Instant) -> str:

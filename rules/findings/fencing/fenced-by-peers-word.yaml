@@ -1,12 +1,12 @@
 id: fenced-by-peers-word
 class: fencing
-title: "{node} became unreachable and was fenced by the HA manager"
+title: "{node} dropped out of the cluster and was fenced by the HA manager"
 summary: "The HA manager fenced {node}.[[ Corosync reported it missing at {gone.start}.]][[ HA set its state to unknown at {missed.at}.]][[ HA marked it for fencing at {marked.at}.]][[ HA considered it fenced by {claim.end}.]] The node's own log of that time is not in the bundle, so a watchdog reset is not confirmed. A crash or power loss looks the same to the other nodes.[[ Its last status update is from {word.start}.]][[ Its last reported state was LRM {word.fields.lrm}, mode {word.fields.mode}.]][[ Its last cluster log entry was: {word.fields.entry}.]][[ No restart on another node was detected for {left.fields.guests}.]]"
 headline:
-  says: "dropped out and was fenced"
+  says: "dropped out and was fenced[[ (HA recovered {claim.fields.recovered})]]"
   many: "dropped out and were fenced"
   logged: true
-  reason: "the node[[ {elsewhere}]] became unreachable"
+  reason: "the node[[ {elsewhere}]] dropped out of the cluster"
 course: event
 criticality: catastrophic
 severity_reason: "HA declared a node dead, which interrupts every guest on it"

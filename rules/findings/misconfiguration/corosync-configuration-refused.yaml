@@ -22,7 +22,7 @@ confidence: 0.9
 per: node
 merge: 1h
 find:
-  - {as: refused, event: [corosync_config_error, corosync_config_version_mismatch, pmxcfs_corosync_reload_failed, pmxcfs_corosync_conf_conflict], on: same}
+  - {as: refused, event: [corosync_config_error, corosync_config_version_mismatch, pmxcfs_corosync_reload_failed, pmxcfs_corosync_conf_conflict], where: {key: ""}, on: same}
   - {as: runs, absence: {state: service.down, where: {unit: corosync}, on: same, between: [refused.start - 2m, refused.end + 2m]}, coverage: best_effort}
   - {as: address, event: corosync_address_kept, on: same, between: [refused.start - 10s, refused.end + 10s], pick: first, optional: true}
   - {as: running, snapshot: corosync_runtime, rows: {setting: config_version}, on: same, pick: last, optional: true}

@@ -22,6 +22,11 @@ guests: "{hung.fields.guests}"
 impact: {effect: unreachable, text: "Cut off behind NIC {hung.fields.card}"}
 find:
   - {as: hung, state: card.hung, on: same}
+  - as: unexplained  # base-service-failed reports an RDMA driver that keeps the network from starting at boot.
+    any:
+      - {absence: {event: nic_firmware_failed, where: {what: {contains: bnxt_re}}, on: same, between: [hung.start, hung.start]}, coverage: best_effort}
+      - {absence: {event: udev.queue_timeout, on: same, between: [hung.start - 2m, hung.start + 2m]}, coverage: best_effort}
+      - {absence: {state: service.down, where: {unit: networking}, on: same, between: [hung.start - 2m, hung.start + 2m]}, coverage: best_effort}
 phrases:
   hung.fields.how:
     stopped: "stopped transmitting"
@@ -58,6 +63,14 @@ fix:
   - text: "Shut down {node} from the console, disconnect its power for 10 seconds, and start it again"
     aim: restore
     where: {how: removed}
+    while: lasting
+  - text: "If the NIC still hangs, disable its segmentation offloading from the console, because that is a known trigger of e1000e hangs"
+    aim: restore
+    on: "{node}"
+    command: "ethtool -K {hung.fields.interface} tso off gso off"
+    caution: "The link goes down for a few seconds."
+    follows_check: true
+    where: {driver: [e1000e, e1000], how: {not: removed}}
     while: lasting
   - text: "Reboot {node} from the console if the NIC still hangs"
     aim: restore
@@ -136,3 +149,13 @@ examples:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {could_not_check: true}
+  - name: the RDMA driver keeps the network from starting, which is one outage
+    lines:
+      alpha: |
+        Mar 14 02:10:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+        Mar 14 02:10:04 alpha CRON[900]: (CRON) INFO (pidfile fd = 3)
+        Mar 14 02:11:45 alpha kernel: bnxt_en 0000:81:00.0: QPLIB: bnxt_re_is_fw_stalled: FW STALL Detected. cmdq[0xe]=0x3 waited (101200 > 100000) msec active 1
+        Mar 14 02:12:03 alpha udevadm[640]: Timed out while waiting for udev queue to empty.
+        Mar 14 02:12:03 alpha systemd[1]: Dependency failed for networking.service - Network initialization.
+        Mar 14 02:17:01 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}

@@ -3,7 +3,7 @@ class: planned_shutdown
 title: "{node} was {end.fields.outcome}[[ {end.fields.completed}]]"
 summary: "{node} was {end.fields.outcome}[[ {end.fields.completed}]].[[ The shutdown {asked.fields.stage}.]][[ It was requested by {end.fields.who}.]][[ The last record of that boot is from {end.start}.]][[ The node booted again at about {end.end}.]][[ HA had put it into {maintained.fields.to} mode at {maintained.at}.]]"
 headline:
-  says: "was {end.fields.outcome} {end.fields.trigger}"
+  says: "was {end.fields.outcome} {end.fields.trigger}[[ with the message “{request.fields.reason}”]]"
   many: "were {end.fields.outcome} {end.fields.trigger}"
   reason: "the node[[ {elsewhere}]] was {end.fields.outcome} {end.fields.trigger}"
 phrases:
@@ -23,12 +23,12 @@ phrases:
     services_stopped: "stopping services"
   asked.fields.stage: {begun: "was under way at {asked.start}", requested: "itself is not in the log"}
   end.fields.completed: {"yes": "cleanly"}
-  end.fields.who: {logind: "a user or program through logind", "power button": "the power button", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
+  end.fields.who: {logind: "a user or program through logind", "power button": "a power button event, which a BMC or hypervisor can also send", "a job of cron": "a cron job", "the kernel, for heat": "the kernel, because of overheating"}
   end.fields.trigger:
     "": "on request"
     services: "after a clean stop of its services"
     undecided: "for a shutdown or a service restart"
-    button: "with the power button"
+    button: "after a power button event"
     heat: "by the kernel's overheating protection"
     updates: "by automatic updates (unattended-upgrades)"
     schedule: "by a scheduled shutdown"
@@ -43,6 +43,7 @@ find:
   - {as: end, state: node.ended, where: {manner: clean, trigger: {not: ups}}, on: same}
   - {as: asked, state: node.stopping, on: same, between: [end.start, end.start], optional: true}
   - {as: maintained, event: crm_node_state_changed, where: {node: "{node}", to: maintenance}, on: any, between: [end.start - 12h, end.start], pick: last, optional: true}
+  - {as: request, event: [clean_reboot_requested, clean_poweroff_requested], where: {reason: {not: ""}}, on: same, between: [asked.start - 1s, end.start], optional: true}
   - {as: finished, absence: {state: node.hung, on: same, between: [end.start, end.start]}, coverage: best_effort}
 start: asked.start
 end: end.end

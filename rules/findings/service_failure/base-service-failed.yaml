@@ -10,7 +10,7 @@ headline:
   since: "{svc.fields.ended} and has not been active"
   now: "is not active"
   recovered: "was running again"
-  because: "[[{udev.fields.what}]]"
+  because: "[[{udev.fields.what}]][[ {stall.fields.driver}]]"
   consequence: "[[It provides {svc.fields.sdn_service} for {svc.fields.sdn_zone_count} {svc.fields.sdn_zones}.]][[ Its failure may affect {svc.fields.sdn_users}.]][[ {svc.fields.pool_use}]]"
   detail: "[[{svc.fields.reason}]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
@@ -21,6 +21,7 @@ phrases:
   svc.fields.sdn_service: {dhcp: DHCP, routing: routing}
   svc.fields.sdn_zone_count: {"1": "SDN zone", "*": "SDN zones"}
   udev.fields.what: {"udev queue": "udev timed out[[ waiting for {slow.fields.helper}]]"}
+  stall.fields.driver: {"*": "while the RDMA driver bnxt_re was stalled"}
   svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed}
   svc.fields.closed_by:
     started: "It was started again[[ at {svc.end}]]."
@@ -49,6 +50,8 @@ find:
       - {event: service.dependency_failed, on: same, between: [svc.start, svc.start]}
     optional: true
   - {as: slow, event: udev.slow_program, on: same, between: [udev.start - 2m, udev.start], optional: true}
+  # The driver reports a stall only after 100 s, which can be after the timeout.
+  - {as: stall, event: nic_firmware_failed, where: {what: {contains: bnxt_re}}, on: same, between: [udev.start - 2m, udev.start + 2m], optional: true}
 diagnose:
   - text: "Check the status and the journal of {svc.fields.unit}"
     on: "{node}"

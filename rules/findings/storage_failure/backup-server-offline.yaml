@@ -21,7 +21,7 @@ confidence: 0.9
 per: node
 merge: 10m
 find:
-  - {as: store, state: storage.offline, where: {kind: pbs, phase: "", refused: ""}, on: same}
+  - {as: store, state: storage.offline, where: {kind: pbs, phase: "", refused: "", backed_up_server: ""}, on: same}
 guests: "{store.fields.guests}"
 storages: "{store.fields.ids}"
 diagnose:

@@ -10,7 +10,7 @@ headline:
   now: "is unresponsive"
   recovered: "responded again"
   nodes_after: on
-  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]]"
+  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server likely runs in {store.fields.backed_up_server}, which was being backed up]]"
   consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} stopped responding"
 phrases:
@@ -77,6 +77,8 @@ avoid:
   - text: "Do not reset {node} because of processes that hang on the share, as they resume when the server responds again"
 fix: []
 prevent:
+  - text: "Exclude {store.fields.backed_up_server} from backup jobs that need its storage, or back it up at another time and to another storage"
+    where: {backed_up_server: {not: ""}}
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |

@@ -10,7 +10,7 @@ headline:
   now: "is {store.fields.lacks}"
   recovered: "was available again"
   nodes_after: "{store.fields.lost_by}"
-  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server, {store.fields.stopped_server}, was shut down]][[{store.fields.ended_with_edit}]]"
+  because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server likely runs in {store.fields.backed_up_server}, which was being backed up]][[the storage server, {store.fields.stopped_server}, was shut down]][[{store.fields.ended_with_edit}]]"
   consequence: "[[{store.fields.hung_backup}]]"
   reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was {store.fields.lacks}"
 phrases:
@@ -90,6 +90,8 @@ avoid:
     where: {hung_backup: ongoing}
 fix: []
 prevent:
+  - text: "Exclude {store.fields.backed_up_server} from backup jobs that need its storage, or back it up at another time and to another storage"
+    where: {backed_up_server: {not: ""}}
   - text: "Before you power off {store.fields.host} again, shut down the guests that have disks on {store.fields.server}"
     where: {host: {not: ""}}
 why: |

@@ -6,7 +6,7 @@ summary: "A backup[[ {task.fields.failed_part}]][[ of {guests}]][[ on {node}]][[
 headline:
   subject: "A backup[[ {task.fields.failed_part}]][[ of {guests}]][[ on {node}]]"
   says: "failed"
-  because: "[[storage {task.fields.full_storage} was full]]"
+  because: "[[storage {task.fields.full_storage} was full]][[the server of storage {task.fields.target} likely runs in {task.fields.backed_up_server} itself]]"
   detail: "[[{task.fields.reason}]]"
 check:
   name: "Failed backup tasks"
@@ -21,7 +21,7 @@ criticality_when:
   - {to: low, because: "the task failed after the guest's backup had finished", when: {state: task.failed, where: {upid: "{task.fields.upid}", failed_part: task}, on: same}}
 confidence: 0.95
 per: node
-merge: {within: 1m, by: [full_storage]}
+merge: {within: 1m, by: [full_storage, error_kind]}
 find:
   - {as: task, state: task.failed, where: {how: backup, failed_part: {not: [prune, hook]}}, on: same}
 guests: "{task.fields.guest}"
@@ -38,15 +38,19 @@ diagnose:
     where: {upid: "", reason: ""}
 avoid: []
 fix:
+  - text: "Exclude {task.fields.backed_up_server} from the backup job, and back it up to another storage"
+    aim: protect_data
+    goal: exclude-server
+    where: {backed_up_server: {not: ""}}
   - text: "Run the backup[[ of {guests}]] again"
     aim: protect_data
-    where: {saved: "", pending: "", reason: {lacks: unable to find VM}}
+    where: {saved: "", pending: "", backed_up_server: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
   - text: "Run the backup[[ of {guests}]] again[[. Its {task.fields.disruptive_mode} mode interrupts running guests, so choose a maintenance window]]"
     aim: protect_data
     on: "{node}"
     command: "vzdump {task.fields.pending} --storage {task.fields.target} --mode {task.fields.mode} --compress zstd --prune-backups keep-all=1"
-    where: {pending: {not: ""}, reason: {lacks: unable to find VM}}
+    where: {pending: {not: ""}, backed_up_server: "", reason: {lacks: unable to find VM}}
     acts: ["retry backup"]
 why: |
   A backup that fails before it finishes creates no new restore point, and it can leave the guest locked.
