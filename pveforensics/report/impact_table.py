@@ -23,7 +23,7 @@ _OBSERVATIONS = {
     "service_down": "A service failed",
     "on_storage": "Has a disk on the affected storage",
 }
-_BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "Not before", "latest": "No later than"}
+_BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "After", "latest": "No later than"}
 
 
 class ImpactCells(NamedTuple):
@@ -99,7 +99,7 @@ def _effect_cell(row: schema.ImpactRow) -> str:
 
 
 def time_cell(time: str | None, bound: str) -> str:
-    """Return a time, after words such as `Not before` if `bound` says that it is not exact."""
+    """Return a time, after words such as `After` if `bound` says that it is not exact."""
     if time is None or bound not in _BOUND_WORDS:
         return timestamp(time)
     return f"{_BOUND_WORDS[bound]} {timestamp(time)}"

@@ -24,7 +24,7 @@ _LABELS = {
     "service": ("Service {names} on {nodes}", "Services {names} on {nodes}"),
     "replication": ("Replication job {names}", "Replication jobs {names}"),
     "backup": ("Backup of {names}", "Backups of {names}"),
-    "lock": ("Management of {names}",) * 2,
+    "lock": ("Configuration of {names}",) * 2,
 }
 """The label of each kind of subject for one name and for several."""
 _EFFECTS = {"quorum": "Lost", "lock": "Locked", "backup": "Failed", "replication": "Failed"}
@@ -35,7 +35,7 @@ _CONDITIONS = {
     "emergency_mode": "In emergency mode",
     "full": "Full",
     "hung": "Hung",
-    "left_cluster": "Cut off from the cluster",
+    "left_cluster": "Out of the cluster",
     "metadata": "Metadata full",
     "missed": "Did not run",
     "missing": "Missing",

@@ -212,7 +212,7 @@ def _describe_effect(total: SubjectTotal) -> str:
         return f"{effect} (not started at boot)"
     if first.planned:
         return f"{effect} ({'requested' if first.effect in ('down', 'paused') else 'expected'})"
-    return f"{effect} during the outage" if all(row.during_repair for row in total.rows) else effect
+    return f"{effect} (during the repair)" if all(row.during_repair for row in total.rows) else effect
 
 
 def _count_times(count: int) -> str:

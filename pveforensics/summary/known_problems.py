@@ -125,7 +125,7 @@ def _describe_reason_or_harm(logs: LogContext, incident: AssessedIncident) -> tu
     """Return the words on the reason and those on the harm. A sentence has room for only one of them."""
     head = incident.view.head
     if incident.storages_without_guests:
-        return "", ", but holds no guest disks"
+        return "", ", but no guest uses a disk on it"
     reason = incident.cause.reason
     is_failed_backup = head.course is Course.EVENT and interrupts_backups(head)
     last_backup = incident.impact[0].last_backup if len(incident.impact) == 1 else None

@@ -259,7 +259,7 @@ def _rough_duration(seconds: float) -> str:
 def count_bad_failures(
     bad: int, uncertain: int, total: int, *, is_memory_checked: bool = True, left_out: Sequence[str] = ()
 ) -> str:
-    """Return a sentence such as `3 of 11 single failures are not tolerated`, which never denies what is unknown.
+    """Return a sentence such as `3 of 11 single failures would cause an outage or data loss`, which never denies what is unknown.
 
     `left_out` names the bad failures that `bad` does not count, such as `the loss of storage nas`.
     """
@@ -281,7 +281,7 @@ def name_inherent_risks(outcomes: Iterable[ScenarioOutcome]) -> list[str]:
 def _count_failures(bad: int, uncertain: int, total: int, *, is_memory_checked: bool) -> str:
     failures = count_words(total, "single failure")
     if bad:
-        clause = f"{bad} of {failures} {'is' if bad == 1 else 'are'} not tolerated"
+        clause = f"{bad} of {failures} would cause an outage or data loss"
         return f"{clause}, and the outcome of {uncertain} more is not certain" if uncertain else clause
     if uncertain:
         return f"The outcome of {uncertain} of {failures} is not certain, and none is known to cause harm"

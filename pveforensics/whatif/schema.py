@@ -156,7 +156,7 @@ class WhatIfDocument(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The scenarios, the worst first, and the fixes in the order in which to apply them.
 
     `mode` is `single_failures`, or `chosen` for the one scenario of --fail. `headline` is a sentence without a final
-    period, such as "3 of 11 single failures are not tolerated". `timezone` is the zone in which to show `as_of`.
+    period, such as "3 of 11 single failures would cause an outage or data loss". `timezone` is the zone in which to show `as_of`.
     """
 
     schema: str

@@ -45,7 +45,7 @@ def run(tmp_path, monkeypatch, capfd):
 def test_no_file_is_written_by_default_and_only_fail_on_changes_the_exit_code(run):
     code, out, _ = run()
     assert (code, [path.name for path in Path().iterdir()]) == (0, ["bundle"])
-    assert "single failures are not tolerated" in out
+    assert "single failures would cause an outage or data loss" in out
     assert run("-q", "--fail-on", "high") == (1, "", "")
     assert run("-q", "--fail-on", "high", "--fail", "node:wombat")[0] == 0
 

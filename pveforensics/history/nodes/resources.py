@@ -34,6 +34,8 @@ _APPLICATION_CONTAINER = LazyPattern(
     r"/(?P<engine>docker|libpod)[-/](?P<id>[0-9a-f]{12})[0-9a-f]*(?:\.scope)?(?:/\w+)?$"
 )
 _ENGINES = {"docker": "Docker", "libpod": "Podman"}
+_WATCH = LazyPattern(r"(?i)\binotify|\bwatch\b")
+"""The limit of inotify watches has the same error as a full disk."""
 _MOUNTED_PATH = LazyPattern(r"(?<![\w.])/(?:mnt|media)/")
 _PATH = LazyPattern(r"(?<![\w.])(?P<path>/[A-Za-z][\w./@+-]*)")
 
@@ -305,6 +307,8 @@ def _full_file_systems(view: TimelineIndex, node: str) -> list[Interval]:
     for at, event in events_of_kinds(view, node, "host.disk_full"):
         text = event.text
         if _MOUNTED_PATH.search(text):  # The storage tracker handles paths on a mounted share or disk.
+            continue
+        if _WATCH.search(text):
             continue
         # Use the top directory of the path in the line, or `root` if the line has no path.
         found = _PATH.search(text.partition("]: ")[2] or text)

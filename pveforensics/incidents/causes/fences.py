@@ -157,7 +157,7 @@ def _describe_votes(loss: Mapping[str, str], *, is_fence: bool) -> str:
     if _are_all_planned_stops(loss):
         stops = f"{list_nodes((*lost, *loss['away'].split()))} had left the cluster cleanly"
         return f"quorum was lost after {stops}" if is_fence else stops
-    verb = {"down": "went down unexpectedly", "unknown": "became unreachable"}.get(loss["how"])
+    verb = {"down": "went down unexpectedly", "unknown": "dropped out of the cluster"}.get(loss["how"])
     if verb is None:
         is_reboot = set(lost) <= set(loss["rebooted"].split())
         verb = f"{_was(lost)} rebooted" if is_reboot else "left the cluster cleanly"

@@ -110,7 +110,7 @@ def _is_in_majority(index: CaseIndex, outage: NodeOutage) -> bool:
 def _describe(outage: NodeOutage) -> str:
     if outage.is_confirmed:
         return f"On {outage.node} when the node went down. The logs do not show whether it was running"
-    return f"On {outage.node} when the node became unreachable. No log shows whether the node kept running"
+    return f"On {outage.node} when the node dropped out of the cluster. No log shows whether the node kept running"
 
 
 def find_storages_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> list[str]:

@@ -42,7 +42,7 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.RECOVERED: "Recovered",
     OutcomeStatus.GUEST_REMOVED: "Guest removed",
     OutcomeStatus.FAILED_REQUEST: "Failed request",
-    OutcomeStatus.REPORTED_OPEN: "No end reported",
+    OutcomeStatus.REPORTED_OPEN: "End time unknown",
     OutcomeStatus.REPORTED_OVER: "Over",
     OutcomeStatus.STILL_STOPPED: "Still stopped",
     OutcomeStatus.RUNNING_AGAIN: "Running again",

@@ -10,7 +10,7 @@ from pveforensics.summary.clauses import describe, describe_working_again, write
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
-_LOSSES = {Edge.DROPOUT: "dropped out of the cluster", Edge.LOSS: "became unreachable"}
+_LOSSES = {Edge.DROPOUT: "dropped out of the cluster", Edge.LOSS: "lost contact with the HA manager"}
 
 
 def word_state_clause(logs: LogContext, entry: Entry) -> str:

@@ -3,8 +3,8 @@ class: clock_jump
 title: "{node} booted with a wrong clock"
 summary: "The clock of {node} was unset or behind at boot, so the last recorded time was used instead[[ ({restored.fields.time})]]. Timestamps are unreliable until the clock is synchronized."
 headline:
-  says: "booted with a wrong clock, which it logged"
-  many: "booted with wrong clocks, which they logged"
+  says: "logged a wrong clock at boot"
+  many: "logged wrong clocks at boot"
   consequence: "The actual time of the boot may differ."
   reason: "the node[[ {elsewhere}]] booted with a wrong clock"
 course: event

@@ -3,9 +3,11 @@ class: fencing
 title: "{node} was reset by its watchdog at an unknown time"
 summary: "The watchdog of {node} expired or was no longer updated (“{expiry.quote}”). Without updates, a watchdog resets the node within 10 s. The line has no timestamp."
 headline:
-  says: "was reset by its watchdog (fenced)"
-  many: "were reset by their watchdogs (fenced)"
+  says: "was reset by its watchdog[[ {ha.fields.outcome}]]"
+  many: "were reset by their watchdogs[[ {ha.fields.outcome}]]"
   reason: "the watchdog reset the node[[ {elsewhere}]]"
+phrases:
+  ha.fields.outcome: {"*": "(fenced)"}
 course: event
 criticality: catastrophic
 severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
@@ -16,13 +18,19 @@ per: node
 find:
   - {as: expiry, state: node.watchdog_expiring, where: {outcome: quoted}, on: same}
   - {as: unexplained, absence: {state: node.expired_undated, on: same}, coverage: best_effort}
+  # watchdog-mux runs on every node, so a reset is a fence only with a sign of HA.
+  - as: ha
+    all:
+      - {state: node.watchdog_expiring, where: {outcome: quoted}, on: same}
+      - {event: [watchdog_expired, watchdog_client_died], on: same}
+    optional: true
 causes: lock-loss
 diagnose:
   - text: "List the boots of {node} to find the time of the reset"
     on: "{node}"
     command: "journalctl --list-boots"
 avoid:
-  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+  - text: "Do not start HA guests of {node} manually on another node. A guest that runs twice can corrupt its disks"
     while: offline
 fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"

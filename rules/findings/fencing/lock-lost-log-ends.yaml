@@ -30,7 +30,7 @@ diagnose:
     command: "journalctl --list-boots"
     expect: "a boot that began after {end.start}. If the node does not respond, power it on and watch its console."
 avoid:
-  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+  - text: "Do not start HA guests of {node} manually on another node. A guest that runs twice can corrupt its disks"
     while: offline
 fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"

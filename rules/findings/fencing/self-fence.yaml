@@ -1,11 +1,13 @@
 id: self-fence
 class: fencing
 title: "{node} was reset by its watchdog"
-summary: "{node} went down without a clean shutdown, and the evidence points to its HA watchdog.[[ Its last log line before the reset is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Its metrics show that it was still running at {sampled.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The node booted again at about {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
+summary: "{node} went down without a clean shutdown, and the evidence points to its watchdog.[[ Its last log line before the reset is from {end.start}.]][[ Corosync reported it missing at {member.end}.]][[ Its metrics show that it was still running at {sampled.end}.]][[ Other records show that it kept running without quorum from {alive.start} to {alive.end}.]][[ The node booted again at about {end.end}.]][[ Its metrics show no overload, with a last recorded load of {burden.fields.load} and {burden.fields.memory} percent of its memory in use.]]"
 headline:
-  says: "was reset by its watchdog (fenced)"
-  many: "were reset by their watchdogs (fenced)"
+  says: "was reset by its watchdog[[ {ha.fields.manner}]]"
+  many: "were reset by their watchdogs[[ {ha.fields.manner}]]"
   reason: "the watchdog reset the node[[ {elsewhere}]]"
+phrases:
+  ha.fields.manner: {"*": "(fenced)"}
 course: event
 criticality: catastrophic
 severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
@@ -41,6 +43,15 @@ find:
       - {absence: {event: [knet_link_down, knet_link_up], where: {link: {not: "0"}}, on: any, between: [end.start - 1h, end.end + 10m]}, coverage: best_effort}
     optional: true
   - {as: stopped, state: service.down, where: {unit: corosync, ended: clean}, on: same, min: 30s, between: [end.start - 60s, end.start], optional: true}
+  # watchdog-mux runs on every node, so a reset is a fence only with a sign of HA.
+  - as: ha
+    all:
+      - {state: node.ended, on: same, between: [end.start, end.start]}
+      - any:
+          - {event: [watchdog_expired, watchdog_client_died, watchdog_about_to_expire], on: same, between: [end.start - 2m, end.end]}
+          - {state: node.ended, where: {armed: "yes"}, on: same, between: [end.start, end.start]}
+          - {state: [ha.lost_agent_lock, node.fence_claimed, node.inquorate, node.network_trouble], on: same, between: [end.start - 3m, end.end]}
+    optional: true
 start: reset.end
 proof: [expired, exit, lock, alive, claim, end]
 causes: lock-loss
@@ -64,7 +75,7 @@ diagnose:
     command: "corosync-cfgtool -n"
     expect: "every link shows `connected`. Any other state means the fault persists."
 avoid:
-  - text: "Do not start guests manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+  - text: "Do not start HA guests manually on another node. A guest that runs twice can corrupt its disks"
     while: offline
     caution: "Run `ha-manager status` to see the recovery state of each guest."
 fix:

@@ -3,9 +3,11 @@ class: fencing
 title: "The watchdog of {node} expired at the end of its log"
 summary: "{node} logged[[ at {expiry.at}]] that its watchdog had expired or was no longer updated. Without updates, a watchdog resets the node within 10 s. The node's log ends within a minute of that line."
 headline:
-  says: "was reset by its watchdog (fenced)"
-  many: "were reset by their watchdogs (fenced)"
+  says: "was reset by its watchdog[[ {ha.fields.manner}]]"
+  many: "were reset by their watchdogs[[ {ha.fields.manner}]]"
   reason: "the watchdog reset the node[[ {elsewhere}]]"
+phrases:
+  ha.fields.manner: {"*": "(fenced)"}
 course: event
 criticality: catastrophic
 severity_reason: "a watchdog reset stops every guest on the node without a shutdown"
@@ -22,6 +24,14 @@ find:
   # The log of the next boot can also end within that minute.
   - {as: single, absence: {state: node.ended, where: {manner: unclean}, on: same, between: [expiry.at, end.start]}, coverage: best_effort}
   - {as: ended, absence: {state: node.up_since, on: same, between: [expiry.at, expiry.at]}, coverage: best_effort}
+  # watchdog-mux runs on every node, so a reset is a fence only with a sign of HA.
+  - as: ha
+    all:
+      - {state: node.ended, on: same, between: [end.start, end.start]}
+      - any:
+          - {event: [watchdog_expired, watchdog_client_died], on: same, between: [expiry.at - 1m, expiry.at + 1m]}
+          - {state: [ha.armed, ha.lost_agent_lock, node.fence_claimed], on: same, between: [expiry.at - 3m, expiry.at + 3m]}
+    optional: true
 merge: 2m
 start: expiry.at
 end: end.start
@@ -32,7 +42,7 @@ diagnose:
     command: "journalctl --list-boots"
     expect: "a boot that began after {expiry.at}. If the node does not respond, power it on and watch its console."
 avoid:
-  - text: "Do not start the guests of {node} manually on another node while HA recovers them. A guest that runs twice can corrupt its disks"
+  - text: "Do not start HA guests of {node} manually on another node. A guest that runs twice can corrupt its disks"
     while: offline
 fix:
   - text: "Collect the logs of {node} and analyze them together with these logs"

@@ -4,18 +4,18 @@ title: "HA started {guests} on {node} although {twice.fields.other} had not been
 summary: "HA considered {twice.fields.other} fenced and started {guests} on {node} at {twice.start}. The log of {twice.fields.other} continues in the same boot, and no earlier stop of the guest was detected there.[[ Watchdog updates on {expiry.node} had stopped at {expiry.at}.]][[ Both instances may have run for up to {twice.duration}.]] Disks on shared storage may be corrupted."
 headline:
   subject: "{guests}"
-  says: "probably ran on {twice.fields.other} and {node} at once"
-  since: "has probably been running on {twice.fields.other} and {node} at once"
-  since_many: "have probably been running on {twice.fields.other} and {node} at once"
-  now: "is probably running on {twice.fields.other} and {node} at once"
-  now_many: "are probably running on {twice.fields.other} and {node} at once"
+  says: "likely ran on {twice.fields.other} and {node} at once"
+  since: "has likely been running on {twice.fields.other} and {node} at once"
+  since_many: "have likely been running on {twice.fields.other} and {node} at once"
+  now: "is likely running on {twice.fields.other} and {node} at once"
+  now_many: "are likely running on {twice.fields.other} and {node} at once"
   because: "the watchdog did not reset {twice.fields.other}"
   consequence: "Disks on shared storage may be corrupted."
   weight: 40
 check: "HA recovery without fencing"
 component: ha
 course: outage
-impact: {effect: unknown, text: "Probably ran on two nodes at once", harm: runs_twice}
+impact: {effect: unknown, text: "Likely ran on two nodes at once", harm: runs_twice}
 criticality: catastrophic
 severity_reason: "two instances of one guest can corrupt its disks"
 confidence: 0.85

@@ -5,8 +5,9 @@ summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_
 headline:
   subject: "{back.fields.guest}"
   says: "was recovered on {back.fields.node_after} with {back.fields.data}"
-  consequence: "Replication has since overwritten the newer data."
+  consequence: "Replication has since overwritten the newer data[[, {unlisted.fields.volumes_listed}]]."
 phrases:
+  unlisted.fields.volumes_listed: {"no": "unless its volumes were renamed first"}
   back.fields.by: {ha: "HA", hand: "An administrator"}
   back.fields.job_basis:
     own_disks: "using its original disks"
@@ -27,6 +28,7 @@ confidence_when:
 per: node
 find:
   - {as: back, state: guest.restored, where: {overwritten: "yes", saved: "no"}, on: same}
+  - {as: unlisted, state: guest.restored, where: {guest: "{back.fields.guest}", volumes_listed: "no"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
 diagnose:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from its last minutes on {back.fields.node_before}"

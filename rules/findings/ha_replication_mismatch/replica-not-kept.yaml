@@ -1,21 +1,21 @@
 id: replica-not-kept
 class: ha_replication_mismatch
 title: "HA may start {guests} on {place.fields.nodes} from a replica that is not being updated"
-summary: "A failover would lose data because {place.fields.why}."
+summary: "A failover would lose any changes since the last sync, because {place.fields.why}."
 headline:
   subject: "{guests}"
-  says: "was without a current replica on {place.fields.nodes}"
-  since: "has been without a current replica on {place.fields.nodes}"
-  now: "is without a current replica on {place.fields.nodes}"
-  many: "were without a current replica on {place.fields.nodes}"
-  since_many: "have been without a current replica on {place.fields.nodes}"
-  now_many: "are without a current replica on {place.fields.nodes}"
-  because: "replication is disabled or failing"
+  says: "had no working replication to {place.fields.nodes}"
+  since: "has had no working replication to {place.fields.nodes}"
+  now: "has no working replication to {place.fields.nodes}"
+  many: "had no working replication to {place.fields.nodes}"
+  since_many: "have had no working replication to {place.fields.nodes}"
+  now_many: "have no working replication to {place.fields.nodes}"
+  because: "the job is disabled or failing"
 check: "Replicas of HA guests"
 predicts: old_replica
 component: replication
 course: fault
-impact: {effect: unknown, text: "Failover would use an outdated replica"}
+impact: {effect: unknown, text: "Replica is not being updated"}
 criticality: high
 severity_reason: "a failover would lose all data written since the last sync"
 confidence: 0.9

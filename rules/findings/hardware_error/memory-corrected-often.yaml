@@ -7,7 +7,7 @@ headline:
   says: "had repeated corrected ECC errors"
   since: "has had repeated corrected ECC errors"
   now: "has repeated corrected ECC errors"
-  consequence: "A memory module is probably failing."
+  consequence: "A memory module is likely failing."
   reason: "the memory[[ of {elsewhere}]] had repeated ECC errors"
 course: fault
 intermittent: true

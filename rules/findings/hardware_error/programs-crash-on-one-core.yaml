@@ -7,7 +7,7 @@ headline:
   says: "crashed repeatedly on one core (CPU {core.fields.cpu})"
   since: "have crashed repeatedly on one core (CPU {core.fields.cpu})"
   now: "are crashing on one core (CPU {core.fields.cpu})"
-  consequence: "The CPU is probably faulty."
+  consequence: "The CPU is likely faulty."
   reason: "processes[[ on {elsewhere}]] crashed repeatedly on one CPU core"
   weight: 12
 course: fault

@@ -1,11 +1,11 @@
 id: email-not-delivered
 class: misconfiguration
 check: "Mail delivery"
-title: "Mail[[ from {node}]] was not delivered"
+title: "Mail[[ from {node}]] could not be delivered"
 summary: "Postfix[[ on {node}]] could not deliver mail: “{mail.fields.reason}”. Alerts about failed backups and disks may not have reached anyone."
 headline:
   subject: "Mail[[ from {node}]]"
-  says: "was not delivered"
+  says: "could not be delivered"
   detail: "{mail.fields.reason}"
 course: event
 criticality: low

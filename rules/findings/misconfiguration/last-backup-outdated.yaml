@@ -1,9 +1,9 @@
 id: last-backup-outdated
 class: misconfiguration
-title: "The last good backup of {old.fields.guests} is {old.fields.age} old"
-summary: "No backup of {old.fields.guests} has been written for {old.fields.age}. {old.fields.disabled}."
+title: "The last known good backup of {old.fields.guests} is {old.fields.age} old"
+summary: "The bundle shows no backup of {old.fields.guests} in the last {old.fields.age}. {old.fields.disabled}."
 headline:
-  subject: "The last good backup of {old.fields.guests}"
+  subject: "The last known good backup of {old.fields.guests}"
   says: "was {old.fields.age} old"
   since: "has been outdated"
   now: "is {old.fields.age} old"

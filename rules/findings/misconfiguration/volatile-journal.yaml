@@ -5,7 +5,7 @@ summary: "The journal of {node} is not persistent[[ (journald.conf sets Storage=
 check: "Persistence of the journal"
 course: fault
 headline:  # A common design choice has no verb forms, so it does not lead the report of a healthy cluster.
-  consequence: "The messages that would explain a reset are lost with it."
+  consequence: "A reset erases the journal that would explain it."
 criticality: medium
 severity_reason: "the messages that would explain a reset are lost with it"
 confidence: 0.9

@@ -11,7 +11,7 @@ headline:
   says: "lost a member ({port.fields.nic})"
   since: "has had no link on {port.fields.nic}"
   now: "has no link on {port.fields.nic}"
-  consequence: "The bond still works, but with less redundancy or none."
+  consequence: "The bond has less redundancy, or none."
   reason: "a member of bond[[ {port.fields.bond}]][[ on {elsewhere}]] lost its link ({port.fields.nic})"
 criticality: medium
 severity_reason: "the bond has less redundancy, or none"

@@ -3,12 +3,12 @@ class: network_failure
 check: "NIC link losses that preceded corosync errors"
 component: cluster
 title: "NIC {trouble.fields.nic}[[ on {node}]] lost its link"
-summary: "The kernel[[ on {node}]] reported[[ at {loss.at}]] that NIC {trouble.fields.nic} lost its link, and corosync then reported errors.[[ The NIC is the only uplink of bridge {trouble.fields.bridge}, so guests on that bridge lost their network too.]][[ The link was up again at {back.at}.]]"
+summary: "The kernel[[ on {node}]] reported[[ at {loss.at}]] that NIC {trouble.fields.nic} lost its link, and corosync then reported errors.[[ The NIC is the only uplink of bridge {trouble.fields.bridge}.]][[ The link was up again at {back.at}.]]"
 headline:
   subject: "NIC {trouble.fields.nic}[[ on {node}]]"
   says: "lost its link"
   reason: "NIC {trouble.fields.nic}[[ on {elsewhere}]] lost its link"
-  lead: "[[The NIC is the only uplink of bridge {trouble.fields.bridge}, so guests on that bridge lost their network too.]]"
+  lead: "[[The NIC is the only uplink of bridge {trouble.fields.bridge}.]]"
   # The corosync finding that follows has the duration of the outage, so it leads.
   weight: -5
 criticality: high

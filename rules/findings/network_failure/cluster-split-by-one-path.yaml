@@ -2,7 +2,7 @@ id: cluster-split-by-one-path
 class: network_failure
 component: cluster
 check: "Broken network paths between nodes that reach a third node"
-title: "The network path between {trouble.fields.path} failed"
+title: "The corosync connection between {trouble.fields.path} failed"
 summary: "The corosync links between {trouble.fields.path} went down, while the links of these nodes to {trouble.fields.via} stayed up.[[ The problem was detected at {trouble.start}.]][[ No link loss was detected in the log of {trouble.fields.silent_end}, which points to loss in one direction.]] {trouble.fields.closed_by}"
 phrases:
   trouble.fields.direction: {one_way: "(apparently in one direction)"}
@@ -14,13 +14,13 @@ phrases:
     last_message: "[[No recovery was detected after {trouble.start}.]]"
     "": "[[No recovery was detected after {trouble.start}.]]"
 headline:
-  subject: "The network path between {trouble.fields.path}"
+  subject: "The corosync connection between {trouble.fields.path}"
   says: "failed[[ {trouble.fields.direction}]]"
   since: "has been down"
   now: "is down"
   recovered: "worked again"
   consequence: "The links to {trouble.fields.via} stayed up."
-  reason: "the network path between {trouble.fields.path} failed[[ {trouble.fields.direction}]]"
+  reason: "the corosync connection between {trouble.fields.path} failed[[ {trouble.fields.direction}]]"
 criticality: high
 severity_reason: "one broken path can block /etc/pve on all nodes, even on those with quorum"
 criticality_when:

@@ -4,7 +4,7 @@ component: cluster
 check: "All nodes losing each other at once"
 impact: {interrupts: cluster}
 title: "All {trouble.fields.count} nodes lost contact with each other at the same time"
-summary: "{nodes} all lost corosync connectivity to each other within seconds.[[ The problem was detected at {trouble.start}.]] No two of them stayed connected, which points to something that they share, such as a switch or a VLAN. {trouble.fields.closed_by}"
+summary: "{nodes} all lost corosync connectivity to each other within seconds.[[ The problem was detected at {trouble.start}.]] No two of them stayed connected, which points to something that they share, such as a switch, a VLAN or a firewall rule. {trouble.fields.closed_by}"
 phrases:
   trouble.fields.closed_by:
     up: "Connectivity was restored by {trouble.end}."
@@ -16,13 +16,13 @@ phrases:
 headline:
   says: "lost corosync connectivity to every other node"
   many: "lost corosync connectivity to each other"
-  since: "has been cut off from all other nodes"
-  since_many: "have been cut off from each other"
-  now: "is cut off from all other nodes"
-  now_many: "are cut off from each other"
+  since: "has had no corosync connectivity to any other node"
+  since_many: "have had no corosync connectivity to each other"
+  now: "has no corosync connectivity to any other node"
+  now_many: "have no corosync connectivity to each other"
   recovered: "regained corosync connectivity"
-  consequence: "A shared switch is the likely cause."
-  reason: "the whole corosync network failed"
+  consequence: "This points to something that they share, such as a switch or a firewall rule."
+  reason: "all nodes lost corosync connectivity at once"
   lead: "[[Link {spare.fields.numbers} had already been down since {spare.start}, so no other link could take over.]][[ Link {dead.fields.numbers} is still down.]]"
 criticality: high
 severity_reason: "nodes that cannot reach a majority lose quorum, and are fenced if HA is active"

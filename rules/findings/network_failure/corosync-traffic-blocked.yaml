@@ -2,7 +2,7 @@ id: corosync-traffic-blocked
 class: network_failure
 component: cluster
 title: "Corosync traffic cannot reach {node}"
-summary: "{node} cannot reach the other nodes because {path.fields.problem}.[[ The rules are in iptables or nftables on {path.fields.peers}.]]"
+summary: "Corosync on {node} cannot reach the other nodes because {path.fields.problem}.[[ The rules are in iptables or nftables on {path.fields.peers}.]]"
 phrases:
   path.fields.problem:
     disabled: "corosync interface {path.fields.iface} is administratively down"

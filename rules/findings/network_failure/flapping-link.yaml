@@ -11,7 +11,7 @@ phrases:
   trouble.fields.link_state: {"": "unreliable"}
   trouble.fields.redundancy:
     held: "No corosync token loss was detected at that time."
-    lost: "For a time, at least one node was unreachable on all links."
+    lost: "For a time, all corosync links to at least one node were down."
     unknown: "It is unknown whether another link stayed up."
 headline:
   subject: "A corosync link of {nodes}[[ (link {trouble.fields.numbers})]][[ over NIC {nic.fields.ifname}]]"

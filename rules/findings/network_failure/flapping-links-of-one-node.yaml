@@ -3,8 +3,8 @@ class: network_failure
 component: cluster
 check: "Packet loss at one node"
 impact: {harm: none}
-title: "The cluster network lost packets at {trouble.fields.suspect}"
-summary: "The corosync links of {trouble.fields.suspect} to several peers repeatedly went down for a few seconds, each at its own times.[[ The problem was detected at {trouble.start}.]] This points to packet loss at {trouble.fields.suspect}, from a faulty or overloaded NIC, cable or switch port. {trouble.fields.closed_by}"
+title: "The corosync links of {trouble.fields.suspect} flapped"
+summary: "The corosync links of {trouble.fields.suspect} to several peers repeatedly went down for a few seconds, each at its own times.[[ The problem was detected at {trouble.start}.]] This points to packet loss at {trouble.fields.suspect}, from an overloaded node or a faulty NIC, cable or switch port. {trouble.fields.closed_by}"
 phrases:
   trouble.fields.closed_by:
     up: "Connectivity was restored by {trouble.end}."
@@ -14,13 +14,13 @@ phrases:
     last_message: "[[No recovery was detected after {trouble.start}.]]"
     "": "[[No recovery was detected after {trouble.start}.]]"
 headline:
-  subject: "The cluster network"
-  says: "lost packets at {trouble.fields.suspect}"
-  since: "has been losing packets at {trouble.fields.suspect}"
-  now: "is losing packets at {trouble.fields.suspect}"
-  recovered: "was stable again"
-  consequence: "The corosync links of {trouble.fields.suspect} flapped."
-  reason: "packet loss at {trouble.fields.suspect} disrupted the cluster network"
+  subject: "The corosync links of {trouble.fields.suspect}"
+  says: "flapped"
+  since: "have been flapping"
+  now: "are flapping"
+  recovered: "were stable again"
+  consequence: "This points to packet loss at {trouble.fields.suspect}, or to an overload of that node."
+  reason: "the corosync links of {trouble.fields.suspect} flapped (typical of packet loss)"
 criticality: high
 severity_reason: "packet loss at one node can block /etc/pve and cost quorum on all nodes"
 criticality_when:

@@ -14,22 +14,22 @@ phrases:
     down: "The node was down."
     silent: "The node was running, but its corosync did not respond."
   trouble.fields.closed_by:
-    up: "The node was reachable again by {trouble.end}."
+    up: "Corosync had contact again by {trouble.end}."
     boot_end: "No recovery was detected."
     stopped: "No recovery was detected."
     quiet: "The errors continued until at least {trouble.end}."
     last_message: "No recovery was detected."
 headline:
   logged: true
-  says: "was unreachable"
-  many: "were unreachable"
-  since: "has been unreachable"
-  since_many: "have been unreachable"
-  now: "is unreachable"
-  now_many: "are unreachable"
+  says: "stopped responding on the cluster network"
+  many: "stopped responding on the cluster network"
+  since: "has not responded on the cluster network"
+  since_many: "have not responded on the cluster network"
+  now: "does not respond on the cluster network"
+  now_many: "do not respond on the cluster network"
   recovered: "responded again"
   consequence: "{own.fields.presence}"
-  reason: "the node[[ {elsewhere}]] became unreachable"
+  reason: "the node[[ {elsewhere}]] stopped responding on the cluster network"
 criticality: high
 severity_reason: "the cluster could not reach the node"
 criticality_when:

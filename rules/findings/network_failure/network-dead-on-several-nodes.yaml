@@ -2,12 +2,12 @@ id: network-dead-on-several-nodes
 class: network_failure
 check: "Interfaces without a link on several nodes"
 title: "{one.fields.ifname} had no link on several nodes"
-summary: "The routing tables show {one.fields.ifname} without a link on several nodes, including those with the addresses {one.fields.address} and {other.fields.address}. A shared switch is the most likely cause."
+summary: "The routing tables show {one.fields.ifname} without a link on several nodes, including those with the addresses {one.fields.address} and {other.fields.address}. This points to a shared switch, or to a direct cable between them."
 headline:
   subject: "Interface {one.fields.ifname}"
   says: "had no link on several nodes"
   now: "has no link on several nodes"
-  consequence: "A shared switch is the most likely cause."
+  consequence: "This points to a shared switch, or to a direct cable between them."
   reason: "{one.fields.ifname} had no link on several nodes"
 criticality: high
 severity_reason: "several nodes cannot use that network"

@@ -5,7 +5,7 @@ component: cluster
 title: "The corosync connection of {trouble.node} to {trouble.fields.peer_names} failed"
 summary: "The corosync connection of {trouble.node} to {trouble.fields.peer_names} failed[[ at least {trouble.fields.repeated} times]].[[ The problem was detected at {trouble.start}.]] The corosync messages do not identify the side at fault. {trouble.fields.closed_by}"
 phrases:
-  trouble.fields.own_log: {"yes": "lost contact with", "no": "was unreachable from", "": "lost contact with"}
+  trouble.fields.own_log: {"yes": "lost contact with", "no": "had no corosync contact with", "": "lost contact with"}
   trouble.fields.peer_names: {"": "its peers"}
   trouble.fields.closed_by:
     up: "Connectivity was restored[[ by {trouble.end}]]."
@@ -17,8 +17,8 @@ phrases:
 headline:
   subject: "{trouble.node}"
   says: "{trouble.fields.own_log} {trouble.fields.peer_names}"
-  since: "has been out of contact with {trouble.fields.peer_names}"
-  now: "is out of contact with {trouble.fields.peer_names}"
+  since: "has had no corosync contact with {trouble.fields.peer_names}"
+  now: "has no corosync contact with {trouble.fields.peer_names}"
   recovered: "had a corosync connection again"
   consequence: "[[{trouble.fields.rejoined} later rejoined the cluster. ]]The corosync messages do not identify the side at fault."
   reason: "the corosync connection of {trouble.node} to {trouble.fields.peer_names} failed"

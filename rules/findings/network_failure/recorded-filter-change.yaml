@@ -5,11 +5,11 @@ summary: "The firewall rules[[ on {node}]] changed[[ at {change.start}]], and th
 check: {name: "Changes of the packet filter that the recorder saw", fallback: true}
 course: outage
 headline:
-  subject: "A new firewall rule[[ on {node}]]"
+  subject: "A change of the firewall rules[[ on {node}]]"
   says: "blocked traffic"
   since: "has been blocking traffic"
   now: "is blocking traffic"
-  recovered: "was changed again"
+  recovered: "was followed by another change"
   reason: "the firewall rules[[ on {elsewhere}]] were changed"
 criticality: high
 severity_reason: "the node lost a connection to its cluster or its storage"

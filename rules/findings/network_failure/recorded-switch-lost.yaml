@@ -6,7 +6,7 @@ check: {name: "Simultaneous link losses that the recorder saw", fallback: true}
 course: outage
 headline:
   says: "lost a network link"
-  many: "lost the link of a NIC simultaneously"
+  many: "lost network links simultaneously"
   since: "has had a NIC without a link"
   since_many: "have each had a NIC without a link"
   now: "has a NIC without a link"

@@ -11,16 +11,16 @@ phrases:
     stopped: "The logs do not show the time of a rejoin."
     "": "No rejoin was detected."
 headline:
-  says: "was cut off from the cluster without rebooting"
-  many: "were cut off from the cluster without rebooting"
-  since: "has been cut off from the cluster"
-  since_many: "have been cut off from the cluster"
-  now: "is cut off from the cluster"
-  now_many: "are cut off from the cluster"
+  says: "dropped out of the cluster without rebooting"
+  many: "dropped out of the cluster without rebooting"
+  since: "has been out of the cluster"
+  since_many: "have been out of the cluster"
+  now: "is out of the cluster"
+  now_many: "are out of the cluster"
   recovered: "rejoined the cluster"
-  reason: "the node[[ {elsewhere}]] was cut off from the cluster"
+  reason: "the node[[ {elsewhere}]] dropped out of the cluster"
 criticality: high
-severity_reason: "the cluster could not reach the node or manage its guests"
+severity_reason: "the cluster could not manage the node or its guests"
 confidence: 0.95
 course: outage
 per: node

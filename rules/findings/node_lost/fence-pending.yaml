@@ -7,8 +7,8 @@ summary: "The HA manager lost contact with {node} and marked it for fencing.[[ T
 headline:
   says: "stopped responding to the HA manager"
   many: "stopped responding to the HA manager"
-  since: "has been unreachable for the HA manager"
-  since_many: "have been unreachable for the HA manager"
+  since: "has been out of contact with the HA manager"
+  since_many: "have been out of contact with the HA manager"
   now: "is waiting to be fenced"
   now_many: "are waiting to be fenced"
   consequence: "No completion of the fencing was detected."

@@ -9,7 +9,7 @@ headline:
   says: "stopped responding to the HA manager"
   many: "stopped responding to the HA manager"
   consequence: "No shutdown or watchdog message was detected in the node's log."
-  reason: "the node[[ {elsewhere}]] stopped responding"
+  reason: "the node[[ {elsewhere}]] stopped responding to the HA manager"
 criticality: high
 severity_reason: "HA declared a node dead, which interrupts every guest on it"
 confidence: 0.7

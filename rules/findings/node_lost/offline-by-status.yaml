@@ -2,14 +2,14 @@ id: offline-by-status
 class: node_lost
 check: "Nodes listed as offline"
 component: cluster
-title: "{node} was offline"
+title: "{node} was listed as offline"
 summary: "The cluster status shows {node} as offline or missing[[ at {seen.start}]]. That output does not show when or why the node left."
 headline:
-  says: "was offline"
-  many: "were offline"
-  now: "is offline"
-  now_many: "are offline"
-  reason: "the node[[ {elsewhere}]] was offline"
+  says: "was listed as offline"
+  many: "were listed as offline"
+  now: "is listed as offline"
+  now_many: "are listed as offline"
+  reason: "the node[[ {elsewhere}]] was listed as offline"
 criticality: high
 severity_reason: "the cluster cannot manage the guests of a node that it cannot reach"
 confidence: 0.9

@@ -1,20 +1,20 @@
 id: outage-of-contact
 class: node_lost
-title: "{node} was unreachable"
-summary: "The other nodes could not reach {node}[[ from {outage.start}]][[ until {outage.end}]]."
+title: "{node} was out of the cluster"
+summary: "The other nodes had no corosync contact with {node}[[ from {outage.start}]][[ until {outage.end}]]."
 check: {name: "Other losses of contact with a node", fallback: true}
 course: outage
 headline:
-  says: "was unreachable"
-  many: "were unreachable"
-  since: "has been unreachable"
-  since_many: "have been unreachable"
-  now: "is unreachable"
-  now_many: "are unreachable"
+  says: "was out of the cluster"
+  many: "were out of the cluster"
+  since: "has been out of the cluster"
+  since_many: "have been out of the cluster"
+  now: "is out of the cluster"
+  now_many: "are out of the cluster"
   recovered: "rejoined the cluster"
-  reason: "the node[[ {elsewhere}]] was unreachable"
+  reason: "the node[[ {elsewhere}]] was out of the cluster"
 criticality: high
-severity_reason: "the cluster could not reach the node or manage its guests"
+severity_reason: "the cluster could not manage the node or its guests"
 confidence: 0.8
 breaks: "{capability}"
 find:

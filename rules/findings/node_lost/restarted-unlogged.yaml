@@ -5,14 +5,14 @@ component: cluster
 title: "{node} dropped out of the cluster and rebooted"
 summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message.[[ Its uptime shows that it booted at {run.start}.]][[ Its log begins with its boot at {boot.start}.]][[ That boot found {boot.fields.signs}.]][[ Its BMC recorded at {bmc.start}: {bmc.fields.record}.]] No system log of {node} was found for that time."
 headline:
-  says: "went down unexpectedly"
+  says: "dropped out of the cluster unexpectedly"
   since: "has been out of the cluster"
   since_many: "have been out of the cluster"
   now: "is out of the cluster"
   now_many: "are out of the cluster"
   recovered: "rejoined the cluster"
   consequence: "[[The uptime of {run.node} shows that it rebooted.]][[ Its BMC recorded {bmc.fields.what}.]]"
-  reason: "the node[[ {elsewhere}]] went down unexpectedly[[ ({bmc.fields.what})]]"
+  reason: "the node[[ {elsewhere}]] dropped out of the cluster unexpectedly[[ ({bmc.fields.what})]]"
 phrases:
   bmc.fields.what:
     power_lost: "a power loss"

@@ -6,15 +6,15 @@ title: "{node} dropped out of the cluster unexpectedly"
 summary: "{gone.fields.observers} reported[[ at {gone.start}]] that {node} had dropped out without a leave message. No system log of {node} was found for that time.[[ HA had been disarmed {disarmed.when}, and does not recover guests in that state.]]"
 headline:
   says: "dropped out of the cluster"
-  since: "has been unreachable"
-  since_many: "have been unreachable"
-  now: "is unreachable"
-  now_many: "are unreachable"
+  since: "has been out of the cluster"
+  since_many: "have been out of the cluster"
+  now: "is out of the cluster"
+  now_many: "are out of the cluster"
   recovered: "rejoined the cluster"
   consequence: "The node's own log is needed to determine why."
   reason: "the node[[ {elsewhere}]] dropped out of the cluster"
 criticality: high
-severity_reason: "the cluster could not reach the node or manage its guests"
+severity_reason: "the cluster could not manage the node or its guests"
 confidence: 0.8
 course: outage
 per: node
@@ -67,7 +67,7 @@ fix:
     command: "pveforensics analyze --ssh root@{node}"
     reaches: "{node}"
 why: |
-  A network failure, a reset and a power loss look the same to the other nodes. In each case, the node stops responding.
+  A network failure, a reset and a power loss look the same to the other nodes. In each case, its corosync stops responding.
 not_to_confuse:
   - "A node whose uptime shows whether it kept running or rebooted."
   - "A clean leave, which is not followed by `Failed to receive the leave message`."

@@ -6,7 +6,7 @@ headline:
   says: "{gone.fields.meanwhile}"
   reason: "the node[[ {elsewhere}]] {gone.fields.meanwhile}"
 phrases:
-  gone.fields.meanwhile: {"": "left the cluster in a requested stop", shut_down: "was shut down", ran_on: "left the cluster in a requested corosync stop", restarted: "left the cluster cleanly and went down"}
+  gone.fields.meanwhile: {"": "left the cluster cleanly", shut_down: "was shut down", ran_on: "left the cluster cleanly without rebooting", restarted: "left the cluster cleanly and went down"}
 course: event
 criticality: info
 severity_reason: "the stop was requested"

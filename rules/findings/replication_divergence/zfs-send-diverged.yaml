@@ -5,8 +5,8 @@ summary: "Replication with {send.fields.tool}[[ on {node}]] failed[[ for {send.f
 headline:
   subject: "Replication[[ of {send.fields.datasets}]] with {send.fields.tool}"
   says: "failed"
-  since: "has been failing"
-  now: "is failing"
+  since: "failed and has had no logged success"
+  now: "failed in its last logged run"
   recovered: "ran again without an error"
   because: "{send.fields.how}"
 phrases:

@@ -5,8 +5,8 @@ summary: "Replication[[ of {send.fields.datasets}]] with {send.fields.tool}[[ on
 headline:
   subject: "Replication[[ of {send.fields.datasets}]] with {send.fields.tool}[[ to {send.fields.host}]]"
   says: "failed"
-  since: "has been failing"
-  now: "is failing"
+  since: "failed and has had no logged success"
+  now: "failed in its last logged run"
   recovered: "ran again without an error"
   detail: "[[{send.fields.error}]]"
 phrases:

@@ -68,3 +68,12 @@ examples:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {could_not_check: true}
+  - name: the limit of inotify watches has the same error
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:07:00 alpha sshd[3001]: Server listening on 0.0.0.0 port 22.
+        Mar 14 02:13:07 alpha rsyslogd[702]: imfile: cannot watch directory '/var/log/app': No space left on device
+        Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
+    expect: {fires: false}

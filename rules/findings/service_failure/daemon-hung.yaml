@@ -14,9 +14,9 @@ headline:
   consequence: "{hang.fields.unit}"
 phrases:
   hang.fields.unit:
-    pvedaemon: "Logins and tasks in the web interface timed out."
-    pveproxy: "The web interface and the API were unavailable."
-    pvestatd: "The web interface showed no status for the node."
+    pvedaemon: "While it hangs, logins and tasks in the web interface time out."
+    pveproxy: "While it hangs, the web interface and the API are unavailable."
+    pvestatd: "While it hangs, the web interface shows no status for the node."
     pve-cluster: "The node could not be managed, including in the web interface."
     pvescheduler: "Scheduled backups and replication could not start."
     qmeventd: "Shutdowns and reboots of VMs could not complete."

@@ -6,16 +6,16 @@ course: outage
 intermittent: {sporadic: "yes"}
 headline:
   subject: "{guests}"
-  says: "stopped responding"
-  since: "has been unresponsive"
-  since_many: "have been unresponsive"
-  now: "is unresponsive"
-  now_many: "are unresponsive"
+  says: "stopped responding to QMP commands"
+  since: "has not responded to QMP commands"
+  since_many: "have not responded to QMP commands"
+  now: "does not respond to QMP commands"
+  now_many: "do not respond to QMP commands"
   consequence: "[[A backup of {silent.fields.backing_up} was running at that time.]]"
-  reason: "{guests} stopped responding"
+  reason: "{guests} stopped responding to QMP commands"
 phrases:
   guests: {"": "A virtual machine"}
-impact: {effect: hung, text: "Unresponsive (QMP commands timed out)"}
+impact: {effect: hung, text: "QMP commands timed out"}
 check: "VMs that did not respond to QMP commands"
 criticality: low
 severity_reason: "a QMP timeout on its own shows a problem with a VM, not with the node"

@@ -1,17 +1,17 @@
 id: outage-of-web-access
 split_from: [daemon-reports-error]
 class: service_failure
-title: "The web interface on {node} was unreachable"
+title: "The web interface on {node} was likely unreachable"
 summary: "No request reached the web interface or the API on {node}[[ from {outage.start}]][[ until {outage.end}]]. Several clients poll them regularly, and all of them stopped and resumed together."
 check: {name: "Other outages of the web interface", fallback: true}
 impact: {interrupts: cluster}
 course: outage
 headline:
   subject: "The web interface[[ on {node}]]"
-  says: "was unreachable"
-  since: "has been unreachable"
-  now: "is unreachable"
-  recovered: "was reachable again"
+  says: "was likely unreachable"
+  since: "has likely been unreachable"
+  now: "is likely unreachable"
+  recovered: "received requests again"
   because: "[[{kill.fields.program} hung]]"
   lead: "All clients that poll the API stopped and resumed together."
 criticality: medium

@@ -5,8 +5,8 @@ summary: "Backups[[ of {guests}]][[ in datastore {damage.fields.store}]] on the 
 headline:
   subject: "Backups[[ of {guests}]][[ in datastore {damage.fields.store}]] on the backup server[[ {damage.fields.server}]]"
   says: "failed {damage.fields.job}"
-  since: "have been failing {damage.fields.job}"
-  now: "are failing {damage.fields.job}"
+  since: "have not passed {damage.fields.job}"
+  now: "have not passed {damage.fields.job}"
   recovered: "passed a later check"
   because: "[[{damage.fields.how}]]"
   detail: "[[{damage.fields.error}]]"

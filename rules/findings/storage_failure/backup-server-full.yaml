@@ -1,12 +1,12 @@
 id: backup-server-full
 class: storage_failure
-title: "The datastore[[ {full.fields.store}]] on the backup server[[ {full.fields.server}]] is full"
+title: "The datastore[[ {full.fields.store}]] on the backup server[[ {full.fields.server}]] ran out of space"
 summary: "The datastore[[ {full.fields.store}]] on the backup server[[ {full.fields.server}]] ran out of space[[ at {full.start}]].[[ The backup of {guests} failed as a result.]] {full.fields.closed_by}"
 headline:
   subject: "The datastore[[ {full.fields.store}]] on the backup server[[ {full.fields.server}]]"
   says: "ran out of space"
-  since: "has been full"
-  now: "is full"
+  since: "ran out of space and has had no logged success"
+  now: "was full when it was last used"
   recovered: "accepted writes again"
   consequence: "[[The backup of {guests} failed.]]"
   reason: "the datastore[[ {full.fields.store}]] on the backup server was full"

@@ -6,7 +6,7 @@ course: fault
 headline:
   subject: "One slow disk ({store.fields.devices})"
   says: "delayed I/O on {store.fields.storage}[[ on {node}]]"
-  since: "has delayed I/O on {store.fields.storage}[[ on {node}]]"
+  since: "has delayed I/O on {store.fields.storage}[[ on {node}]] at least once"
   now: "has delayed I/O on {store.fields.storage}[[ on {node}]]"
   reason: "disk {store.fields.devices} slowed {store.fields.storage}[[ on {elsewhere}]]"
 impact: {effect: unknown, text: "Disk on the slow pool"}

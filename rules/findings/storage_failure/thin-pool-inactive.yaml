@@ -1,7 +1,7 @@
 id: thin-pool-inactive
 class: storage_failure
 title: "LVM-thin storage {store.fields.storage}[[ on {node}]] was not active"
-summary: "LVM-thin storage {store.fields.storage}[[ on {node}]] was not active, so the guest disks in it could not be used.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
+summary: "LVM-thin storage {store.fields.storage}[[ on {node}]] was not active. Guests cannot use an inactive storage.[[ Message: “{store.quote}”.]][[ Guests with disks on this storage: {store.fields.lying}.]]"
 course: fault
 headline:
   subject: "LVM-thin storage {store.fields.storage}[[ on {node}]]"

@@ -6,7 +6,7 @@ course: fault
 headline:
   subject: "Volume group {store.fields.storage}[[ on {node}]]"
   says: "was missing a disk"
-  since: "has been missing a disk"
+  since: "was missing a disk and has had no logged repair"
   now: "is missing a disk"
   reason: "volume group {store.fields.storage}[[ on {elsewhere}]] was missing a disk"
 phrases:

@@ -5,8 +5,8 @@ summary: "{node} found more than one LVM volume group with the same name[[ ({sto
 course: fault
 headline:
   says: "had duplicate volume groups[[ named {store.fields.name}]]"
-  since: "has had duplicate volume groups[[ named {store.fields.name}]]"
-  since_many: "have had duplicate volume groups[[ named {store.fields.name}]]"
+  since: "has reported duplicate volume groups[[ named {store.fields.name}]] at least once"
+  since_many: "have reported duplicate volume groups[[ named {store.fields.name}]] at least once"
   now: "has duplicate volume groups[[ named {store.fields.name}]]"
   now_many: "have duplicate volume groups[[ named {store.fields.name}]]"
   consequence: "LVM does not activate a volume group by an ambiguous name."

@@ -5,8 +5,8 @@ summary: "{run.fields.job}[[ of datastore {run.fields.store}]] failed on the bac
 headline:
   subject: "{run.fields.job}[[ of datastore {run.fields.store}]] on the backup server[[ {run.fields.server}]]"
   says: "failed"
-  since: "has been failing"
-  now: "is failing"
+  since: "failed and has had no logged success"
+  now: "failed in its last logged run"
   recovered: "succeeded again"
   detail: "[[{run.fields.error}]]"
 phrases:

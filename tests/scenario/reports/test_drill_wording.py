@@ -24,7 +24,7 @@ CAUSES = (
     Wording("file attributes", "backup-without-acls"),
     Wording("new disks without snapshots", "restored-guest-replica-renamed"),
     Wording("had left the cluster cleanly", "two-nodes-shut-down"),
-    Wording("the whole corosync network failed", "corosync-switch-rebooted"),
+    Wording("all nodes lost corosync connectivity at once", "corosync-switch-rebooted"),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
 )
 EFFECTS = (

@@ -62,8 +62,8 @@ def test_a_guest_comes_first_and_has_one_row_for_all_its_periods():
     [
         ("storage:lvm@oak", {"effect": "unreachable", "condition": "full"}, "Full"),
         ("storage:nas@oak", {"effect": "unreachable", "condition": "of a later release"}, "Unreachable"),
-        ("node:oak", {"effect": "unreachable", "condition": "left_cluster"}, "Cut off from the cluster"),
-        ("vm:100", {"effect": "down", "during_repair": True}, "Down during the outage"),
+        ("node:oak", {"effect": "unreachable", "condition": "left_cluster"}, "Out of the cluster"),
+        ("vm:100", {"effect": "down", "during_repair": True}, "Down (during the repair)"),
     ],
 )
 def test_the_effect_is_the_most_exact_one(subject, fields, effect):

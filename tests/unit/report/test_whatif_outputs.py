@@ -71,7 +71,7 @@ def test_a_counted_cell_does_not_hide_a_start_with_wrong_data():
 
 def test_the_terminal_shows_the_bad_failures_as_a_matrix():
     lines = whatif_terminal(west(), 100).splitlines()
-    assert lines[0] == "west: 3 of 5 single failures are not tolerated (as of 2 Mar 2026 14:07 CET)"
+    assert lines[0] == "west: 3 of 5 single failures would cause an outage or data loss (as of 2 Mar 2026 14:07 CET)"
     assert lines[3:9] == [
         "failure    quorum  fenced  VM 100              VM 101       CT 200",
         "                           db                  web          and 3 more",

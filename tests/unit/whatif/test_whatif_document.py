@@ -45,7 +45,10 @@ def test_the_worst_scenario_comes_first_and_the_headline_counts_the_bad_ones(doc
     bad = [each.id for each in document.scenarios if each.ends_badly]
     assert bad == ["link:0", "node:pve2", "cut:pve2", "storage:nas"]
     assert [each.id for each in document.scenarios[:4]] == bad
-    assert document.headline == "3 of 11 single failures are not tolerated, not counting the loss of storage nas"
+    assert (
+        document.headline
+        == "3 of 11 single failures would cause an outage or data loss, not counting the loss of storage nas"
+    )
     assert (document.criticality, document.as_of) == ("catastrophic", "2026-03-02T14:07:00.000Z")
 
 
@@ -97,8 +100,8 @@ def test_a_missing_file_is_named_and_the_line_does_not_claim_that_all_is_well(tm
 @pytest.mark.parametrize(
     ("bad", "uncertain", "sentence"),
     [
-        (1, 0, "1 of 9 single failures is not tolerated"),
-        (2, 3, "2 of 9 single failures are not tolerated, and the outcome of 3 more is not certain"),
+        (1, 0, "1 of 9 single failures would cause an outage or data loss"),
+        (2, 3, "2 of 9 single failures would cause an outage or data loss, and the outcome of 3 more is not certain"),
         (0, 3, "The outcome of 3 of 9 single failures is not certain, and none is known to cause harm"),
     ],
 )
