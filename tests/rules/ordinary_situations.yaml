@@ -1,0 +1,174 @@
+# Ordinary situations in which the words of a rule were once false, and the words that are true in them.
+# An input is the rule's `example` of that name with the `lines` and `files` added, or else only those.
+# `says` must be in the title, summary or headline of the finding, and `page` in the statements of the report.
+- situation: the node left corosync, and logs in over its management network
+  rule: vanished
+  example: seen by the survivors alone
+  lines: &login
+    beta: |
+      Mar 14 02:35:00 beta sshd[3001]: Accepted publickey for root from 192.0.2.11 port 50022 ssh2: RSA SHA256:abc
+  says: has been out of the cluster
+- situation: the node lost its corosync links, and logs in over its management network
+  rule: lost-on-the-network
+  example: only the survivor's log is there
+  lines: *login
+  says: stopped responding on the cluster network
+- situation: the node is listed as offline, and logs in over its management network
+  rule: offline-by-status
+  example: another node lists it
+  lines: *login
+  says: is listed as offline
+- situation: the node was only isolated, and was rebooted hours later
+  rule: restarted-unlogged
+  example: the uptime tells of a start, the BMC of lost power
+  files:
+    alpha/sel.txt: |
+      1 | 03/01/2026 | 02:13:05 | Event Logging Disabled SEL | Log area reset/cleared | Asserted
+  says: dropped out of the cluster unexpectedly
+- situation: corosync exits with a leave message, although nobody asked it to
+  rule: left-cleanly
+  lines:
+    beta: |
+      Mar 14 02:10:00 beta CRON[2201]: (root) CMD (true)
+      Mar 14 02:12:01 beta corosync[1532]:   [QUORUM] Sync members[2]: 2 3
+      Mar 14 02:12:01 beta corosync[1532]:   [QUORUM] Sync left[1]: 1
+      Mar 14 02:12:01 beta corosync[1532]:   [TOTEM ] A new membership (2.22) was formed. Members left: 1
+      Mar 14 02:20:00 beta CRON[2201]: (root) CMD (true)
+  says: "| left the cluster cleanly |"
+- situation: the hypervisor shuts down a nested node
+  rule: orderly-shutdown
+  lines:
+    alpha: |
+      Mar 14 01:00:00 alpha kernel: Hypervisor detected: KVM
+      Mar 14 02:00:00 alpha systemd-logind[744]: Power key pressed short.
+      Mar 14 02:00:00 alpha systemd-logind[744]: System is powering down.
+      Mar 14 02:00:20 alpha systemd[1]: Reached target poweroff.target - System Power Off.
+      Mar 14 02:00:20 alpha systemd-journald[388]: Journal stopped
+  says: after a power button event
+- situation: the watchdog resets a stalled node that has no HA
+  rule: watchdog-expired-log-ends
+  example: the software watchdog speaks for itself
+  says: "| was reset by its watchdog |"
+- situation: the watchdog resets a node whose HA agent lost its lock
+  rule: watchdog-expired-log-ends
+  example: the excerpt stops at the expiry
+  says: was reset by its watchdog (fenced)
+- situation: the bridge of the NIC carries only corosync
+  rule: card-lost-link
+  example: the link goes down, and corosync loses its peers
+  files:
+    alpha/etc/network/interfaces: |
+      auto vmbr1
+      iface vmbr1 inet static
+          address 10.0.0.1/24
+          bridge-ports ens1f0
+  says: The NIC is the only uplink of bridge vmbr1.
+- situation: two nodes are cabled to each other
+  rule: network-dead-on-several-nodes
+  example: routes of two nodes
+  says: or to a direct cable between them
+- situation: a disabled job has just run
+  rule: replica-not-kept
+  example: a disabled job
+  says: has no working replication to beta
+- situation: a client holds the QMP socket of a VM that keeps working
+  rule: guest-not-answering
+  example: pvestatd asks in vain
+  says: stopped responding to QMP commands
+- situation: a deferred mail is delivered at the next attempt
+  rule: email-not-delivered
+  example: the alias database is missing
+  lines:
+    alpha: |
+      Mar 14 02:20:07 alpha postfix/local[6702]: 7D2A41C0E: to=<root@alpha.example.net>, relay=local, dsn=2.0.0, status=sent (delivered to mailbox)
+  says: could not be delivered
+- situation: later transfers succeed without a line
+  rule: zfs-send-failed
+  example: the target of znapzend is offline
+  lines: &quiet
+    alpha: |
+      Mar 14 08:17:01 alpha CRON[2901]: (root) CMD (true)
+  says: failed and has had no logged success
+- situation: space is freed in a datastore without a line
+  rule: backup-server-full
+  example: a chunk cannot be written
+  lines: *quiet
+  says: ran out of space and has had no logged success
+- situation: a volume group is renamed without a line
+  rule: volume-group-twice
+  example: an old disk was built in
+  lines: *quiet
+  says: has reported duplicate volume groups named vg1 at least once
+- situation: the guests of one backup job fail for different reasons
+  rule: backup-task-failed
+  files:
+    task.txt: |
+      INFO: starting new backup job: vzdump --all 1 --mode snapshot --storage local
+      INFO: Starting Backup of VM 100 (qemu)
+      INFO: Backup started at 2026-03-14 02:00:03
+      ERROR: Backup of VM 100 failed - VM is locked (clone)
+      INFO: Failed at 2026-03-14 02:00:04
+      INFO: Starting Backup of VM 101 (qemu)
+      INFO: Backup started at 2026-03-14 02:00:05
+      ERROR: Backup of VM 101 failed - storage 'nas' is not online
+      INFO: Failed at 2026-03-14 02:00:09
+      INFO: Backup job finished with errors
+      TASK ERROR: job errors
+  page: ["For VM 100, it failed because the guest was locked (clone).", "For VM 101, it failed because storage nas was not online."]
+- situation: a script powers off a node during a backup, and gives its reason
+  rule: orderly-shutdown
+  lines:
+    alpha: |
+      Mar 14 01:17:01 alpha CRON[2101]: (root) CMD (true)
+      Mar 14 02:00:01 alpha pvescheduler[4100]: INFO: Starting Backup of VM 100 (qemu)
+      Mar 14 02:05:00 alpha systemd-logind[744]: System is powering down (CPU at 96 C (limit 90 C)).
+      Mar 14 02:05:04 alpha pvescheduler[4100]: ERROR: Backup of VM 100 failed - interrupted by signal
+      Mar 14 02:05:20 alpha systemd[1]: Reached target poweroff.target - System Power Off.
+      Mar 14 02:05:20 alpha systemd-journald[388]: Journal stopped
+      Mar 14 02:30:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+      Mar 14 03:17:01 alpha CRON[2201]: (root) CMD (true)
+  page: [with the message “CPU at 96 C (limit 90 C)”, Run the backup of VM 100 again]
+- situation: messages of the HA manager are pasted with its status, without times or prompts
+  rule: fenced-by-peers-word
+  files:
+    ticket.txt: |
+      fencing: acknowledged - got agent lock for node 'beta'
+      recover service 'ct:200' from fenced node 'beta' to node 'alpha'
+
+      quorum OK
+      master alpha (active, Sat Mar 14 02:22:40 2026)
+      lrm alpha (active, Sat Mar 14 02:22:40 2026)
+      lrm beta (old timestamp - dead?, Sat Mar 14 02:12:40 2026)
+      service ct:200 (alpha, started)
+  page: [HA recovered CT 200 on alpha]
+- situation: the backup of a VM times out on the server that runs in that VM
+  rule: backup-task-failed
+  files:
+    alpha/etc/pve/storage.cfg: |
+      pbs: vault
+          datastore main
+          server 10.0.0.20
+          content backup
+    alpha/etc/pve/nodes/alpha/qemu-server/120.conf: |
+      ipconfig0: ip=10.0.0.20/24
+    alpha/task.txt: |
+      INFO: starting new backup job: vzdump 120 --mode snapshot --storage vault
+      INFO: Starting Backup of VM 120 (qemu)
+      INFO: Backup started at 2026-03-14 02:00:03
+      ERROR: Backup of VM 120 failed - VM 120 qmp command 'backup' failed - backup connect failed: command error: http upgrade request timed out
+      INFO: Failed at 2026-03-14 02:02:04
+      INFO: Backup job finished with errors
+      TASK ERROR: job errors
+  page: [likely runs in VM 120, Exclude VM 120 from the backup job]
+- situation: the kernel shuts down an overheated node, which is one incident with its downtime
+  rule: thermal-shutdown
+  lines:
+    alpha: |
+      Mar 14 01:17:01 alpha CRON[2101]: (root) CMD (true)
+      Mar 14 02:05:00 alpha kernel: thermal thermal_zone0: acpitz: critical temperature reached, shutting down
+      Mar 14 02:05:01 alpha systemd-logind[744]: System is powering down.
+      Mar 14 02:05:20 alpha systemd[1]: Reached target poweroff.target - System Power Off.
+      Mar 14 02:05:20 alpha systemd-journald[388]: Journal stopped
+      Mar 14 02:30:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+      Mar 14 03:17:01 alpha CRON[2201]: (root) CMD (true)
+  page: [alpha overheated and shut down, alpha booted]
