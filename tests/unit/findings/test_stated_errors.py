@@ -80,7 +80,9 @@ def test_the_reason_of_one_guest_is_not_claimed_for_another():
         "INFO: Starting Backup of VM 101 (qemu)\nERROR: Backup of VM 101 failed - VM is locked (clone)\n"
         "INFO: Starting Backup of VM 102 (qemu)\nERROR: Backup of VM 102 failed - odd error\nTASK ERROR: job errors\n"
     )
-    assert not finding_of("backup-task-failed", log).headline.because
+    failures = (each for each in case({"alpha/output.txt": log}).findings if each.rule == "backup-task-failed")
+    reasons = {each.guests: each.headline.because for each in failures}
+    assert reasons == {("vm:101",): "the guest was locked (clone)", ("vm:102",): ""}
 
 
 def test_a_replication_run_has_the_reason_that_its_target_stated():
