@@ -116,7 +116,7 @@ hypotheses:
       - {weight: 5.0, stated: true, because: "the CPU reports a button, a reset pin or a remote command as the reason for its last reset", event: previous_reset_reason, where: {value: {bit: [1, 4, 16, 17, 26]}}, on: same, between: [end.end - 10s, end.end + 15m]}
       - {weight: 7.0, stated: true, because: "a forced reboot command was run", event: forced_reboot_typed, on: same, between: [end.start - 1m, end.end]}
       - {weight: 5.0, stated: true, because: "a reset was triggered through SysRq", event: sysrq_reboot, on: same, between: [end.start - 1m, end.end]}
-      - {weight: 1.5, because: "the power button was pressed just before", event: power_button_pressed, on: same, between: [end.start - 1m, end.end]}
+      - {weight: 1.5, because: "a power button event was logged just before", event: power_button_pressed, on: same, between: [end.start - 1m, end.end]}
     against:
       - {weight: 3.0, because: "the kernel panicked at the end of its log", event: kernel_panic, on: same, between: [end.start - 1m, end.end]}
     asks_for: bmc_log

@@ -8,7 +8,7 @@ headline:
   reason: "the node[[ {elsewhere}]] was shut down"
 phrases:
   battery.fields.low:
-    "": "It had logged a power failure or that its UPS was on battery."
+    "": "It had logged a power problem before that."
     "*": "Its UPS had reported a low battery, which likely prompted the shutdown."
 check:
   name: "Shutdown after a power failure"
@@ -21,6 +21,8 @@ per: node
 find:
   - {as: asked, state: node.stopping, where: {by: {not: [reboot, kexec]}}, on: same}
   - {as: battery, event: ups_power_failure, on: same, between: [asked.start - 1h, asked.start]}
+  - {as: last, event: ups_power_failure, on: same, between: [asked.start - 1h, asked.start], pick: last}
+  - {as: lasting, absence: {event: ups.power_back, on: same, between: [last.start, asked.start - 5m]}, coverage: best_effort}
   - as: unexplained
     absence:
       any:
@@ -57,3 +59,13 @@ examples:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {could_not_check: true}
+  - name: power had returned long before the shutdown
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:07:00 alpha sshd[3001]: Server listening on 0.0.0.0 port 22.
+        Mar 14 02:10:00 alpha upsmon[811]: UPS rack@localhost on battery
+        Mar 14 02:10:10 alpha upsmon[811]: UPS rack@localhost on line power
+        Mar 14 02:40:00 alpha systemd-logind[744]: System is powering down.
+    expect: {fires: false}

@@ -16,7 +16,11 @@ confidence: 0.93
 per: node
 merge: 1m
 find:
-  - {as: crash, event: [process.segfault, process.trap], where: {process: {contains: [kvm, qemu-system]}}, on: same}
+  - as: crash
+    any:
+      - {event: [process.segfault, process.trap], where: {process: kvm}, on: same}
+      # The thread of a virtual CPU is named like `CPU 0/KVM`.
+      - {event: [process.segfault, process.trap], where: {process: {contains: [/kvm, qemu-system]}}, on: same}
 guests: "{crash.fields.vm}"
 diagnose:
   # The assertion fails when a device returns 0xff for its interrupt pin (qemu:hw/pci/pci.c).
@@ -62,3 +66,11 @@ examples:
       alpha: |
         Mar 14 02:20:00 alpha corosync[1532]:   [QUORUM] Members[3]: 1 2 3
     expect: {could_not_check: true}
+  - name: a tool whose name begins with kvm
+    lines:
+      alpha: |
+        Mar 14 02:00:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 14 02:05:00 alpha systemd[1]: Started cron.service - Regular background program processing daemon.
+        Mar 14 02:07:00 alpha sshd[3001]: Server listening on 0.0.0.0 port 22.
+        Mar 14 02:13:07 alpha kernel: kvm_stat[22034]: segfault at 8 ip 00005583a0e0a1b2 sp 00007ffd1a2b3c40 error 4 in python3.11[400000+1000]
+    expect: {fires: false}
