@@ -381,3 +381,13 @@ def _is_worth_a_check(finding: Finding) -> bool:
     if finding.class_ == "planned_shutdown":
         return False
     return finding.class_ == "evidence_gap" or finding.criticality.rank >= Criticality.HIGH.rank
+
+
+def defer_steps(steps: Sequence[AdvisedStep], findings: Collection[str]) -> tuple[AdvisedStep, ...]:
+    """Return the steps with those that concern only these findings no longer among the immediate ones."""
+
+    def deferred(step: AdvisedStep) -> AdvisedStep:
+        is_only_about_them = bool(step.findings) and all(key in findings for key in step.findings)
+        return replace(step, immediate=False) if is_only_about_them and not step.repair else step
+
+    return tuple(sorted(map(deferred, steps), key=lambda step: not step.immediate))

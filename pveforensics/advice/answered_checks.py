@@ -1,6 +1,6 @@
 """Leaves out the checks whose output the report already quotes, or whose question it answers."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Sequence
 from pathlib import PurePosixPath
 
 from pveforensics.advice.gate import DATA_AT_RISK, may_return_by_itself, outlasts_failure
@@ -13,14 +13,13 @@ from pveforensics.model.changes import ChangeRole
 
 _READ_TASK_LOG = "pvenode task log "
 _TASK_RESULT = "TASK ERROR: "
-_LIST_BLOCKED_PROCESSES = "ps -eo pid,stat,wchan:32,comm |"
 _FIND_LOCK_HOLDER = ("lslocks ", "fuser -v /var/lock/", "fuser -v /run/lock/")
 _NAMES_LOCK_HOLDER = "lock-held-by-task"
 _TIME_LIMIT = LazyPattern(r"^timeout -k \d+ \d+ ")
 _READ_PAST_JOURNAL = LazyPattern(r"journalctl [^;>|]*(?:--since|--until|-b) [^;>]*")
 
 
-def without_answered_checks(case: Case, nodes_with_quoted_process: Collection[str]) -> tuple[AdvisedStep, ...]:
+def without_answered_checks(case: Case) -> tuple[AdvisedStep, ...]:
     """Return the steps without those that would show what the report has. A check before a change always stays."""
     logs = (source for source in case.sources if source.kind == "task_log" and source.lines == 1)
     quoted_logs = {_READ_TASK_LOG + log.path.rpartition("/")[2] for log in logs}
@@ -30,8 +29,6 @@ def without_answered_checks(case: Case, nodes_with_quoted_process: Collection[st
 
     def is_answered(step: AdvisedStep) -> bool:
         command = _TIME_LIMIT.sub("", step.remedy.command.replace("'", ""))
-        if command.startswith(_LIST_BLOCKED_PROCESSES):
-            return step.remedy.node in nodes_with_quoted_process
         if command.startswith(_FIND_LOCK_HOLDER):
             return with_holder.issuperset(step.findings)
         if command in quoted_logs:

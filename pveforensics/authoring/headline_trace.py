@@ -1,10 +1,6 @@
-"""Explains a headline: which finding leads and why, and which rule or function supplied each part."""
+"""Explains a headline: which finding leads and why, and which rule supplied each part."""
 
-import inspect
-import sys
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
-from types import FrameType
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.errors import InputError, UsageError
@@ -12,13 +8,13 @@ from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.seriousness import seriousness_of
-from pveforensics.model import Case, Finding, Options, Phrase
+from pveforensics.model import Case, Finding, Options
 from pveforensics.model.wording import name_guests
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import RulePack
-from pveforensics.summary import assemble, citations
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.headline_parts import HeadlinePart
+from pveforensics.summary.assemble import choose_opening
+from pveforensics.summary.headline import Headlines
 from pveforensics.summary.opening import Opening
 
 HEADLINE = "headline"
@@ -62,67 +58,9 @@ def explain_headline(
 
 def trace_headline(case: Case) -> list[str]:
     """Return the lines that explain the headline of a finished case, whose opening is chosen again for this."""
-    assessment = assess_case(without_accepted(case))
-    index, incidents, _ = assessment
-    authors = _Authors()
-    with authors.watching_calls():
-        opening = assemble.open_report(case, assessment, assemble.choose_opening)
-    chooser = f"  Chosen by {authors.function_for(opening)}"
-    return [
-        f"  {case.summary.headline}",
-        chooser,
-        *_describe_lead(opening, incidents),
-        *_describe_parts(index, opening, authors),
-    ]
-
-
-class _Authors:
-    """Records which function created each phrase and opening.
-
-    It watches calls and returns, so the many functions that write headlines need no code for the trace.
-    """
-
-    def __init__(self) -> None:
-        # Each value stays referenced, because Python would otherwise reuse its identity.
-        self._functions: dict[int, tuple[object, str]] = {}
-
-    def function_for(self, value: Phrase | Opening) -> str:
-        """Return the file and the name of the function that created a value."""
-        _, function = self._functions.get(id(value), (value, "an unknown function"))
-        return function
-
-    @contextmanager
-    def watching_calls(self) -> Iterator[None]:
-        """Watch the calls of this thread until the block ends."""
-        previous = sys.getprofile()
-        sys.setprofile(self._watch)
-        try:
-            yield
-        finally:
-            sys.setprofile(previous)
-
-    def _watch(self, frame: FrameType, event: str, result: object) -> None:
-        """Attribute a value to the first function that returns it or passes it on."""
-        if event == "return":
-            self._record(result, frame)
-        # A generator is called again each time that it resumes, and its variables are then its own.
-        elif event == "call" and frame.f_back and not frame.f_code.co_flags & inspect.CO_GENERATOR:
-            for argument in frame.f_locals.values():
-                self._record(argument, frame.f_back)
-
-    def _record(self, value: object, frame: FrameType) -> None:
-        # A function that only adds lines to some words has not written them.
-        if frame.f_globals["__name__"] == citations.__name__:
-            return
-        if isinstance(value, Opening):
-            self._record(value.headline, frame)
-        if isinstance(value, HeadlinePart):
-            self._record(value.sentence, frame)
-        for part in value if isinstance(value, tuple) else (value,):
-            if isinstance(part, Phrase | Opening):
-                path = frame.f_globals["__name__"].removeprefix("pveforensics.").replace(".", "/")
-                function = frame.f_code.co_qualname.partition(".<locals>")[0]
-                self._functions.setdefault(id(part), (part, f"{function} in {path}.py"))
+    index, incidents, table = assess_case(without_accepted(case))
+    opening = choose_opening(index, incidents, Headlines(index, table.rows))
+    return [f"  {case.summary.headline}", *_describe_lead(opening, incidents), *_describe_parts(index, opening)]
 
 
 def _describe_lead(opening: Opening, incidents: Sequence[AssessedIncident]) -> Iterator[str]:
@@ -157,21 +95,22 @@ def _describe_incident(incident: AssessedIncident, *, is_leading: bool) -> Itera
         yield f"    {finding.rule} ({finding.criticality}{', reason' if is_reason else ''}): {finding.title}"
 
 
-def _describe_parts(index: CaseIndex, opening: Opening, authors: _Authors) -> Iterator[str]:
-    """Yield each part of the headline's draft with its function, and with the texts of rules that it contains."""
+def _describe_parts(index: CaseIndex, opening: Opening) -> Iterator[str]:
+    """Yield each part of the headline with the texts of rules that it contains."""
     yield "  Parts"
-    for part in opening.headline:
-        yield f"    '{part.text}'"
-        yield f"      written by {authors.function_for(part)}"
-        texts = (name for finding in index.findings.values() for name in _texts_within(part, finding))
-        yield from (f"      contains {name}" for name in dict.fromkeys(texts))
+    for sentence in opening.headline:
+        parts = {"clause": sentence.clause, "time": sentence.when, "cause": sentence.cause}
+        for role, part in ((role, part) for role, part in parts.items() if part):
+            yield f"    {role} '{part.strip()}'"
+            texts = (name for finding in index.findings.values() for name in _texts_within(part, finding))
+            yield from (f"      contains {name}" for name in dict.fromkeys(texts))
 
 
-def _texts_within(part: Phrase, finding: Finding) -> Iterator[str]:
+def _texts_within(part: str, finding: Finding) -> Iterator[str]:
     """Yield the names of the texts of a finding that occur in a part of the headline."""
     texts = {f"headline.{name}": getattr(finding.headline, name) for name in _RULE_TEXTS}
     if not finding.headline.says:
         texts["title"] = finding.title
     for name, text in texts.items():
-        if text and name_guests(text).rstrip(". ").lower() in part.text.lower():
+        if text and name_guests(text).rstrip(". ").lower() in part.lower():
             yield f"{name} of the rule {finding.rule}"

@@ -66,6 +66,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
         impact=twins.convert(case.impact),
         downtimes=_downtimes(case, twins),
         outages=twins.convert(case.outages),
+        availability=twins.convert(case.availability),
         reported=twins.convert(case.reported),
         story=twins.convert(case.story),
         sequences=twins.convert(case.sequences),
@@ -196,6 +197,8 @@ def _generator(case: model.Case) -> schema.Generator:
         chosen["guest"] = options.guest
     if options.at is not None:
         chosen["at"] = options.at
+    if options.day_end is not None:
+        chosen["day_end"] = options.day_end
     if options.baseline is not None:
         chosen["baseline"] = True
     if options.guest_logs:

@@ -26,8 +26,6 @@ _ENUMERATIONS: Mapping[str, Iterable[str]] = {
     "IncidentSummary.impact_level": model.ImpactLevel,
     "IncidentSummary.category": model.IncidentCategory,
     "IncidentCause.basis": model.CauseBasis,
-    "OverviewRow.impact_level": model.ImpactLevel,
-    "OverviewRow.status": model.Status,
     "IncidentSummary.status": model.Status,
     "NodeAtEnd.state": model.NodeState,
     "GuestAtEnd.state": model.GuestState,

@@ -19,7 +19,6 @@ from pveforensics.model import (
     Headline,
     Link,
     NotRead,
-    Phrase,
     WallClock,
     describe_finding,
 )
@@ -777,9 +776,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     response: list[ResponseStep] = []
     milestones: ResponseMilestones = ResponseMilestones()
     detection: str = ""
-    earlier: str = ""
     hazard: str = ""
-    opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome = IncidentOutcome()
@@ -789,33 +786,8 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     without_both: str = ""
 
 
-class OtherProblem(msgspec.Struct, frozen=True, kw_only=True):
-    text: str
-    incident: str = ""
-    findings: list[str] = []
-    long_standing: bool = False
-
-
-class OverviewRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    incidents: list[str] = []
-    title: str = ""
-    impact_level: str = "unknown"
-    status: str = "unknown"
-    duration: str = ""
-    effect: str = ""
-    cause: str = ""
-    pattern: str = ""
-
-
-class Overview(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    rows: list[OverviewRow] = []
-    newest: str = ""
-    warnings: list[str] = []
-
-
 class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     headline: str = ""
-    headline_parts: list[Phrase] = []
     severity: str = "info"
     severity_reason: str = ""
     status: str = "unknown"
@@ -832,12 +804,9 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     narrative: list[NarrativeSentence] = []
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []
-    overview: Overview = Overview()
-    other_problems: list[OtherProblem] = []
     selection: str = ""
     news_status: str | None = None
     unjudged: bool = False
-    since_then: str = ""
     citations: list[Citation] = []
     without_cause: str = ""
 
@@ -880,7 +849,26 @@ class OutageRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     presumed_running: bool = False
     stopped_at: Time = None
     step_of: list[str] = []
+    actor: str | None = None
+    request: str = ""
     proof: list[str] = []
+
+
+class SummedDowntime(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    count: int = 0
+    duration_s: float | None = 0.0
+    bound: str = "exact"
+
+
+class GuestAvailability(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    guest: str
+    name: str = ""
+    unplanned: SummedDowntime = SummedDowntime()
+    requested: SummedDowntime = SummedDowntime()
+    start: Time = None
+    end: Time = None
+    covered_s: float = 0.0
+    availability: float | None = None
 
 
 class TicketOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -1050,6 +1038,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact: list[ImpactRow] = []
     downtimes: list[DowntimeRow] = []
     outages: list[OutageRow] = []
+    availability: list[GuestAvailability] = []
     reported: list[TicketOutcome] = []
     story: list[StoryRow] = []
     sequences: list[EventSequence] = []

@@ -24,9 +24,8 @@ def describe_unnamed_nodes(document: schema.Document) -> schema.Document:
 
 def describe_in_headline(document: schema.Document) -> schema.Document:
     """Return the JSON report with the same headline as the page. All of its other keys keep the names."""
-    summary, unnamed = document.summary, _find_unnamed(document)
-    headline, parts = (_describe(each, unnamed) for each in (summary.headline, summary.headline_parts))
-    return replace(document, summary=replace(summary, headline=headline, headline_parts=parts))
+    headline = _describe(document.summary.headline, _find_unnamed(document))
+    return replace(document, summary=replace(document.summary, headline=headline))
 
 
 def _find_unnamed(document: schema.Document) -> set[str]:

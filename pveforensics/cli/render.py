@@ -80,7 +80,7 @@ def render(
 
 def _lead_with(document: "Document", time: str) -> "Document":
     """Return the report led by the incident at the time of --at. Raises UsageError if that is invalid."""
-    from pveforensics.clocks.dating.window import parse_incident_time, present_of
+    from pveforensics.clocks.dating.window import find_end_of_date, parse_incident_time, present_of
     from pveforensics.model import Options
     from pveforensics.report.clock import clock_of
     from pveforensics.report.phrases import time_us
@@ -94,8 +94,9 @@ def _lead_with(document: "Document", time: str) -> "Document":
     span = clock_of(document).span
     first = Instant(span[0]) if span else None
     presents = [present_of(Options(now=now)) for now in (None, document.generator.now)]
-    at = parse_incident_time(time, end_of_logs, document.summary.clock, first, presents=presents).iso()
-    return lead_with_time(document, at)
+    start = parse_incident_time(time, end_of_logs, document.summary.clock, first, presents=presents)
+    day_end = find_end_of_date(time, start, document.summary.clock)
+    return lead_with_time(document, start.iso(), day_end.iso() if day_end else None)
 
 
 def _add_notes(document: "Document", notes: Sequence[str], cause: str | None, fix: str | None) -> "Document":

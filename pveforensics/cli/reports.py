@@ -75,7 +75,7 @@ def print_summary(
     width = shutil.get_terminal_size().columns
     is_terminal = sys.stdout.isatty()
     colour = outputs.wants_colour()
-    hint = _OUTAGE_HINT if offers_ticket and not (content.doc.reported or content.suggests_ticket) else ()
+    hint = _OUTAGE_HINT if offers_ticket and not content.doc.reported else ()
     next_run = [f"After the repair, run: {show_whole_name(after_repair)}"] if after_repair else []
     closing = [line for sentence in hint for line in wrap_lines(sentence, width)]
     closing += (*next_run, *wrap_lines(_choose_last_step(content), width))

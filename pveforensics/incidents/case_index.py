@@ -78,7 +78,7 @@ class CaseIndex:
     def asked_at(self, at: str | None) -> Self:
         """Return the index as if this were the time of `--at`. It shares its lookups."""
         asked = copy.copy(self)
-        asked.case = replace(self.case, options=replace(self.case.options, at=at))
+        asked.case = replace(self.case, options=replace(self.case.options, at=at, day_end=None))
         return asked
 
     def without_ongoing(self, findings: Collection[str]) -> Self:

@@ -1,5 +1,6 @@
 """Durations with the bounds that follow from the meaning of their edges."""
 
+import math
 from collections.abc import Sequence
 
 from pveforensics.model import ImpactRow
@@ -7,6 +8,8 @@ from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_
 
 BRIEF_S = 5
 """A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
+_FEWEST_MINUTES = 2
+_NEGLIGIBLE_SHARE = 0.1
 
 
 def bound_of(meaning: Meaning) -> str:
@@ -19,12 +22,19 @@ def bound_of(meaning: Meaning) -> str:
 
 
 def bounded_duration(seconds: float, bound: str) -> str:
-    """Return a duration with its bound, such as `at least 81 s`. A bound is rounded so that it remains true."""
+    """Return a duration with its bound, such as `at least 81 s`, or from two minutes on, `about 4 min`.
+
+    This is the only rounding of a downtime. A bound is rounded so that it remains true.
+    """
+    minutes = seconds / 60
+    has_seconds = not _FEWEST_MINUTES <= round(seconds) / 60 < 60
     if bound == "at_least":
-        return f"at least {lower_bound_words(seconds)}"
+        return f"at least {lower_bound_words(seconds if has_seconds else 60 * math.floor(minutes))}"
     if bound == "at_most":
-        return f"up to {upper_bound_words(seconds)}"
-    return f"about {duration_words(seconds)}" if bound == "about" else duration_words(seconds)
+        return f"up to {upper_bound_words(seconds if has_seconds else 60 * math.ceil(minutes))}"
+    shown_s = seconds if has_seconds else 60 * math.floor(minutes + 0.5)
+    is_estimate = bound == "about" or abs(shown_s - seconds) > _NEGLIGIBLE_SHARE * seconds
+    return f"about {duration_words(shown_s)}" if is_estimate else duration_words(shown_s)
 
 
 def bound_of_span(start: Instant, end: Instant) -> str:

@@ -1,22 +1,26 @@
 """Finds the rows that users can have noticed on the last day of the logs, whether or not anything failed."""
 
-from collections.abc import Iterable
+from collections.abc import Sequence
 
 from pveforensics.model import OutageRow
-from pveforensics.timebase import DAY, MINUTE, SECOND
+from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 
-def find_interruptions(rows: Iterable[OutageRow], end_us: int | None) -> list[OutageRow]:
+def find_interruptions(rows: Sequence[OutageRow], end: Instant | None) -> list[OutageRow]:
     """Return the rows of guests, nodes and web interfaces that were out for a minute or more, the longest first.
 
-    Nobody misses what has been off since before that day, so a row must begin or end on it.
+    One that only lasted into the last day counts until other work begins. Nobody misses what has long been off.
     """
-    if end_us is None:
+    if end is None:
         return []
+    since_us = end.us - DAY
     measured = (row for row in filter(_was_unavailable, rows) if row.start and not row.is_reported)
-    long = (row for row in measured if (row.duration_s or 0) * SECOND >= MINUTE)
-    recent = [row for row in long if (row.end_us if row.end else row.start_us) >= end_us - DAY]
-    return sorted(recent, key=lambda row: -(row.duration_s or 0))
+    long = sorted(
+        (row for row in measured if (row.duration_s or 0) * SECOND >= MINUTE), key=lambda row: -(row.duration_s or 0)
+    )
+    has_resumed = any(row.planned and row.start_us >= since_us for row in rows)
+    began = [row for row in long if row.start_us >= since_us]
+    return began if began or has_resumed else [row for row in long if row.end and row.end_us >= since_us]
 
 
 def _was_unavailable(row: OutageRow) -> bool:

@@ -47,9 +47,9 @@ def _describe_minimum(totals: Sequence[SubjectTotal]) -> str:
 
 
 def _describe_range(shortest_s: float, longest_s: float, *, is_exact: bool) -> str:
-    """Return words such as `81 s`, `about 9 min 5 s` or `7 to 10 min`."""
+    """Return words such as `81 s`, `about 9 min` or `7 to 10 min`."""
     if is_exact and duration_words(shortest_s) == duration_words(longest_s):
-        return duration_words(longest_s)
+        return bounded_duration(longest_s, "exact")
     fewest, most = round(shortest_s / 60), round(longest_s / 60)
     negligible_s = max(min(_ALIKE_S, shortest_s), _ALIKE_SHARE * longest_s)
     if longest_s - shortest_s <= negligible_s:

@@ -229,15 +229,6 @@ def is_outdated(incident: AssessedIncident, age_us: int) -> bool:
     return is_minor and is_settled and not incident.ongoing and age_us > WEEK
 
 
-def is_followed_by_planned_work(index: CaseIndex, incident: AssessedIncident) -> bool:
-    """Return whether a small and outdated failure is of less interest than a later shutdown."""
-    if index.end is None or incident.end is None or incident.view.head.criticality is not Criticality.LOW:
-        return False
-    shutdowns = (finding for finding in index.case.findings if finding.class_ == "planned_shutdown")
-    is_followed = incident.end.us < max(map(start_us, shutdowns), default=0)
-    return is_followed and is_outdated(incident, index.end.us - incident.end.us)
-
-
 def view_equals(findings: Sequence[Finding], others: Sequence[Finding] = ()) -> IncidentView:
     """Return the view of findings outside of any incident that one sentence describes, and of `others` beside them."""
     view = view_alone(list({finding.id: finding for finding in (*findings, *others)}.values()))

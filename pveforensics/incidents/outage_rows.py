@@ -435,6 +435,15 @@ def row_of_guest(index: CaseIndex, downtime: ImpactRow, owners: Mapping[str, str
         condition=SKIPPED_AT_BOOT if _was_skipped_at_boot(index, downtime) else _condition_of_stop(downtime),
         presumed_running=presumed_running,
         stopped_at=_stop_for_restart(index, downtime),
+        actor=downtime.actor,
+        request=next(
+            (
+                "restore" if down.restore else down.kind_of_stop
+                for down in index.outages_of(downtime.guest)
+                if down.down_from == downtime.start
+            ),
+            "",
+        ),
     )
 
 

@@ -2,13 +2,14 @@
 
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Case, Event, Finding, GuestOutage, NodeEndQuery
+from pveforensics.model import Case, Event, Finding, NodeEndQuery, Options
 from pveforensics.model.findings import ErrorRelevance, has_no_effect
 from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, parse_moment
 
@@ -17,13 +18,44 @@ NEAR_US = 15 * MINUTE
 """How far from a failure, or from the time of `--at`, something can be and still count as close to it."""
 
 
+class AskedPeriod(NamedTuple):
+    """What `--at` stands for: a second, the whole minute of a time without seconds, or a whole day."""
+
+    start: Instant
+    end: Instant
+    is_day: bool = False
+
+    @classmethod
+    def around(cls, moment: Instant) -> "AskedPeriod":
+        """Return the period of a time."""
+        return cls(moment, Instant(moment.us + (MINUTE if moment.us % MINUTE == 0 else SECOND) - 1))
+
+    def distance_us(self, first_us: int, last_us: int) -> int:
+        """Return how far it is from a span, or 0 if they overlap."""
+        if self.end.us < first_us:
+            return first_us - self.start.us
+        return max(0, self.start.us // SECOND * SECOND - last_us)
+
+    def is_near(self, distance_us: int) -> bool:
+        """Return whether something at this distance can be what was meant. People round a time, but not a day."""
+        return distance_us <= (0 if self.is_day else NEAR_US)
+
+
+def find_asked_period(options: Options) -> AskedPeriod | None:
+    """Return the period of `--at`, if that was given."""
+    if options.at is None:
+        return None
+    start = parse_moment(options.at)
+    return AskedPeriod(start, parse_moment(options.day_end), True) if options.day_end else AskedPeriod.around(start)
+
+
 def find_requested(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> AssessedIncident | None:
     """Return the incident that the options name as the subject of the report, if there is one."""
     options = index.case.options
     if answers := list_answers(index, incidents):
         return answers[0]
-    if options.at is not None:
-        return find_incident_at(incidents, parse_moment(options.at))
+    if asked := find_asked_period(options):
+        return find_incident_in(incidents, asked)
     ends = find_node_ends(index.findings.values(), options.lead)
     return next((incident for end in ends for incident in incidents if end.id in incident.view.incident.findings), None)
 
@@ -38,18 +70,18 @@ def list_answers(index: CaseIndex, incidents: Iterable[AssessedIncident]) -> lis
     return sorted((incident for incident in incidents if incident.tickets), key=best_first)
 
 
-def find_incident_at(incidents: Sequence[AssessedIncident], moment: Instant) -> AssessedIncident | None:
-    """Return the incident that was in progress at a time and began last, or else the nearest one."""
+def find_incident_in(incidents: Sequence[AssessedIncident], asked: AskedPeriod) -> AssessedIncident | None:
+    """Return the incident that was in progress at a time and began last, or the first of a day, or else the nearest."""
     dated = [incident for incident in incidents if incident.has_happened]
-    if named := _find_by_own_time(dated, moment):
+    if named := _find_by_own_time(dated, asked.start):
         return named
 
     def nearest_first(incident: AssessedIncident) -> tuple[bool, int, int, int]:
         # Requested work yields to a failure that the time narrowly misses.
-        distance = distance_us(incident, moment) + (MINUTE if incident.is_routine_work else 0)
+        distance = distance_us(incident, asked) + (MINUTE if incident.is_routine_work else 0)
         # A known problem is in progress at any time, and must not hide an incident that was narrowly missed.
         is_near_news = not incident.long_standing and distance <= HOUR
-        return not is_near_news, distance, -_first_sign_us(incident), incident.rank
+        return not is_near_news, distance, 0 if asked.is_day else -_first_sign_us(incident), incident.rank
 
     return min(dated, key=nearest_first, default=None)
 
@@ -84,26 +116,11 @@ def _find_by_own_time(incidents: Sequence[AssessedIncident], moment: Instant) ->
     return first_ranked(named or [each for each in incidents if each.start_us // SECOND == moment.us // SECOND])
 
 
-def distance_us(incident: AssessedIncident, moment: Instant) -> int:
-    """Return how far a time is from an incident, or 0 if the incident was in progress then."""
+def distance_us(incident: AssessedIncident, asked: AskedPeriod) -> int:
+    """Return how far a period is from an incident, or 0 if the incident was in progress then."""
     is_lasting = bool(incident.ongoing) or incident.is_requested_stop
     end_us = incident.end.us if incident.end else incident.start_us
-    return _distance_to_span_us(_first_sign_us(incident), FOREVER_US if is_lasting else end_us, moment)
-
-
-def distance_to_outage_us(outage: GuestOutage, moment: Instant) -> int:
-    """Return how far a time is from the outage of a guest, or 0 if the guest was down then."""
-    first = outage.first_known
-    if first is None:
-        return FOREVER_US
-    return _distance_to_span_us(first.us, outage.down_to.us if outage.down_to else FOREVER_US, moment)
-
-
-def _distance_to_span_us(first_us: int, last_us: int, moment: Instant) -> int:
-    # A time that is given without seconds stands for its whole minute.
-    is_whole_minute = moment.us % MINUTE == 0
-    latest_us = moment.us + (MINUTE if is_whole_minute else SECOND) - 1
-    return first_us - moment.us if latest_us < first_us else max(0, moment.us // SECOND * SECOND - last_us)
+    return asked.distance_us(_first_sign_us(incident), FOREVER_US if is_lasting else end_us)
 
 
 def _first_sign_us(incident: AssessedIncident) -> int:

@@ -19,6 +19,7 @@ from pveforensics.case.withdrawals import update_unchecked_repairs, withdraw_uns
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
+from pveforensics.migration.asides import quote_asides
 from pveforensics.migration.citations import add_citations
 from pveforensics.migration.older_keys import OlderKeys, add_missing_keys, without_nulls
 from pveforensics.migration.periods import add_periods
@@ -97,7 +98,7 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
         document = update_unchecked_repairs(document)
     pages = [replace(page, steps=_withdraw(turn_to_page(document, page), older).steps) for page in document.pages]
     document = replace(_withdraw(document, older), pages=pages)
-    document = mask_document(add_missing_keys(keep_original_summary(document, older), older))
+    document = mask_document(add_missing_keys(quote_asides(keep_original_summary(document, older), older), older))
     if any(node.periods is None for node in older.nodes):
         document = add_periods(document)
     document = complete_summary(document)
@@ -112,7 +113,7 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
         document = update_narratives(document, older)
     if older.sequences is None:
         document = add_sequences(document)
-    document = with_one_headline(document)
+    document = with_one_headline(document, older)
     if older.summary.without_cause is None:
         document = add_short_headlines(document)
     document = replace(document, summary=doubt_all_clear(document.summary, document.not_read))

@@ -42,13 +42,34 @@ class OlderIncidentSummary(Struct, frozen=True):
     incident: str
     impact: str = ""
     chart_label: str = ""
+    opening: str = ""
+    earlier: str = ""
     resolution: str = ""
     cause: _OlderCause = _OlderCause()
     response: list[_OlderStep] = []
     outcome: Any = None
 
 
+class _OlderText(Struct, frozen=True):
+    """A part of the headline, another problem, or a row of the overview."""
+
+    text: str = ""
+    title: str = ""
+    duration: str = ""
+    effect: str = ""
+    cause: str = ""
+    pattern: str = ""
+
+
+class _OlderOverview(Struct, frozen=True):
+    rows: list[_OlderText] = []
+
+
 class _OlderSummary(Struct, frozen=True):
+    headline_parts: list[_OlderText] = []
+    other_problems: list[_OlderText] = []
+    overview: _OlderOverview = _OlderOverview()
+    since_then: str = ""
     worse_outage: str = ""
     citations: Any = None
     without_cause: str | None = None
@@ -76,6 +97,7 @@ class OlderKeys(Struct, frozen=True):
     outages: Any = None
     stories: Any = None
     pages: Any = None
+    availability: Any = None
     sequences: Any = None
 
 

@@ -9,13 +9,10 @@ from pveforensics.case.schema import OriginalPassage
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.migration.older_keys import OlderIncidentSummary, OlderKeys
-from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic, Phrase, SentenceBasis, Status
+from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic, SentenceBasis, Status
 from pveforensics.model.hedges import basis_at
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.stories import kinds
-
-_REPLACED_FACTS = {"root_cause": "Root cause", "confidence": "Confidence", "missing_evidence": "Missing evidence"}
-"""The labels of the key facts that the page leaves to the story."""
 
 
 def keep_original_summary(document: schema.Document, older: OlderKeys) -> schema.Document:
@@ -37,7 +34,7 @@ def _quote_result(document: schema.Document, older: OlderKeys) -> Iterator[Origi
     summary, at_end = document.summary, document.at_end
     lead = summary.incident or ""
     # The headline is stored whole and in parts, and is quoted once if both agree.
-    for headline in dict.fromkeys((summary.headline, "".join(phrase.text for phrase in summary.headline_parts))):
+    for headline in dict.fromkeys((summary.headline, "".join(phrase.text for phrase in older.summary.headline_parts))):
         yield OriginalPassage(incident=lead, label="Summary", text=headline)
     yield OriginalPassage(incident=lead, label="Status", text=f"{at_end.statement} {at_end.detail}", at=at_end.at)
     texts = {
@@ -47,10 +44,9 @@ def _quote_result(document: schema.Document, older: OlderKeys) -> Iterator[Origi
         "Next time": document.next_failure.scenario if document.next_failure else "",
     }
     yield from (OriginalPassage(incident=lead, label=label, text=text) for label, text in texts.items())
-    for fact in summary.facts:
-        if label := _REPLACED_FACTS.get(fact.topic):
-            text = f"{fact.answer} {fact.detail}"
-            yield OriginalPassage(incident=lead, label=label, text=text, evidence=fact.evidence)
+    for fact in (fact for fact in summary.facts if fact.topic == "missing_evidence"):
+        text = f"{fact.answer} {fact.detail}"
+        yield OriginalPassage(incident=lead, label="Missing evidence", text=text, evidence=fact.evidence)
 
 
 def _quote_findings(document: schema.Document, older: OlderKeys) -> Iterator[OriginalPassage]:
@@ -115,20 +111,21 @@ def _state_origin(text: str, cause: schema.IncidentCause, evidence: list[str]) -
     )
 
 
-def with_one_headline(document: schema.Document) -> schema.Document:
+def with_one_headline(document: schema.Document, older: OlderKeys) -> schema.Document:
     """Return a report whose headlines are those with which its stories began. Up to 0.11.0, they could differ."""
     summary = document.summary
-    if all(incident.opening == incident.headline for incident in summary.incidents):
+    openings = {each.incident: each.opening for each in older.summary.incidents if each.opening}
+    if all(openings.get(each.incident, each.headline) == each.headline for each in summary.incidents):
         return document
-    headlines = ((each, each.opening or each.headline) for each in summary.incidents)
-    summary = replace(summary, incidents=[replace(each, headline=text, opening=text) for each, text in headlines])
+    incidents = [replace(each, headline=openings.get(each.incident, each.headline)) for each in summary.incidents]
+    summary = replace(summary, incidents=incidents)
     lead = next((incident for incident in summary.incidents if incident.incident == summary.incident), None)
     if lead is None or lead.headline == summary.headline or not _had_own_opening(document, lead):
         return replace(document, summary=summary)
     original = document.original_summary or [
         OriginalPassage(incident=lead.incident, label="Summary", text=summary.headline)
     ]
-    summary = replace(summary, headline=lead.headline, headline_parts=[Phrase(lead.headline)])
+    summary = replace(summary, headline=lead.headline)
     return replace(document, summary=summary, original_summary=original)
 
 

@@ -48,12 +48,10 @@ from pveforensics.model.tickets import Ticket
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary
 from pveforensics.summary.gaps import add_gaps
+from pveforensics.summary.headline import Headlines
 from pveforensics.summary.incident_summary import summarize_incident
-from pveforensics.summary.other_problems import list_other_problems
-from pveforensics.summary.overview import add_overview
 from pveforensics.summary.stored_incidents import assess_stored_incidents
 from pveforensics.summary.stories.teller import Storyteller
-from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import Meaning
 
 _FIRST_RELEASE_HEADLINES = {
@@ -70,7 +68,7 @@ _MEANING_OF_BASIS = {"ha_state": Meaning.DETECTED, "node_end": Meaning.LAST_LINE
 _EXAMPLE_ADDRESS = re.compile(r"\b(?:192\.0\.2|198\.51\.100|203\.0\.113)\.\d")
 _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 _DERIVED_KEYS = ("end", "logged_end", "headline", "course", "ending", "proof")
-_DECISIONS = ("headline", "opening", "cause", "category", "rank")
+_DECISIONS = ("headline", "cause", "category", "rank")
 _DESCRIPTIONS = ("impact_level", "impact_reason", "narrative")
 
 
@@ -278,19 +276,20 @@ def _extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     The stored headline, status and impact stay as they are, and the new keys are derived from them, so that they agree.
     """
     index = CaseIndex(without_accepted(case))
-    times = TimePhrases(index.clock, index.start, index.end)
+    headlines = Headlines(index, case.outages)
     incidents = _with_stored_leader(assess_stored_incidents(index), case.summary.incident)
     lead = next((incident for incident in incidents if incident.id == case.summary.incident), None)
     missing = _DECISIONS if has_impact_levels else (*_DECISIONS, *_DESCRIPTIONS)
     entries = {stored.incident: stored for stored in case.summary.incidents}
     for incident in incidents:
-        derived = summarize_incident(index, incident, times, partial(Storyteller().write_narrative, index, incident))
+        derived = summarize_incident(
+            index, incident, headlines.of(incident), partial(Storyteller().write_narrative, index, incident)
+        )
         entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:
-        entries[lead.id] = replace(entries[lead.id], headline=case.summary.headline, opening=case.summary.headline)
-    others = list_other_problems(index, incidents, lead, entries)
-    summary = replace(case.summary, incidents=tuple(entries.values()), other_problems=others)
+        entries[lead.id] = replace(entries[lead.id], headline=case.summary.headline)
+    summary = replace(case.summary, incidents=tuple(entries.values()))
     if has_impact_levels:
         return replace(case, summary=summary)
     if lead is not None:
@@ -299,7 +298,7 @@ def _extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     else:
         rating = rate_impact(index, index.look_up(summary.findings), (), summary.status)
     summary = replace(summary, impact_level=rating.level, impact_reason=rating.reason)
-    return replace(case, summary=add_overview(index, summary, incidents), steps=tuple(_with_purposes(case)))
+    return replace(case, summary=summary, steps=tuple(_with_purposes(case)))
 
 
 def _with_stored_leader(incidents: Sequence[AssessedIncident], leader: str | None) -> list[AssessedIncident]:

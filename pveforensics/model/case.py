@@ -6,6 +6,7 @@ from msgspec import Struct, field
 
 from pveforensics.metrics.store import MetricStore
 from pveforensics.model.advice import AdvisedStep, DoneMeasure, Repair
+from pveforensics.model.availability import GuestAvailability
 from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
@@ -66,6 +67,8 @@ class Options(Struct, frozen=True):
     """The value of `--cause`."""
     fix: str | None = None
     """The value of `--fix`."""
+    day_end: str | None = None
+    """The end of the day of `at`, if that was only a date. The analysis sets it."""
 
     def manual_clocks(self) -> dict[str, dict[str, object]]:
         """Return the time zones and clock offsets that were set for single nodes, as `generator.options` has them."""
@@ -140,6 +143,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     impact: tuple[ImpactRow, ...] = ()
     downtimes: tuple[ImpactRow, ...] = ()
     outages: tuple[OutageRow, ...] = ()
+    availability: tuple[GuestAvailability, ...] = ()
     reported: tuple[TicketOutcome, ...] = ()
     story: tuple[StoryRow, ...] = ()
     sequences: tuple[EventSequence, ...] = ()

@@ -424,6 +424,9 @@ class OutageRow(Struct, frozen=True):
     """The other incidents whose steps have the planned reboot behind this row."""
     includes_stop: bool = False
     """Whether `start` has been moved back to `stopped_at`, so that the guest was first off."""
+    actor: str | None = None
+    request: str = ""
+    """The purpose of a requested stop, such as `reboot` or `backup`."""
     proof: tuple[Evidence, ...] = ()
     """The line that shows the outage of this subject. A row that only follows from another one has none."""
 

@@ -153,11 +153,10 @@ class IncidentLines(Struct, frozen=True, gc=False):
 
 
 class KeyFact(Struct, frozen=True):
-    """One answer on the first screen, with the findings and lines that it rests on.
+    """One statement on the scope of a report, with the findings and lines that it rests on.
 
-    `topic` is `root_cause`, `recurrence`, `changes`, `confidence`, `missing_evidence`, `scope`, `working`,
-    `not_checked`, `collect`, `latest_evidence`, `later_shutdown`, `requested_time`, `ticket`,
-    `findings`, `missing_logs`, `unexplained_boot`, `analysis_result` or `internal_error`.
+    `topic` is `missing_evidence`, `scope`, `working`, `not_checked`, `benign`, `accepted`, `collect`, `missing_logs`,
+    `findings`, `analysis_result` or `internal_error`.
     """
 
     topic: str
@@ -301,8 +300,6 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     response: tuple[ResponseStep, ...] = ()
     milestones: ResponseMilestones = ResponseMilestones()
     detection: str = ""
-    earlier: str = ""
-    opening: str = ""
     fix: str = ""
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome = IncidentOutcome(OutcomeStatus.UNCONFIRMED)
@@ -315,36 +312,6 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     without_both: str = ""
 
 
-class OtherProblem(Struct, frozen=True):
-    """Something that is wrong at the end of the logs, apart from the subject of the headline."""
-
-    text: str
-    incident: str = ""
-    findings: tuple[str, ...] = ()
-    long_standing: bool = False
-
-
-class OverviewRow(Struct, frozen=True):
-    """An outage or ongoing failure with its repeats. `incidents` holds their ids, the newest first."""
-
-    incidents: tuple[str, ...]
-    title: str
-    impact_level: ImpactLevel = ImpactLevel.UNKNOWN
-    status: Status = Status.UNKNOWN
-    duration: str = ""
-    effect: str = ""
-    cause: str = ""
-    pattern: str = ""
-
-
-class Overview(Struct, frozen=True):
-    """The outages of a bundle that has several. `newest` and `warnings` hold the ids of incidents."""
-
-    rows: tuple[OverviewRow, ...] = ()
-    newest: str = ""
-    warnings: tuple[str, ...] = ()
-
-
 class WallClock(Struct, frozen=True):
     """The time zone in which the report shows times, and whether the zone or the year had to be assumed."""
 
@@ -354,10 +321,9 @@ class WallClock(Struct, frozen=True):
 
 
 class Summary(Struct, frozen=True):
-    """What the first screen says. `at` is the time whose date heads the report."""
+    """What the top of a report says. `at` is the time whose date heads the report."""
 
     headline: str = ""
-    headline_parts: tuple[Phrase, ...] = ()
     severity: Criticality = Criticality.INFO
     severity_reason: str = ""
     status: Status = Status.UNKNOWN
@@ -374,15 +340,12 @@ class Summary(Struct, frozen=True):
     narrative: tuple[NarrativeSentence, ...] = ()
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()
-    overview: Overview = Overview()
-    other_problems: tuple[OtherProblem, ...] = ()
     selection: str = ""
-    """The sentence that says which incident `--at` selected."""
+    """What the tickets report, or that the report is not about the time of `--at`."""
     news_status: Status | None = None
     """The status of what the headline is about, if that differs from `status`."""
     unjudged: bool = False
     """Whether that status is `unknown` only because logs that could have shown an outage are missing or unread."""
-    since_then: str = ""
     citations: tuple[Citation, ...] = ()
     """The lines of each sentence of the headline."""
     without_cause: str = ""

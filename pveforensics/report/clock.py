@@ -33,8 +33,9 @@ class ReportClock:
         self.day = day
         self.span = span
         self.is_rounded = False
-        """Whether times and durations are written without their seconds."""
+        """Whether times are written without their seconds."""
         self._dates_every_time = False
+        self._undated_day = day
         self._local_times: dict[int, datetime.datetime] = {}
         self._zone_names: dict[int, str] = {}
         self.is_utc = wall.zone == "UTC"
@@ -63,6 +64,13 @@ class ReportClock:
         clock = copy.copy(self)
         clock.is_rounded = is_rounded
         clock.utc = clock if self.is_utc else self.utc.with_rounding(is_rounded=is_rounded)
+        return clock
+
+    def relative_to(self, us: int) -> "ReportClock":
+        """Return the clock that writes the date unless a time is on the same day as this one."""
+        clock = copy.copy(self)
+        clock._undated_day, clock._dates_every_time = us, False  # noqa: SLF001 - a copy of this object
+        clock.utc = clock if self.is_utc else self.utc.relative_to(us)
         return clock
 
     def for_day(self, us: int) -> "ReportClock":
@@ -103,7 +111,8 @@ class ReportClock:
 
     def date_if_different(self, us: int) -> str:
         """Return the date, or nothing on the day of the report."""
-        is_same_day = self.day is not None and self.local(us).date() == self.local(self.day).date()
+        day = self._undated_day
+        is_same_day = day is not None and self.local(us).date() == self.local(day).date()
         return "" if is_same_day and not self._dates_every_time else self.date(us)
 
     def stamp(self, us: int) -> str:

@@ -44,7 +44,6 @@ from pveforensics.report.repairs import (
     find_preceding_steps,
 )
 from pveforensics.report.response import quote_note
-from pveforensics.report.simultaneous import SimultaneousOutages
 from pveforensics.report.statements import close_questions, close_repairs, find_statements, head_with_statement
 from pveforensics.report.subject_names import is_relevant_to_guest
 from pveforensics.report.what_to_do import (
@@ -58,23 +57,8 @@ AnyDocument = Mapping[str, Any] | schema.Document
 
 _OF_REQUESTED_STOPS = (OutcomeStatus.STILL_STOPPED, OutcomeStatus.RUNNING_AGAIN)
 _PROOF_LINES = 3
-_MOST_KNOWN_PROBLEMS = 3
 _MOST_NODE_NAMES = 5
 _MOST_DIFFS = 3
-
-
-def select_known_problems(
-    problems: Iterable[schema.OtherProblem], findings: Iterable[schema.Finding]
-) -> list[schema.OtherProblem]:
-    """Return the worst known problems and each diverged replica. A last item counts the rest."""
-    known = [problem for problem in problems if problem.long_standing]
-    if len(known) <= _MOST_KNOWN_PROBLEMS + 1:
-        return known
-    diverged = {finding.id for finding in findings if finding.class_ == "replication_divergence"}
-    shown = known[:_MOST_KNOWN_PROBLEMS]
-    shown += (problem for problem in known[_MOST_KNOWN_PROBLEMS:] if not diverged.isdisjoint(problem.findings))
-    omitted = len(known) - len(shown)
-    return [*shown, schema.OtherProblem(text=f"The report lists {omitted} more.")] if omitted else shown
 
 
 class ReportContent:
@@ -86,9 +70,8 @@ class ReportContent:
         self.statements = find_statements(stored)
         self.stated_causes = self.statements[CAUSE]
         self.doc = doc = close_repairs(close_questions(stored, self.stated_causes), self.statements[FIX])
-        news = [problem for problem in doc.summary.other_problems if not problem.long_standing]
-        self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status, other_problems=news)
-        """The summary as people read it. Known problems have only the lines of `known_problems`."""
+        self.summary = replace(doc.summary, status=doc.summary.news_status or doc.summary.status)
+        """The summary with the status of what its headline is about."""
         self.clock = clock_of(doc)
         self.findings = {finding.id: finding for finding in doc.findings}
         self.incidents = {incident.id: incident for incident in doc.incidents}
@@ -163,23 +146,10 @@ class ReportContent:
         """Return the start of the first of these findings, from which a sentence about them is dated."""
         return next((time_us(finding.start) for finding in self.look_up(ids)), None)
 
-    def other_problems(self, most: int) -> list[schema.OtherProblem]:
-        """Return what else is wrong now. A last item counts the problems beyond the first `most`."""
-        problems = self.summary.other_problems
-        if len(problems) <= most + 1:
-            return problems
-        omitted = count_words(len(problems) - most, "more problem")
-        return [*problems[:most], schema.OtherProblem(text=f"The report lists {omitted}.")]
-
     @functools.cached_property
     def guest_groups(self) -> list[GuestGroup]:
         """The guests of the leading incident by outcome, if they are many. A report on one guest has none."""
         return [] if self.doc.guest_story else group_guests(self.lead_impact)
-
-    @property
-    def known_problems(self) -> list[schema.OtherProblem]:
-        """Return the known problems that the headline does not name. A last item may count further ones."""
-        return select_known_problems(self.doc.summary.other_problems, self.doc.findings)
 
     @functools.cached_property
     def happened(self) -> list[schema.IncidentSummary]:
@@ -187,11 +157,10 @@ class ReportContent:
         return sorted(filter(self._has_happened, self.summary.incidents), key=lambda incident: incident.rank)
 
     @functools.cached_property
-    def unresolved_incidents(self) -> dict[str, schema.IncidentSummary]:
-        """The incidents with a new failure that lasts, by their ID and in order of rank."""
+    def unresolved_incidents(self) -> list[schema.IncidentSummary]:
+        """The incidents with a new failure that lasts, by rank."""
         news = self.ongoing - self.known_findings
-        lasting = (each for each in self.happened if any(news.intersection(role.findings) for role in each.roles))
-        return {incident.incident: incident for incident in lasting}
+        return [each for each in self.happened if any(news.intersection(role.findings) for role in each.roles)]
 
     def _has_happened(self, incident: schema.IncidentSummary) -> bool:
         """Return False for a risk, and for a mere side effect of planned work."""
@@ -206,11 +175,6 @@ class ReportContent:
         """The time with which `--at` selects each incident. Neither a risk nor an undated failure has one."""
         incidents = filter(self._has_happened, self.summary.incidents)
         return assign_own_times({each.incident: us for each in incidents for us in known_times(each.start or each.end)})
-
-    @functools.cached_property
-    def simultaneous(self) -> SimultaneousOutages:
-        """The outages by time."""
-        return SimultaneousOutages(self.happened, self.outages)
 
     @functools.cached_property
     def known_findings(self) -> set[str]:
@@ -314,20 +278,14 @@ class ReportContent:
 
     @property
     def status_text(self) -> str:
-        """Return what is true at the end of the logs, for use below the headline. That of one guest has no brief form."""
+        """Return what is true at the end of the logs, for use below the headline."""
         at_end = self.doc.at_end
-        state = at_end.brief or f"{at_end.statement} {at_end.detail}"
-        return f"{self.summary.since_then} {state}".strip()
+        return at_end.brief or f"{at_end.statement} {at_end.detail}".strip()
 
     @property
     def _downtimes_of_guest(self) -> Sequence[schema.Downtime]:
         """The downtimes of the guest of `--guest`. No status or rating below them may read as their denial."""
         return self.doc.guest_story.down if self.doc.guest_story else ()
-
-    @property
-    def suggests_ticket(self) -> bool:
-        """Whether somebody asked about a guest and a time at which nothing was found."""
-        return any(fact.topic == "ticket" for fact in self.summary.facts)
 
     @property
     def impact_reason(self) -> str:
@@ -417,12 +375,6 @@ class ReportContent:
         """Return whether something failed in an incident, unlike in a risk or in planned work."""
         summary = self.summaries.get(incident)
         return summary is not None and summary.category in (IncidentCategory.OUTAGE, IncidentCategory.WARNING)
-
-    @property
-    def other_outages(self) -> list[schema.IncidentSummary]:
-        """Return the outages other than the leading incident."""
-        others = (incident for incident in self.summary.incidents if incident.incident != self.lead_id)
-        return [incident for incident in others if incident.category == IncidentCategory.OUTAGE]
 
     @property
     def lead_roles(self) -> Sequence[FindingRole]:

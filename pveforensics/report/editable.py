@@ -15,7 +15,6 @@ from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import StoryReading, TeamReading
 from pveforensics.report.story.statements import StatementKind, StoryPart
-from pveforensics.summary.status_line import OPEN_OUTCOMES
 from pveforensics.summary.stories.kinds import OPEN_END, OPEN_FIX
 
 _LENGTH_OF_TIME = len("2026-03-14T02:16:05")
@@ -127,7 +126,9 @@ def title_attributes(reading: StoryReading, word: Callable[[str], str] = str) ->
         "data-without-status": incident.without_status,
         "data-without-both": "" if incident.without_both == incident.without_status else incident.without_both,
     }
-    shown = {name: plain_prose(word(text), reading.clock, reading.near) for name, text in forms.items() if text}
+    shown = {
+        name: plain_prose(word(text), reading.headline_clock, reading.near) for name, text in forms.items() if text
+    }
     return {"data-key": "title", **{name: as_one_line(text) for name, text in shown.items()}}
 
 
@@ -176,7 +177,7 @@ def _name_subjects(row: schema.StoryStatement) -> str | None:
 
 def _find_replacement(reading: StoryReading, statement: schema.StoryStatement) -> str | None:
     """Return the answer of the administrator that makes a statement obsolete, if there is one."""
-    if statement.text in OPEN_OUTCOMES or (statement.in_repair and _only_checks_status(reading.report)):
+    if statement.in_repair and _only_checks_status(reading.report):
         return _STATUS
     incident = reading.report.summaries.get(reading.story.incident)
     kind = next((each.kind for each in (incident.narrative if incident else ()) if each.text == statement.text), "")

@@ -31,7 +31,7 @@ def report_html(document: AnyDocument | ToldReport) -> str:
     return render_page(
         "report.html.j2",
         report.clock,
-        title=plain_prose(reading.title.text, reading.clock, reading.near),
+        title=plain_prose(reading.title.text, reading.headline_clock, reading.near),
         origins=_origins(report),
         report=report,
         page=page,
@@ -46,6 +46,7 @@ def report_html(document: AnyDocument | ToldReport) -> str:
             "log_pane.css",
             "overview.css",
             "lead_up.css",
+            *(("other_downtime.css",) if report.downtime or report.doc.availability else ()),
             *(("pages.css",) if report.pages else ()),
             *(("guest_table.css",) if has_many_guests else ()),
             *(("chains.css",) if report.doc.requirements else ()),

@@ -19,14 +19,12 @@ FINISH_REPAIR = (
 STATED = "stated by the administrator"
 STATEMENTS = {"cause": f"Cause, as {STATED}", "fix": f"Fix, as {STATED}"}
 KNOWN_PROBLEMS = "Known problems"
+OTHER_DOWNTIME = "Other downtime"
+DOWNTIME_COLUMNS = ("What", "From", "Duration", "Reason")
+TOTALS_COLUMNS = ("Guest", "Outages", "Unplanned", "Requested", "Availability", "Logs cover")
 OTHER_PROBLEMS = "Also wrong now"
 
 TOPICS = {
-    "root_cause": "Root cause",
-    "recurrence": "Risk of recurrence",
-    "risk": "Configuration risk",
-    "changes": "Changes",
-    "confidence": "Confidence",
     "missing_evidence": "Missing evidence",
     "scope": "Scope",
     "analysis_result": "Result of the log analysis",
@@ -34,15 +32,10 @@ TOPICS = {
     "not_checked": "Not checked",
     "collect": "What to collect",
     "missing_logs": "Missing logs",
-    "unexplained_boot": "Unexplained boot",
-    "requested_time": "Around the requested time",
-    "nearest_outages": "Nearest outages",
-    "ticket": "Next step",
-    "later_shutdown": "Later downtime",
-    "latest_evidence": "Latest evidence",
     "accepted": "Accepted findings",
     "findings": "Most severe findings",
     "internal_error": "Internal error",
+    "benign": "Benign messages",
 }
 
 ROLES = {

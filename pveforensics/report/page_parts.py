@@ -14,9 +14,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.report import details, editable, labels
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.headline_times import split_headline
 from pveforensics.report.impact_table import filled_columns
-from pveforensics.report.overview import MOST_DATES, when_words
 from pveforensics.report.page_seal import seal_page
 from pveforensics.report.prose import Piece, split_prose
 from pveforensics.report.response import RESULTS
@@ -75,12 +73,6 @@ def prose_html(clock: ReportClock, text: str, near: int | None = None, *, has_ut
     return Markup("".join(map(_piece_html, pieces)))  # noqa: S704 - each piece is escaped
 
 
-def headline_html(clock: ReportClock, text: str, near: int | None) -> Markup:
-    """Return the same for a sentence of a headline."""
-    pieces = split_headline(str(show_hidden_characters(text)), clock, near)
-    return Markup("".join(map(_piece_html, pieces)))  # noqa: S704 - each piece is escaped
-
-
 def _piece_html(piece: Piece) -> str:
     text = escape(piece.text)
     if piece.is_code:
@@ -95,7 +87,6 @@ def template_environment() -> Environment:
 
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
-    environment.globals.update(when_words=when_words, most_dates=MOST_DATES, headline_on=headline_html)
     environment.globals.update(filled_columns=filled_columns, results=RESULTS, editable=editable)
     return environment
 

@@ -14,10 +14,9 @@ from pveforensics.report.clock import ReportClock, timestamp
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.incidents import Card
-from pveforensics.report.labels import TOPICS, label_of
+from pveforensics.report.labels import OTHER_DOWNTIME
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.markup import MarkupWriter
-from pveforensics.report.next_incidents import describe_duration, describe_incident
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
 from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repairs import RepairSelection
@@ -61,14 +60,6 @@ class _Postmortem(MarkupWriter):
     def _write(self, *passages: StoryPassage) -> Iterator[str]:
         return map(self._passage, passages)
 
-    def _facts(self, *topics: str) -> Iterator[str]:
-        """Yield the key facts about these topics, unless the story has them."""
-        in_story = {fact.label for fact in self.reading.scope}
-        for fact in self.report.summary.facts:
-            if fact.topic in topics and label_of(TOPICS, fact.topic) not in in_story:
-                text = self._prose(f"{fact.answer} {fact.detail}", self.report.near(fact.findings))
-                yield self._labeled(label_of(TOPICS, fact.topic), text)
-
     def _header(self) -> Iterator[str]:
         report, failure, clock = self.report, self.outline.failure, self.reading.clock
         subject = _literal("".join(report.subject))
@@ -87,20 +78,13 @@ class _Postmortem(MarkupWriter):
     def _summary(self) -> Iterator[str]:
         reading = self.reading
         yield from self._write(reading.headline, *reading.introduction, *reading.warnings, *reading.key_facts)
-        if outages := self.outline.other_outages:
-            yield "### Other outages"
-            yield self._bullets(map(self._other_outage, outages))
-
-    def _other_outage(self, outage: schema.IncidentSummary) -> str:
-        line = describe_incident(self.clock, outage, describe_duration(self.report, outage))
-        cause = [f"Cause: {outage.cause.brief}"] if outage.cause.brief else []
-        sentences = (line, *cause, *self.report.describe_statements(outage.incident))
-        return self._prose(" ".join(sentences), time_us(outage.start))
 
     def _impact(self) -> Iterator[str]:
         yield self._table(self.reading.table(LIST_LENGTHS[0]))
         yield from self._write(*self.reading.other_effects)
         yield self._labeled("Impact on users", _todo("Which users and services were affected, and for how long?"))
+        if others := self.reading.downtime_table(LIST_LENGTHS[0]):
+            yield from (f"### {OTHER_DOWNTIME}", self._table(others))
 
     def _timeline(self) -> Iterator[str]:
         """Yield the list of the story, with the dated notes among its rows."""
@@ -134,7 +118,6 @@ class _Postmortem(MarkupWriter):
         else:
             yield "No root cause was determined, because this draft is not about a logged failure."
         yield from self._write(*reading.explanation)
-        yield from self._facts("changes")
         if outline.cards:
             yield "### Findings"
             yield self._bullets(map(self._finding, outline.cards))
@@ -205,7 +188,7 @@ class _Postmortem(MarkupWriter):
             yield textwrap.indent(self._numbered(reading.further_steps), "  ")
         if reading.goals:
             goals = ("[ ] " + "\n  ".join(self._repair_step(goal, reading.clock)) for goal in reading.goals)
-            yield from ("### Follow-up", self._bullets(goals), reading.advice_on_goals)
+            yield from ("### Follow-up", self._bullets(goals))
         if accepted := accepted_findings(self.report).rows:
             yield "### Accepted findings"
             yield self._bullets(self._prose(f"{row.name} {row.text}", row.near) for row in accepted)
@@ -217,7 +200,6 @@ class _Postmortem(MarkupWriter):
             yield from (textwrap.indent(block, "  ") for block in self._repair_body(repair))
 
     def _lessons(self) -> Iterator[str]:
-        yield from self._facts("recurrence", "risk")
         yield self._labeled("Next time", self._prose(self.report.next_failure)) if self.report.next_failure else ""
         yield _todo("What went well, what went wrong, and where were we lucky?")
 

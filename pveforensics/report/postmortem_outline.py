@@ -28,7 +28,6 @@ class Outline:
         self.findings = report.look_up(guest_story.findings) if guest_story else report.foreground_findings
         self.failures = [incident for incident in report.summary.incidents if report.is_failure(incident.incident)]
         self.failure = report.lead if report.lead and _needs_explanation(report, report.lead) else None
-        self.other_outages = sorted(report.other_outages, key=lambda outage: _time_order(outage.start or outage.end))
         self.cards = self._cards_of(self.failure) if self.failure else self._cards_without_failure()
         self.references = {key: f"E{number}" for number, key in enumerate(self._cited_lines(), 1)}
 

@@ -4,10 +4,11 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
+from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
-from pveforensics.summary.rounding import round_durations
+from pveforensics.report.phrases import time_us
 
 _SPECIAL = LazyPattern(
     r"`(?P<code>[^`]+)`"
@@ -35,18 +36,17 @@ def split_prose(text: str, clock: ReportClock, near: int | None = None) -> Itera
     previous = None
     for found in _SPECIAL.finditer(text) if may_be_special else ():
         between = text[position : found.start()]
-        yield _plain_piece(between, clock)
-        own_clock = _clock_of_end(previous, found, clock, near) if previous and between in _WITHIN_PERIOD else clock
+        yield Piece(name_guests(between))
+        own_clock = _clock_of_end(previous, clock, near) if previous and between in _WITHIN_PERIOD else clock
         yield _special_piece(found, own_clock, near)
         previous, position = found, found.end()
-    yield _plain_piece(text[position:], clock)
+    yield Piece(name_guests(text[position:]))
 
 
-def _clock_of_end(start: re.Match[str], end: re.Match[str], clock: ReportClock, near: int | None) -> ReportClock:
-    """Return the clock for the end of a period. Without a date, it would seem to be on the day of a dated start."""
-    edges = (clock.resolve(edge["date"], edge["time"], near) for edge in (start, end) if edge["time"])
-    days = {clock.local(us).date() for us in edges if us is not None}
-    return clock.with_dates() if len(days) > 1 else clock
+def _clock_of_end(start: re.Match[str], clock: ReportClock, near: int | None) -> ReportClock:
+    """Return the clock for the end of a period, which has a date only if that is not the day of its start."""
+    start_us = clock.resolve(start["date"], start["time"], near) if start["time"] else None
+    return clock if start_us is None else clock.relative_to(start_us)
 
 
 def _without_empty_period(text: str, clock: ReportClock, near: int | None) -> str:
@@ -56,10 +56,6 @@ def _without_empty_period(text: str, clock: ReportClock, near: int | None) -> st
         return text
     first, last = (_special_piece(edge, clock, near) for edge in _SPECIAL.finditer(period[0]))
     return f"At {period['first']}{text[period.end() :]}" if first == last else text
-
-
-def _plain_piece(text: str, clock: ReportClock) -> Piece:
-    return Piece(name_guests(round_durations(text) if clock.is_rounded else text))
 
 
 def _special_piece(found: re.Match[str], clock: ReportClock, near: int | None) -> Piece:
@@ -91,3 +87,9 @@ def times_in(text: str, clock: ReportClock) -> list[int | None]:
 def plain_prose(text: str, clock: ReportClock, near: int | None = None) -> str:
     """Return a sentence without any markup."""
     return "".join(piece.text for piece in split_prose(text, clock, near))
+
+
+def plain_headline(summary: schema.Summary) -> str:
+    """Return the headline for a text without the header of a report, which would have the date."""
+    clock = ReportClock(summary.clock, time_us(summary.at))
+    return plain_prose(summary.headline, clock.with_dates().with_rounding())

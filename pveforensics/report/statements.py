@@ -5,9 +5,8 @@ from collections.abc import Collection, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import IncidentCategory, NarrativeRole, Phrase, Purpose, Status
+from pveforensics.model import IncidentCategory, NarrativeRole, Purpose, Status
 from pveforensics.model.case import STATEMENT_KINDS
-from pveforensics.report.response import quote_note
 from pveforensics.summary.stories import kinds as sentence_kinds
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -36,8 +35,7 @@ def head_with_statement(doc: schema.Document) -> schema.Document:
     facts = summary.facts
     if not any(fact.topic == ANALYSIS_RESULT for fact in facts):
         facts = [schema.KeyFact(topic=ANALYSIS_RESULT, answer=summary.headline), *facts]
-    parts = [Phrase(title, strong=True)]
-    summary = replace(summary, headline=title, headline_parts=parts, without_cause=title, citations=[], facts=facts)
+    summary = replace(summary, headline=title, without_cause=title, citations=[], facts=facts)
     return replace(doc, summary=summary)
 
 
@@ -83,8 +81,7 @@ def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Anno
     if lead and lead.incident in explained:
         summary = _without_questions(summary, lead)
     incidents = [_closed(incident) if incident.incident in explained else incident for incident in summary.incidents]
-    rows = [_with_cause(row, explained) for row in summary.overview.rows]
-    return replace(summary, incidents=incidents, overview=replace(summary.overview, rows=rows))
+    return replace(summary, incidents=incidents)
 
 
 def _closed(incident: schema.IncidentSummary) -> schema.IncidentSummary:
@@ -93,19 +90,13 @@ def _closed(incident: schema.IncidentSummary) -> schema.IncidentSummary:
     return replace(incident, narrative=narrative, cause=replace(incident.cause, text=incident.cause.brief))
 
 
-def _with_cause(row: schema.OverviewRow, explained: Mapping[str, schema.Annotation]) -> schema.OverviewRow:
-    """Return a row of the overview with the stated cause, unless it also stands for other incidents."""
-    cause = explained.get(row.incidents[0]) if len(row.incidents) == 1 else None
-    return replace(row, cause=f"{quote_note(cause)} (stated by the administrator)") if cause else row
-
-
 def _without_questions(summary: schema.Summary, lead: schema.IncidentSummary) -> schema.Summary:
     """Return the first screen without the questions of its incident. What the whole bundle lacks stays in the story."""
     questions = [sentence for sentence in lead.narrative if sentence.role == NarrativeRole.UNKNOWN]
     return replace(
         summary,
         narrative=[sentence for sentence in summary.narrative if sentence not in questions],
-        facts=[fact for fact in summary.facts if fact.topic not in ("root_cause", "missing_evidence")],
+        facts=[fact for fact in summary.facts if fact.topic != "missing_evidence"],
     )
 
 

@@ -8,14 +8,14 @@ from typing import NamedTuple
 from msgspec import Struct
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Status, join_names
 from pveforensics.model.wording import count_words
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.incidents import at_option
-from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS, STATUSES, label_of
-from pveforensics.report.next_incidents import MOST_PROBLEMS, NextIncidents
+from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_DOWNTIME, OTHER_PROBLEMS, STATUSES, label_of
 from pveforensics.report.page.background import describe_background
-from pveforensics.report.phrases import time_us
+from pveforensics.report.problems import Problem, list_problems
 from pveforensics.report.repairs import DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, show_command, wrap_behind, wrap_lines
 from pveforensics.report.story.compose import ToldReport, tell_report
@@ -24,6 +24,7 @@ from pveforensics.report.text_screen import BOLD, BULLET, RED, WIDTH, TextScreen
 
 ANSWER_LINES = 39  # The path of the report follows.
 _MOST_LINES, _MOST_ERRORS, _MOST_RULES = 5, 3, 8
+_MOST_PROBLEMS = 5
 _MOST_NAMED_GUESTS = 24
 _NARROWEST_NAMES = 20
 _ALL, _MANY, _SEVERAL, _FEW, _ = LIST_LENGTHS
@@ -35,18 +36,16 @@ class _AnswerExtent(Struct, frozen=True):
     events: int = 0
     impact_rows: int = 0
     has_explanation: bool = False
-    has_next_incidents: bool = False
     has_later_steps: bool = False
     has_known_problems: bool = False
     has_follow_up: bool = False
 
 
-_COMPLETE = _AnswerExtent(_ALL, _ALL, *[True] * 5)
+_COMPLETE = _AnswerExtent(_ALL, _ALL, *[True] * 4)
 _ADDITIONS: tuple[Mapping[str, int], ...] = (
     {"events": _FEW},
     {"has_explanation": True},
     {"impact_rows": _FEW},
-    {"has_next_incidents": True},
     {"has_later_steps": True},
     {"has_known_problems": True},
     {"has_follow_up": True},
@@ -66,13 +65,15 @@ def terminal_summary(
     """Return the summary with its appendix. Its first paragraph is the headline alone, because scripts read it.
 
     `wraps_logs` is for a terminal, which would break a long log line within a word. In a file, the lines stay whole.
-    `offers_others` lists the next incidents with their `--at`, which a mail about one reboot does not need.
+    `offers_others` lists the other downtime with each `--at`, which a mail about one reboot does not need.
     """
     screen = _Screen(TextReading(tell_report(document)), width, colour=colour, wraps_logs=wraps_logs)
     story = (*screen.opening(has_status_label=True), *screen.story(_COMPLETE))
     repair = screen.repair(screen.reading.repairs, screen.reading.further_steps)
     work = (screen.separate_repairs(), repair, screen.follow_up())
-    return join_blocks((*story, *work, screen.other_incidents(has_options=offers_others), *screen.appendix()))
+    others = screen.other_incidents(has_options=offers_others)
+    omissions = wrap_lines(screen.reading.name_omissions(_ALL, _ALL), screen.prose_width)
+    return join_blocks((*story, *work, others, omissions, *screen.appendix()))
 
 
 def terminal_answer(
@@ -150,17 +151,18 @@ class _Screen(TextScreen):
 
     def _count_omissions(self, extent: _AnswerExtent) -> dict[str, int]:
         """Return the number of items in each section that the short form leaves out, by their noun."""
-        upcoming = self._upcoming
         return {
             "other effect": 0 if extent.impact_rows else len(self.reading.effects),
             "follow-up": 0 if extent.has_follow_up else len(self.reading.goals),
-            "other incident": 0 if extent.has_next_incidents else len(upcoming.listed + upcoming.omitted_outages),
-            "known problem": 0 if extent.has_known_problems else len(self.report.known_problems),
+            "known problem": 0 if extent.has_known_problems else sum(each.long_standing for each in self._problems),
         }
 
     @cached_property
-    def _upcoming(self) -> NextIncidents:
-        return NextIncidents(self.report)
+    def _problems(self) -> list[Problem]:
+        """What else is wrong, unless the top or the table of the other downtime has it."""
+        stated = {matter.incident for matter in self.reading.other_matters}
+        stated.update(entry.incident for entry in self.reading.other_downtime.shown)
+        return [problem for problem in list_problems(self.report.doc) if problem.incident not in stated]
 
     def brief_repair(self, extent: _AnswerExtent) -> list[str]:
         """Return the repair of the short form. What follows the end of the outage may be left to the report."""
@@ -255,37 +257,30 @@ class _Screen(TextScreen):
     def follow_up(self) -> list[str]:
         reading = self.reading
         goals = (line for goal in reading.goals for line in self._step(BULLET, goal, reading.clock))
-        return _section("Follow-up", (*goals, *self._wrap(reading.advice_on_goals)))
+        return _section("Follow-up", goals)
 
     def other_incidents(self, *, has_options: bool, extent: _AnswerExtent = _COMPLETE) -> list[str]:
-        """Return a line for each other problem, and for each incident that the reader may be looking for instead."""
-        report = self.report
-        known = report.known_problems if extent.has_known_problems else ()
-        problems = {OTHER_PROBLEMS: report.other_problems(MOST_PROBLEMS), KNOWN_PROBLEMS: known}
-        lines = []
-        for title, members in problems.items():
-            items = ((problem.text, problem.incident, report.near(problem.findings)) for problem in members)
-            lines += self._list_incidents(title, items, has_options=has_options)
-        if not (has_options and extent.has_next_incidents):
-            return lines
-        upcoming = self._upcoming
-        others = ((upcoming.describe(each), each.incident, time_us(each.start)) for each in upcoming.listed)
-        how = "--at alone" if report.doc.reported else "--at"
-        lines += self._list_incidents(f"Also in these logs (select one with {how})", others, has_options=True)
-        if omitted := upcoming.omitted_outages:
-            lines += self._wrap(f"The report lists {count_words(len(omitted), 'more outage')}.")
+        """Return the other downtime and the other problems, each with the option that selects its incident."""
+        entries = self.reading.downtime_entries(extent.impact_rows) if has_options else ()
+        rows = (("{}: {}, {}. {}.".format(*entry.cells), entry.incident) for entry in entries)
+        how = "--at alone" if self.report.doc.reported else "--at"
+        lines = self._list_incidents(f"{OTHER_DOWNTIME} (select one with {how})", list(rows), has_options=True)
+        by_age = group_by_key((each.long_standing, (each.text, each.incident)) for each in self._problems)
+        lines += self._list_incidents(OTHER_PROBLEMS, by_age[False][:_MOST_PROBLEMS], has_options=has_options)
+        known = by_age[True][:_MOST_PROBLEMS] if extent.has_known_problems else []
+        lines += self._list_incidents(KNOWN_PROBLEMS, known, has_options=has_options)
+        if omitted := sum(len(problems[_MOST_PROBLEMS:]) for problems in by_age.values()):
+            lines += self._wrap(f"The report lists {count_words(omitted, 'more problem')}.")
         return lines
 
-    def _list_incidents(
-        self, title: str, items: Iterable[tuple[str, str, int | None]], *, has_options: bool
-    ) -> list[str]:
+    def _list_incidents(self, title: str, items: Sequence[tuple[str, str]], *, has_options: bool) -> list[str]:
         """Return each text with the option that selects its incident, as one word that can be copied."""
-        lines = []
-        for text, key, near in items:
+        lines = self._wrap(f"{title}:") if items else []
+        for text, key in items:
             incident = self.report.summaries.get(key)
             value = at_option(incident, self.report) if incident and has_options else ""
-            lines += self._wrap(f"{text} --at={value}" if value else text, BULLET, near, self.reading.clock)
-        return [*self._wrap(f"{title}:"), *lines] if lines else []
+            lines += self._wrap(f"{text} --at={value}" if value else text, BULLET, None, self.reading.downtime_clock)
+        return lines
 
     def appendix(self) -> Iterator[list[str]]:
         """Yield what only the long form has."""

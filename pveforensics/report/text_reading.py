@@ -10,7 +10,8 @@ from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words
 from pveforensics.report.clock import ReportClock, timestamp
 from pveforensics.report.impact_table import UNKNOWN
-from pveforensics.report.labels import QUESTIONS, STATEMENTS
+from pveforensics.report.labels import DOWNTIME_COLUMNS, QUESTIONS, STATEMENTS
+from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
@@ -47,7 +48,7 @@ class TextReading(TeamReading):
     @property
     def headline(self) -> StoryPassage:
         """The first paragraph, which is `summary.headline` in the JSON report."""
-        return self._passage(headline_of(self.story))
+        return self._passage(headline_of(self.story))._replace(clock=self.headline_clock)
 
     def _passage(self, sentences: Iterable[str], label: str = "") -> StoryPassage:
         return StoryPassage(list(sentences), self.clock, self.near, label)
@@ -97,6 +98,17 @@ class TextReading(TeamReading):
         cells = ("what", "effect", *self.columns)
         rows = [[self._write_cell(row, cell) for cell in cells] for row in self.rows if row in shown]
         return [["What", "Effect", *self.columns.values()], *rows] if rows else []
+
+    def downtime_entries(self, most: int) -> Sequence[DowntimeEntry]:
+        """Return up to `most` rows of the other downtime. What lasts is left out last, and the shortest first."""
+        entries = self.other_downtime.shown
+        kept = sorted(entries, key=lambda entry: (not entry.is_ongoing, entry.first.planned, -entry.seconds))[:most]
+        return [entry for entry in entries if entry in kept]
+
+    def downtime_table(self, most: int) -> list[list[str]]:
+        """Return the header and the cells of those rows, or nothing."""
+        rows = [[plain_prose(cell, self.downtime_clock) for cell in each.cells] for each in self.downtime_entries(most)]
+        return [list(DOWNTIME_COLUMNS), *rows] if rows else []
 
     def _write_cell(self, row: schema.StoryImpact, cell: str) -> str:
         clock = self.list_clock.with_dates() if cell == "last_backup" else self.list_clock
@@ -175,12 +187,6 @@ class TextReading(TeamReading):
         """The follow-ups. A check has its command."""
         return list(map(_display, self.follow_ups))
 
-    @property
-    def advice_on_goals(self) -> str:
-        """The sentence after the follow-ups, which have neither the steps nor the cautions of a change."""
-        has_change = any(goal.kind == StatementKind.CHANGE for goal in self.follow_ups)
-        return "The report's appendix has the steps and cautions of each change." if has_change else ""
-
     @cached_property
     def separate_repairs(self) -> RepairSelection:
         """The repairs of other problems that save data, with any steps that must precede them."""
@@ -193,6 +199,9 @@ class TextReading(TeamReading):
         counts = {
             "more impact row" if impact_rows else "impact row": len(self.rows[impact_rows:]),
             "more event" if events else "event": len(self.sequence[events:]),
+            "other outage": len(self.other_downtime.shown[impact_rows:])
+            + sum(not entry.first.planned for entry in self.other_downtime.older),
+            "requested stop": len(self.other_downtime.requested),
             **(others or {}),
         }
         omitted = [count_words(count, noun) for noun, count in counts.items() if count]

@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.model.wording import count_words
 from pveforensics.report.content import location_of
+from pveforensics.report.labels import OTHER_DOWNTIME
 from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
@@ -126,6 +127,7 @@ class _TicketText(MarkupWriter):
         rows = (f"{self.markup.escape(time)} {self._write([row])}" for time, row in reading.dated_rows(layout.most))
         yield self._section(reading.story.steps_title, self._bullets(rows), self._write(reading.explanation))
         yield self._section("Scope", self._write(reading.key_facts))
+        yield self._section(OTHER_DOWNTIME, self._table(reading.downtime_table(layout.most)))
         yield reading.name_omissions(layout.most, layout.most)
         yield self._section("Notes", self._notes())
 
@@ -164,7 +166,7 @@ class _TicketText(MarkupWriter):
     def _follow_up(self) -> str:
         reading = self.reading
         goals = ("\n  ".join(self._repair_step(goal, reading.clock)) for goal in reading.goals)
-        return self._section("Follow-up", self._bullets(goals), reading.advice_on_goals)
+        return self._section("Follow-up", self._bullets(goals))
 
     def _evidence(self) -> str:
         """Return the best line for each claim of the story."""

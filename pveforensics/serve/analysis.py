@@ -31,7 +31,7 @@ from pveforensics.report.output_files import encode_text
 from pveforensics.report.page.outage_lookup import list_logged_periods
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.prose import plain_prose
+from pveforensics.report.prose import plain_headline, plain_prose
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import StoryReading
@@ -254,7 +254,7 @@ def _summarize(document: Document, summary: Summary, content: ToldReport) -> Ana
     nodes = [node.name for node in document.nodes if node.name != UNKNOWN_NODE]
     return AnalysisResult(
         exit=0 if document.complete else 4,
-        sentence=_one_line(document.summary.headline),
+        sentence=_one_line(plain_headline(document.summary)),
         status=summary.status.value,
         outcome=ShownOutcome(outcome.status, outcome.name),
         alerts=_list_alerts(content),

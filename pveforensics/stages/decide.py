@@ -8,7 +8,7 @@ from msgspec.structs import replace
 from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.backup_server_steps import drop_node_steps
 from pveforensics.case.compile import compile_case
-from pveforensics.clocks.dating.window import parse_incident_time, present_of
+from pveforensics.clocks.dating.window import TicketTimes, parse_ticket_times
 from pveforensics.common.span_index import span_of_times
 from pveforensics.findings.acceptance.accepted import AcceptEntry, accept_findings
 from pveforensics.incidents.assess import Assessment, assess_case, findings_of_outages
@@ -82,11 +82,10 @@ def form_incidents(given: DatedInput, explained: Explained, pack: RulePack, opti
 def _date_incident_time(case: Case) -> Case:
     """Return the case with absolute times in place of values such as `--at -2h`, and with the subjects of its tickets."""
     if tickets := case.history.tickets:
-        start, end = (time.iso() if time else None for time in (tickets[0].start, tickets[0].end))
-        subjects = tuple(ticket.subject for ticket in tickets)
-        return replace(case, options=replace(case.options, outages=subjects, at=start, ended=end))
-    text = case.options.at
-    first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
-    clock, presents = find_wall_clock(case.nodes), [present_of(case.options)]
-    at = parse_incident_time(text, case.at_end.at, clock, first, presents=presents).iso() if text else None
-    return replace(case, options=replace(case.options, at=at))
+        times = TicketTimes(tickets[0].start, tickets[0].end, tickets[0].day_end)
+    else:
+        first = min((start for node in case.nodes for start, _ in node.coverage), default=None)
+        times = parse_ticket_times(case.options, case.at_end.at, find_wall_clock(case.nodes), first)
+    start, end, day_end = (time.iso() if time else None for time in times)
+    subjects = tuple(ticket.subject for ticket in tickets)
+    return replace(case, options=replace(case.options, outages=subjects, at=start, ended=end, day_end=day_end))

@@ -8,9 +8,8 @@ from pveforensics.common.attempts import attempt
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.assess import Assessment
+from pveforensics.incidents.availability import sum_availability
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
-from pveforensics.incidents.circumstances.stuck_work import find_stuck_work
-from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Case
 from pveforensics.rulepack import RulePack
 from pveforensics.sources.read import Sources
@@ -19,8 +18,7 @@ from pveforensics.stages.decide import Decided
 from pveforensics.stages.observe import Observed
 from pveforensics.stages.read import DatedInput
 from pveforensics.summary.ambiguous_hours import warn_about_times
-from pveforensics.summary.assemble import choose_opening, write_summary
-from pveforensics.summary.latest_evidence import add_latest_evidence
+from pveforensics.summary.assemble import write_summary
 from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.pages import as_page, choose_paged, find_selecting_times, on_every_page
 from pveforensics.summary.stories.teller import Storyteller
@@ -30,18 +28,20 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     """Return the case with its repairs and all of its sentences."""
     case, assessment = decided
     case = replace(case, downtimes=assessment.table.downtimes, outages=assessment.table.rows)
+    in_doubt = (row.guest for row in case.downtimes if row.effect == "unknown")
+    totals = sum_availability(assessment.counted, case.outages, in_doubt, since=given.timeline.window[0])
+    case = replace(case, availability=tuple(totals))
     planner = RepairPlanner(pack.procedures, observed.view)
     errors = ErrorMessages(given.alarms, case, pack)
     teller = Storyteller(pack.stories, CircumstanceFinder(observed.view), errors)
     if case.options.guest is not None:
         case = _add_lead_ups(_tell_of_guest(case, assessment, case.options.guest, planner, teller))
     else:
-        case = write_summary(case, assessment, choose_opening, planner, teller)
+        case = write_summary(case, assessment, planner, teller)
         case = _add_next_failure(_add_lead_ups(case), observed)
 
     def finish(led: Case) -> Case:
         led = warn_about_times(led, given.timeline.ambiguous_hours)
-        led = _add_latest_evidence(led, assessment, errors, observed.view)
         return replace(led, summary=doubt_all_clear(led.summary, led.not_read))
 
     return on_every_page(case, finish)
@@ -51,12 +51,11 @@ def _tell_of_guest(case: Case, assessment: Assessment, guest: str, planner: Repa
     """Return the case about one guest, with the pages that `--at` gives for its other incidents."""
     from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
 
-    def tell_at(at: str | None) -> Case:
-        return restrict_to_guest(
-            replace(case, options=replace(case.options, at=at)), assessment, guest, planner, teller
-        )
+    def tell_at(at: str) -> Case:
+        asked = replace(case, options=replace(case.options, at=at, day_end=None))
+        return restrict_to_guest(asked, assessment, guest, planner, teller)
 
-    led = tell_at(case.options.at)
+    led = restrict_to_guest(case, assessment, guest, planner, teller)
     own = {entry.incident for entry in led.summary.incidents}
     incidents = [incident for incident in assessment.incidents if incident.id in own]
     times = find_selecting_times(incidents)
@@ -74,15 +73,6 @@ def add_excerpts(case: Case, sources: Sources, names: NodeNames, dated: DatedEve
     loss = "the log excerpts were left out"
     excerpts = attempt(notes, case.log_excerpts, make_excerpts, case, sources, names, dated, pack, loss=loss)
     return replace(case, log_excerpts=excerpts, notes=tuple(notes))
-
-
-def _add_latest_evidence(case: Case, assessment: Assessment, messages: ErrorMessages, view: TimelineIndex) -> Case:
-    """Return the case with the signs of what is stuck. If they fail, the case only gains a note."""
-    notes = list(case.notes)
-    loss = "the latest evidence was left out"
-    signs = attempt(notes, None, find_stuck_work, case, assessment, messages, view, loss=loss)
-    with_signs = attempt(notes, case, add_latest_evidence, case, signs, loss=loss) if signs is not None else case
-    return replace(with_signs, notes=tuple(notes))
 
 
 def _add_lead_ups(case: Case) -> Case:

@@ -18,7 +18,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, KeyFact, SentenceBasis
+from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, SentenceBasis
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -110,13 +110,6 @@ def name_change(logs: LogContext, incident: AssessedIncident) -> str:
 
 def _has_destroyed_volume(action: Action) -> bool:
     return action.is_deletion and action.resource is not None and action.resource.kind is not ResourceKind.FILE
-
-
-def describe_root_cause(logs: LogContext, incident: AssessedIncident) -> KeyFact:
-    """Return the cause as a key fact of the first screen."""
-    wording = word_cause(logs, incident)
-    root = incident.cause.finding
-    return KeyFact("root_cause", wording.answer, wording.detail, (root.id,), root.proof[:1])
 
 
 def word_cause(logs: LogContext, incident: AssessedIncident) -> CauseWords:

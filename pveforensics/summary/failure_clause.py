@@ -1,4 +1,4 @@
-"""The first part of a headline: the clause of a rule in the tense of its rows, followed by their times."""
+"""States a failure: the clause of its rule in the tense of its rows, followed by their times."""
 
 from collections.abc import Sequence
 
@@ -8,27 +8,27 @@ from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import SubjectTotal, sum_periods
-from pveforensics.model import Finding, Phrase
-from pveforensics.summary.citations import cited
+from pveforensics.model import Finding
 from pveforensics.summary.clauses import describe, write_clause
-from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart, stated_by_failures
-from pveforensics.summary.times import TimePhrases
-from pveforensics.summary.total_words import date_lasting_failure, date_past_failure, has_stated_duration
+from pveforensics.summary.sentences import Sentence
+from pveforensics.summary.total_words import date_lasting_failure, date_past_failure
 
 _EXITS = ("crash", "unknown")
 
 
-def state_main_failure(
-    logs: LogContext, incident: AssessedIncident, times: TimePhrases, *, with_duration: bool = True
-) -> HeadlinePart:
-    """Return the main failure of an incident and when it occurred, without a final period."""
+def state_main_failure(logs: LogContext, incident: AssessedIncident, *, with_duration: bool) -> Sentence:
+    """Return the main failure of an incident and when it occurred."""
+    start = incident.main.first.start
+    is_chronic = incident.long_standing and incident.view.head in incident.ongoing
+    if is_chronic and start and (clause := write_clause(incident.view.group, "perfect", logs)):
+        return Sentence(clause, logs.lines_of_failures(incident.view.group), f" since at least {start.utc_words()}")
     group = _select_counted(logs, incident) if incident.has_relapsed else incident.view.group
-    return _state(logs, group, incident.main, times, with_duration=with_duration)
+    return _state(logs, group, incident.main, with_duration=with_duration)
 
 
-def state_failure(logs: LogContext, group: Sequence[Finding], times: TimePhrases) -> HeadlinePart:
+def state_failure(logs: LogContext, group: Sequence[Finding]) -> Sentence:
     """Return the same for other findings."""
-    return _state(logs, group, sum_periods(list_periods_of(logs, group)), times, with_duration=True)
+    return _state(logs, group, sum_periods(list_periods_of(logs, group)), with_duration=True)
 
 
 def _select_counted(logs: LogContext, incident: AssessedIncident) -> Sequence[Finding]:
@@ -43,22 +43,17 @@ def _select_counted(logs: LogContext, incident: AssessedIncident) -> Sequence[Fi
     return [failure for own in as_frequent for failure in own if failure.start == own[0].start]
 
 
-def _state(
-    logs: LogContext, group: Sequence[Finding], total: SubjectTotal, times: TimePhrases, *, with_duration: bool
-) -> HeadlinePart:
+def _state(logs: LogContext, group: Sequence[Finding], total: SubjectTotal, *, with_duration: bool) -> Sentence:
     lines = logs.lines_of_failures(group)
     if total.last.ongoing and (clause := write_clause(group, "perfect" if total.has_onset else "present", logs)):
-        sentence = (cited(clause, lines, strong=True), *date_lasting_failure(total, times))
-        return HeadlinePart(sentence, stated_by_failures(group))
-    when = date_past_failure(total, times, with_duration=with_duration)
+        return Sentence(clause, lines, date_lasting_failure(total))
+    when = date_past_failure(total, with_duration=with_duration)
     if with_duration and _is_exit_of_daemon(group, total):
-        downtime = Phrase(f" and was down for {describe_length([total])}", strong=True)
-        when = (*date_past_failure(total, times, with_duration=False), downtime)
+        when = f"{date_past_failure(total, with_duration=False)} and was down for {describe_length([total])}"
     is_one_moment = total.first.start is not None and total.first.start_us == total.last.end_us
     if is_one_moment and all(map(logs.has_rejoined_at_once, group)):
-        when += (Phrase(" and rejoined within a second", strong=True),)
-    facts = HeadlineFact.DURATION if with_duration and has_stated_duration(total) else HeadlineFact.NOTHING
-    return HeadlinePart((cited(describe(group, logs), lines, strong=True), *when), facts=facts)
+        when += " and rejoined within a second"
+    return Sentence(describe(group, logs), lines, when)
 
 
 def _is_exit_of_daemon(group: Sequence[Finding], total: SubjectTotal) -> bool:

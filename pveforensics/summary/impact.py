@@ -2,8 +2,6 @@
 
 from collections.abc import Iterator, Sequence
 
-from msgspec.structs import replace
-
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.durations import joint_data_age
 from pveforensics.incidents.length_words import describe_length, joint_duration
@@ -12,8 +10,6 @@ from pveforensics.model import ImpactRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes
 
 _MOST_NAMES = 3
-_OLD_DATA_S = 3600
-"""From this age on, the headline states how old the data of a guest is, even at the expense of the reason."""
 
 REASONS_TO_STAY_DOWN = {
     "no_onboot": ("it is not set to start at boot", "they are not set to start at boot"),
@@ -65,34 +61,6 @@ def describe_impact(rows: Sequence[ImpactRow], most_names: int = _MOST_NAMES) ->
     return sentences
 
 
-def are_all_back(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal]) -> bool:
-    """Return whether one sentence on a finished downtime says all about these rows."""
-    known = [row for row in rows if row.has_known_effect]
-    are_back = bool(known and guests) and all(map(_is_back_with_its_data, known))
-    return are_back and (bool(describe_length(guests)) or len(group_by_outcome(known)) > 1)
-
-
-def describe_worst_harm(rows: Sequence[ImpactRow]) -> Iterator[str]:
-    """Yield the sentence of a headline on the guests that fared worst, from its fullest form to its shortest."""
-    # The story says why a guest stays down.
-    unexplained = [replace(row, stays_down="") if row.ongoing else row for row in rows]
-    for most_names in (_MOST_NAMES, 1):
-        yield from describe_impact(unexplained, most_names)[:1]
-    yield from _describe_recent_loss([row for row in rows if row.has_known_effect])
-
-
-def _is_back_with_its_data(row: ImpactRow) -> bool:
-    return row.end is not None and row.effect in _OUTAGES and not row.data_age_s
-
-
-def describe_lost_storage(rows: Sequence[ImpactRow]) -> Iterator[str]:
-    """Yield only the names of guests that lost their storage, for a headline that has a long reason."""
-    if rows and all(row.disk_access for row in rows):
-        verb = "affects" if all(row.ongoing for row in rows) else "affected"
-        for most_names in (_MOST_NAMES, 1):
-            yield f"This {verb} {list_guests((row.guest for row in rows), most_names)}."
-
-
 def qualify_downtime(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], *, reboot: str) -> str:
     """Return the words without which a finished downtime would be blamed on the failure, or taken for all of it."""
     if reboot:
@@ -100,32 +68,6 @@ def qualify_downtime(rows: Sequence[ImpactRow], guests: Sequence[SubjectTotal], 
     restored = {guest.first.subject for guest in guests if guest.last.end}
     own = [row for row in rows if row.guest in restored]
     return _beyond_plan(own) if own and describe_length(guests) else ""
-
-
-def _describe_recent_loss(rows: Sequence[ImpactRow]) -> Iterator[str]:
-    """Yield the lost writes without their age. The table has it, so a small one need not displace the cause."""
-    rolled_back = [row.guest for row in rows if row.data_age_s]
-    down = [row for row in rows if row.effect == "down"]
-    if not rolled_back or has_old_data(rows) or not all(row.end for row in rows):
-        return
-    loss = f"{list_guests(rolled_back, 1)} lost recent writes."
-    if len(down) > len(rolled_back):
-        yield f"{len(down):,} guests were down, and {loss}"
-    elif len(rows) == 1:
-        yield f"{list_guests(rolled_back)} restarted from an older replica."
-    elif len(rows) == len(rolled_back):
-        yield f"{list_guests(rolled_back)} restarted from older replicas."
-    yield loss
-
-
-def is_grave(row: ImpactRow) -> bool:
-    """Return whether a guest is still down or was restarted with old data."""
-    return bool(row.data_age_s) or (row.ongoing and row.effect == "down")
-
-
-def has_old_data(rows: Sequence[ImpactRow]) -> bool:
-    """Return whether a guest has lost more than recent writes."""
-    return any((row.data_age_s or 0) >= _OLD_DATA_S for row in rows)
 
 
 def group_by_outcome(rows: Sequence[ImpactRow]) -> list[Sequence[ImpactRow]]:
@@ -185,7 +127,6 @@ _SENTENCES = {
     "unreachable": ("{guests} became unreachable.", "{guests} became unreachable."),
 }
 
-_OUTAGES = ("down", "hung", "unreachable")
 _FINISHED = ("was_down", "was_hung", "blocked", "unwritable", "was_unreachable")
 
 

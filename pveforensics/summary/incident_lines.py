@@ -1,11 +1,10 @@
 """Selects the lines for the statements at the top of an incident's story, each from the record behind it."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from itertools import filterfalse
 
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.data_lines import lines_of_exposed_disks, lines_of_loss
@@ -14,30 +13,8 @@ from pveforensics.incidents.circumstances.state_lines import select_naming
 from pveforensics.incidents.endings.outcome_lines import lines_of_outcome
 from pveforensics.incidents.failures import has_left_data, has_left_disk, lines_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import SubjectTotal
 from pveforensics.model import Evidence, Finding, IncidentSummary
 from pveforensics.summary.citations import first_lines
-
-
-def lines_of_guests(incident: AssessedIncident, guests: Collection[str]) -> Iterator[Evidence]:
-    """Yield what shows that these guests were out: first what lasts, and a failure before a requested stop.
-
-    Only the first row of a guest counts, because a reboot during its outage does not show that outage.
-    """
-    rows = [row for row in incident.rows if row.subject in guests]
-    rows.sort(key=lambda row: (not row.ongoing, row.planned, row.subject))
-    by_guest = group_by_key((row.subject, row) for row in rows)
-    yield from (line for own in by_guest.values() for line in own[0].proof)
-    # Requested stops get their rows only after all incidents are ranked.
-    stops = (stop for stop in incident.planned_downtimes if stop.guest in guests)
-    yield from (line for stop in stops for line in select_naming(stop.guest, stop.evidence)[:1])
-
-
-def lines_of_first_stop(incident: AssessedIncident, totals: Sequence[SubjectTotal]) -> list[Evidence]:
-    """Return what shows the start of the earliest of these downtimes, which can be a requested stop."""
-    first = min((total.first for total in totals), key=lambda row: row.start_us)
-    opening = (row for row in incident.rows if (row.subject, row.start_us) == (first.subject, first.start_us))
-    return [line for row in opening for line in row.proof]
 
 
 def lines_of_present(failures: Sequence[Finding]) -> list[Evidence]:

@@ -21,35 +21,30 @@ from pveforensics.model import (
 from pveforensics.model.summary import IncidentLines
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
-from pveforensics.summary.citations import cite_sentences, first_lines
+from pveforensics.summary.citations import first_lines
 from pveforensics.summary.clauses import describe, title_of, write_clause
 from pveforensics.summary.fix import word_fix
-from pveforensics.summary.headline import finish_headline, write_onset
-from pveforensics.summary.headline_parts import HeadlinePart, plain_text, title_without_reason
-from pveforensics.summary.known_problems import write_own_headline
+from pveforensics.summary.headline import write_onset
 from pveforensics.summary.newer_data import describe_hazard
 from pveforensics.summary.recent_changes import lines_of_change
 from pveforensics.summary.response import add_response
-from pveforensics.summary.times import TimePhrases
+from pveforensics.summary.sentences import Sentence, cite_sentences, join_sentences
 
-Narrate = Callable[[HeadlinePart], tuple[NarrativeSentence, ...]]
+Narrate = Callable[[], tuple[NarrativeSentence, ...]]
 """Returns the narrative that goes with the headline of an incident."""
 
 NO_DOWNTIME = "No guest was down in that time."
 
 
 def summarize_incident(
-    logs: LogContext, incident: AssessedIncident, times: TimePhrases, narrate: Narrate | None
+    logs: LogContext, incident: AssessedIncident, headline: Sequence[Sentence], narrate: Narrate | None
 ) -> IncidentSummary:
     """Return the summary of one incident, which is the same whether or not it leads. `narrate` adds its story."""
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
-    draft = write_own_headline(logs, incident, times)
-    narrative = narrate(draft) if narrate else ()
-    phrases = finish_headline(logs, incident, draft, narrative)
-    headline = plain_text(phrases)
-    onset = write_onset(logs, incident, times, phrases)
+    narrative = narrate() if narrate else ()
+    onset = write_onset(logs, incident)
     summary = IncidentSummary(
         incident=incident.id,
         title=_with_ongoing_failure(logs, incident, title),
@@ -65,11 +60,10 @@ def summarize_incident(
         impact_level=incident.rating.level,
         impact_reason=_justify_rating(incident),
         narrative=narrative,
-        headline=headline,
-        opening=headline,
-        without_cause=title_without_reason(phrases),
-        without_status=plain_text(onset),
-        without_both=title_without_reason(onset),
+        headline=join_sentences(headline),
+        without_cause=headline[0].without_cause,
+        without_status=onset.text,
+        without_both=onset.without_cause,
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,
@@ -77,7 +71,7 @@ def summarize_incident(
         is_of_unknown_age=incident.is_of_unknown_age,
         outcome=incident.outcome,
         hazard=describe_hazard(view.findings),
-        lines=IncidentLines(cite_sentences(phrases), change=first_lines(lines_of_change(incident))),
+        lines=IncidentLines(cite_sentences(headline), change=first_lines(lines_of_change(incident))),
     )
     if incident.response is None:
         return summary

@@ -1,49 +1,24 @@
-"""Words the change that caused an incident, and those that are not in effect yet."""
+"""Words the change that caused an incident."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.marks import WITHHELD
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.candidate_changes import CandidateChange
-from pveforensics.incidents.causes.prerequisites import terms_in
-from pveforensics.incidents.circumstances.listed_changes import find_pending_changes
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Change, Evidence, KeyFact, Phrase
+from pveforensics.model import Change, Evidence
 from pveforensics.model.action_wording import describe_setting
-from pveforensics.model.change_wording import name_subject, word_edit
-from pveforensics.model.changes import HOST_KEYS, SECTION_KEY, ChangeRole
+from pveforensics.model.changes import HOST_KEYS, ChangeRole
 from pveforensics.model.edit_phrases import phrase_of
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.times import Sentence, TimePhrases
-from pveforensics.summary.triggers import describe_trigger, told_trigger, trigger_clause
+from pveforensics.summary.triggers import describe_trigger, told_trigger
 from pveforensics.timebase import MINUTE, Instant
 
-_MOST_SHOWN = 3
-_LONGEST_HEADLINE_VALUES = 70
-
 _Dated = tuple[Instant, Change]
-
-
-def describe_pending_changes(index: CaseIndex) -> KeyFact | None:
-    """Return the newest changes that await a start, reload or boot. Only the collected state shows that they do."""
-    shown = _group_equal(find_pending_changes(index))[:_MOST_SHOWN]
-    if not shown:
-        return None
-    first, *others = (f"{as_sentence(_describe_change(index, equal))} It is not in effect yet." for equal in shown)
-    evidence = tuple(line for equal in shown for line in equal[0][1].evidence[:1])
-    return KeyFact("changes", first, " ".join(others), evidence=evidence)
-
-
-def _is_main_cause(incident: AssessedIncident, candidate: CandidateChange) -> bool:
-    is_of_main_failure = candidate.failure.id in (incident.cause.finding.id, incident.view.head.id)
-    return candidate.role is ChangeRole.CAUSE and is_of_main_failure
 
 
 def _is_only_likely(incident: AssessedIncident) -> bool:
@@ -106,41 +81,6 @@ def lines_of_change(incident: AssessedIncident) -> tuple[Evidence, ...]:
     causes = [candidate for candidate in incident.changes if candidate.role is ChangeRole.CAUSE]
     causes.sort(key=lambda candidate: candidate.failure.id != incident.cause.finding.id)
     return causes[0].change.evidence if causes else ()
-
-
-def headline_sentences(incident: AssessedIncident, times: TimePhrases) -> Iterator[Sentence]:
-    """Yield a second sentence for the headline, with and without its time, if one edit caused the incident."""
-    if clause := trigger_clause(incident):
-        yield (Phrase(f" {clause}."),)
-        return
-    causes = [candidate for candidate in incident.changes if _is_main_cause(incident, candidate)]
-    if len(causes) != 1 or not causes[0].change.file:
-        return
-    at, change = causes[0].at, causes[0].change
-    is_owner_named = incident.view.head.guests == (change.guest,)
-    clause = _describe_edit(change, names_owner=not is_owner_named) or _describe_option(causes[0])
-    clause = clause if change.actor else as_sentence(clause).removesuffix(".")
-    if change.is_time_exact:
-        yield Phrase(f" {clause}"), *(part for part in times.at("at", at) if not part.quiet), Phrase(".")
-    yield (Phrase(f" {clause}."),)
-
-
-def _describe_option(cause: CandidateChange) -> str:
-    """Return a short clause with the key and the value, for an edit that has no phrase."""
-    change = cause.change
-    if change.key == SECTION_KEY:
-        return as_sentence(change.what).removesuffix(".")
-    verb, values = word_edit(change.old, change.new if change.old else _deciding_part(cause))
-    if len(values) > _LONGEST_HEADLINE_VALUES or WITHHELD in values:
-        verb, values = "changed", ""
-    option = change.key if change.guest else f"{change.key} of {name_subject(change.subject)}"
-    return f"{change.actor} {verb} {option}{values}" if change.actor else f"Option {option} was {verb}{values}"
-
-
-def _deciding_part(cause: CandidateChange) -> str:
-    """Return the property of a new value that names the broken resource, or else the whole value."""
-    name = cause.need.needs.partition("@")[0].partition(":")[2] if cause.need else ""
-    return next((part for part in cause.change.new.split(",") if name in terms_in(part)), cause.change.new)
 
 
 def _group_equal(changes: Sequence[_Dated]) -> list[list[_Dated]]:

@@ -29,29 +29,31 @@ from pveforensics.model import (
 from pveforensics.model.response import ResponseStep
 from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.assemble import choose_opening, write_first_screen, write_pages
+from pveforensics.summary.assemble import choose_opening, write_pages, write_top
+from pveforensics.summary.headline import Headlines
 from pveforensics.summary.incident_summary import summarize_incident
 from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.pages import as_page, on_every_page
 from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
 from pveforensics.summary.stories.teller import Storyteller
-from pveforensics.summary.times import TimePhrases
 
 
-def lead_with_time(document: schema.Document, at: str) -> schema.Document:
+def lead_with_time(document: schema.Document, at: str, day_end: str | None = None) -> schema.Document:
     """Return a stored report with the incident at a time (RFC 3339) as its subject. Its incidents stay as they are."""
     if document.guest_story is not None:
         raise UsageError("This report covers only one guest. Analyze the bundle again with --guest and --at.")
     if has_only_findings(document.summary):
         return document
-    case, (index, incidents, _) = _assess_again(document, at)
-    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
+    case, (index, incidents, _) = _assess_again(document, at, day_end)
+    headlines = Headlines(index, case.outages)
+    opening = choose_opening(index, incidents, headlines)
     pages = (as_page(case), *case.pages) if case.summary.incident else case.pages
     if opening.incident is not None:
         case = _with_narrative(case, index, opening.incident, opening)
-    led = _doubt_all_clear(write_first_screen(case, index, incidents, opening))
-    generator = replace(document.generator, options={**document.generator.options, "at": at})
+    led = _doubt_all_clear(write_top(case, index, incidents, opening, headlines))
+    options = {name: value for name, value in document.generator.options.items() if name != "day_end"}
+    generator = replace(document.generator, options=options | {"at": at} | ({"day_end": day_end} if day_end else {}))
     retold = replace_summary(replace(document, generator=generator), replace(led, pages=pages))
     own = next((page for page in document.pages if page.summary.incident == led.summary.incident), None)
     if own is None:
@@ -65,8 +67,10 @@ def add_pages(document: schema.Document) -> schema.Document:
     has_others = any(each.incident != document.summary.incident for each in document.summary.incidents)
     if document.guest_story is not None or not has_others:
         return document
-    case, assessment = _assess_again(document, None)
-    case = replace(case, pages=write_pages(case, assessment, case.summary.incident))
+    case, (index, incidents, _) = _assess_again(document, None, None)
+    case = replace(
+        case, pages=write_pages(case, index, incidents, Headlines(index, case.outages), case.summary.incident)
+    )
     return replace_parts(document, on_every_page(case, _doubt_all_clear), ["pages"])
 
 
@@ -74,10 +78,10 @@ def _doubt_all_clear(case: Case) -> Case:
     return replace(case, summary=doubt_all_clear(case.summary, case.not_read))
 
 
-def _assess_again(document: schema.Document, at: str | None) -> tuple[Case, Assessment]:
+def _assess_again(document: schema.Document, at: str | None, day_end: str | None) -> tuple[Case, Assessment]:
     """Return the case of a stored report with this time for `--at`, and the records of its incidents."""
     case = restore_summary(restore_case(document), document)
-    case = replace(restore_outages(case), options=replace(case.options, at=at))
+    case = replace(restore_outages(case), options=replace(case.options, at=at, day_end=day_end))
     index = CaseIndex(without_accepted(case))
     # The report does not hold what a user's rule declares under `impact`, so its ratings cannot be derived again.
     ratings = {
@@ -96,8 +100,9 @@ def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident, openin
     stored = next(entry for entry in case.summary.incidents if entry.incident == lead.id)
     if stored.narrative:
         return case
-    times = TimePhrases(index.clock, index.start, index.end)
-    narrative = summarize_incident(index, lead, times, partial(Storyteller().write_narrative, index, lead)).narrative
+    narrative = summarize_incident(
+        index, lead, opening.headline, partial(Storyteller().write_narrative, index, lead)
+    ).narrative
     entries = (replace(entry, narrative=narrative) if entry is stored else entry for entry in case.summary.incidents)
     written = write_sequences(index, [lead], opening, SequenceSources({lead.id: narrative})).sequences
     own = (_with_steps(sequence, stored.response) for sequence in written if sequence.incident == lead.id)

@@ -4,10 +4,9 @@ from collections.abc import Sequence
 
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.totals import ONLY_EDGES, SubjectTotal
-from pveforensics.model import Phrase
 from pveforensics.model.outages import EMERGENCY_MODE
 from pveforensics.model.wording import list_guests
-from pveforensics.summary.times import Sentence, TimePhrases
+from pveforensics.summary.times import at_time, between_times, since_time
 from pveforensics.timebase import MINUTE, Meaning, ordinal_word
 
 _STATES = ("down", "paused", "unreachable")
@@ -19,20 +18,21 @@ def times_words(count: int) -> str:
     return _TIMES.get(count, f"{count:,} times")
 
 
-def date_past_failure(total: SubjectTotal, times: TimePhrases, *, with_duration: bool = True) -> Sentence:
-    """Return words such as ` at 02:16 for 3 min` or ` twice between 02:16 and 02:40`, or nothing if it is undated."""
+def date_past_failure(total: SubjectTotal, *, with_duration: bool = True) -> str:
+    """Return words such as ` at … for 3 min` or ` twice between … and …`, or nothing if it is undated."""
     start, end = total.first.start, total.last.end
     if start is None:
-        return times.before(end) if end else ()
+        return f" before {end.utc_words()}" if end else ""
     length = describe_length([total]) if with_duration and end else ""
+    duration = f" for {length}" if length else ""
     if len(total.periods) > 1:
-        return _count_periods(len(total.periods), times.between(start, end or total.last.start or start), length)
+        return f" {times_words(len(total.periods))}{between_times(start, end or total.last.start or start)}{duration}"
     if end is None and start.meaning is Meaning.TASK_START:
-        return (Phrase(" in a task that began"), *times.at("at", start))
+        return f" in a task that began at {start.utc_words()}"
     does_start_suffice = _is_measured(total) if with_duration else not _is_state(total)
     if total.seconds and does_start_suffice:
-        return times.lasting(start, length)
-    return times.when(start) if end is None or start.meaning is Meaning.LOG_START else times.between(start, end)
+        return at_time(start) + duration
+    return at_time(start) if end is None or start.meaning is Meaning.LOG_START else between_times(start, end)
 
 
 def has_stated_duration(total: SubjectTotal) -> bool:
@@ -40,11 +40,6 @@ def has_stated_duration(total: SubjectTotal) -> bool:
     if not (total.first.start and total.last.end and describe_length([total])):
         return False
     return len(total.periods) > 1 or (bool(total.seconds) and _is_measured(total))
-
-
-def _count_periods(count: int, span: Sentence, length: str) -> Sentence:
-    when = (Phrase(f" {times_words(count)}", strong=True), *span)
-    return (*when, Phrase(f" for {length}", strong=True)) if length else when
 
 
 def _is_state(total: SubjectTotal) -> bool:
@@ -62,25 +57,28 @@ def _is_measured(total: SubjectTotal) -> bool:
     return not is_estimate or row.end_us - row.start_us < MINUTE
 
 
-def date_lasting_failure(total: SubjectTotal, times: TimePhrases) -> Sentence:
-    """Return words such as ` since 02:16 for the second time` or ` as of 02:16`, or nothing if it is undated."""
+def date_lasting_failure(total: SubjectTotal) -> str:
+    """Return words such as ` since … for the second time` or ` as of …`, or nothing if it is undated."""
     start, count = total.last.start, len(total.periods)
     if start is None:
-        return ()
-    when = times.since(start) if total.has_onset else times.as_of(start)
-    return (*when, Phrase(f" for the {ordinal_word(count)} time")) if count > 1 else when
+        return ""
+    when = since_time(start) if total.has_onset else f" as of {start.utc_words()}"
+    return f"{when} for the {ordinal_word(count)} time" if count > 1 else when
 
 
-def describe_guests(guests: Sequence[SubjectTotal], most_names: int) -> str:
-    """Return a clause such as `6 guests were down for 7 to 10 min`. Either all of them are back or none is."""
+def describe_guests(guests: Sequence[SubjectTotal]) -> str:
+    """Return a clause such as `6 guests were down for 7 to 10 min`. All of them are back, still out, or neither."""
     rows = [row for guest in guests for row in guest.rows]
     state = next((state for state in _STATES if all(row.effect == state for row in rows)), "unavailable")
-    if state == "down" and any(row.basis == "inferred" and not row.presumed_running for row in rows):
-        state = "presumably down"
+    names = list_guests(guest.first.subject for guest in guests)
+    is_presumed = state == "down" and any(row.basis == "inferred" and not row.presumed_running for row in rows)
+    presumably = "presumably " if is_presumed else ""
+    last = guests[0].last
+    if not (last.end or last.ongoing):
+        return f"{names} {presumably}{'went' if state == 'down' else 'became'} {state}"
     length = describe_length(guests)
     singular, plural = "was", "were"
-    if guests[0].last.ongoing:
+    if last.ongoing:
         singular, plural = ("has been", "have been") if length else ("is still", "are still")
-    names = list_guests((guest.first.subject for guest in guests), most_names)
-    clause = f"{names} {singular if len(guests) == 1 else plural} {state}"
+    clause = f"{names} {singular if len(guests) == 1 else plural} {presumably}{state}"
     return f"{clause} for {length}" if length else clause

@@ -14,18 +14,6 @@ def told_trigger(incident: AssessedIncident) -> Action | None:
     return action if action.command or not is_edit else None
 
 
-def trigger_clause(incident: AssessedIncident) -> str:
-    """Return a short clause for a headline, such as `dana had removed /etc/hosts`, or nothing without a certain trigger."""
-    action = told_trigger(incident)
-    if (
-        action is None
-        or deed_as_reason(incident)
-        or not (incident.trigger and incident.trigger.is_certain and action.author)
-    ):
-        return ""
-    return describe_deed(action, is_earlier=True, names_node=False)
-
-
 def suspected_deed(incident: AssessedIncident) -> str:
     """Return the clause for a trigger to which only the order of events points, such as an edit that the repair undid."""
     trigger = incident.trigger

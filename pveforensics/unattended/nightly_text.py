@@ -12,9 +12,9 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.wording import count_words, list_nodes, with_actor
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.content import select_known_problems
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
 from pveforensics.report.phrases import as_sentence, time_us
+from pveforensics.report.problems import list_problems
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import RepairSelection, display_repairs, select_repairs
 from pveforensics.report.text_screen import BULLET, INDENT, TextScreen
@@ -178,9 +178,7 @@ class _NewsScreen(TextScreen):
     def other_problems(self) -> Iterator[str]:
         """Yield what is wrong now although it is not among the news."""
         reported = {finding.id for item in self.problems for finding in item.findings}
-        unreported = [
-            problem for problem in self.document.summary.other_problems if reported.isdisjoint(problem.findings)
-        ]
+        unreported = [problem for problem in list_problems(self.document) if reported.isdisjoint(problem.findings)]
         problems = [problem for problem in unreported if not problem.long_standing]
         if unreported:
             yield OTHER_PROBLEMS.upper()
@@ -188,7 +186,7 @@ class _NewsScreen(TextScreen):
             yield from self._wrap(problem.text, BULLET)
         if omitted := problems[_MOST_ITEMS:]:
             yield from self._wrap(f"The report has {count_words(len(omitted), 'more problem')}.", BULLET)
-        if known := [problem.text for problem in select_known_problems(unreported, self.document.findings)]:
+        if known := [problem.text for problem in unreported if problem.long_standing][:_MOST_TITLES]:
             yield from self._wrap(f"{KNOWN_PROBLEMS}: {' '.join(known)}", BULLET)
 
     def actions(self) -> Iterator[str]:

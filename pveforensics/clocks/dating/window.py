@@ -136,7 +136,7 @@ def parse_ticket_times(
 
     presents = [present_of(options)]
     start = parse_incident_time(options.at, reference_of(options.at), clock, first, presents=presents)
-    day_end = _end_of_day(start, zone) if _is_only_date(options.at) else None
+    day_end = find_end_of_date(options.at, start, clock)
     if not options.ended:
         return TicketTimes(start, None, day_end)
     # A time without a day belongs to the start, however long the logs continue.
@@ -154,6 +154,11 @@ def parse_ticket_times(
     if end < start:
         raise UsageError(f"--ended {options.ended} is before --at {options.at}. If it was a day later, add that day.")
     return TicketTimes(start, end, day_end)
+
+
+def find_end_of_date(text: str, start: Instant, clock: WallClock) -> Instant | None:
+    """Return the end of the day if the text that gave this start is only a date, which stands for all of that day."""
+    return _end_of_day(start, load_zone(clock.zone)) if _is_only_date(text) else None
 
 
 def _is_only_date(text: str) -> bool:

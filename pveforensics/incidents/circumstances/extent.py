@@ -26,9 +26,9 @@ def find_time_of_collection(index: CaseIndex) -> Instant | None:
     return max(listed, key=lambda moment: moment.us, default=index.case.history.last_output)
 
 
-def is_logged_at(index: CaseIndex, node: str, moment: Instant) -> bool:
-    """Return whether the log of a node covers a time."""
-    return bool(index.node_series(node).coverage.around(moment))
+def is_logged_between(index: CaseIndex, node: str, start: Instant, end: Instant) -> bool:
+    """Return whether the log of a node covers any of a period."""
+    return bool(index.node_series(node).coverage.touching(start.us, end.us))
 
 
 def find_nodes_with_logs(case: Case) -> list[str]:

@@ -1,43 +1,16 @@
 """Finds what is still worth mentioning in a bundle that shows no failure."""
 
-from collections.abc import Iterable, Iterator
-from itertools import pairwise
-from typing import NamedTuple
+from collections.abc import Iterable
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.change_search import find_network_work
 from pveforensics.model import (
     Case,
     Change,
+    Event,
+    Finding,
     Interval,
 )
-from pveforensics.model.actions import Action
-from pveforensics.setup.versions.settings import HOSTS, INTERFACES
-
-_SHORTEST_WAIT_S = 60
-"""Every CRM waits for a few rounds after it starts."""
-
-_LONGEST_WAIT_S = 900
-"""A CRM that waits longer without any other sign of trouble is most likely idle."""
-
-
-class NetworkEdit(NamedTuple):
-    """An edit of the interfaces of a node, and the change of its entry in /etc/hosts if there was one."""
-
-    action: Action
-    new_address: Change | None
-
-
-def find_network_edit(index: CaseIndex, after_us: int, until_us: int) -> NetworkEdit | None:
-    """Return the last edit of the network configuration in a period."""
-    work = find_network_work(index, after_us + 1, until_us)
-    edits = [action for action in work if action.resource and action.resource.name == INTERFACES]
-    if not edits:
-        return None
-    edit = edits[-1]
-    of_hosts = (change for change in index.case.history.changes if change.subject == f"file:{HOSTS}" and change.old)
-    moved = (change for change in of_hosts if change.node == edit.node and change.at and change.at.us > after_us)
-    return NetworkEdit(edit, next(moved, None))
+from pveforensics.timebase import DAY, MINUTE, longest_pause_us
 
 
 def find_last_rollback(case: Case) -> Change | None:
@@ -62,16 +35,32 @@ def count_unexplained_ends(index: CaseIndex, nodes: Iterable[str]) -> int:
     return sum(end.fields.get("manner") == "unknown" for end in ends)
 
 
-def find_waits_after_start(index: CaseIndex, node: str) -> Iterator[int]:
-    """Yield the seconds that a node's CRM spent in `wait_for_quorum` after each start, if that is 1 to 15 minutes."""
-    # Each change names the state that it leaves, so the wait runs from leaving `startup` to the next change.
-    changes = [(each.at, each.fields.get("from")) for each in index.events(node, "crm_status_changed") if each.at]
-    for (start, first), (end, second) in pairwise(sorted(changes, key=lambda change: change[0].us)):
-        seconds = round(end.seconds_since(start))
-        if (first, second) == ("startup", "wait_for_quorum") and _SHORTEST_WAIT_S <= seconds <= _LONGEST_WAIT_S:
-            yield seconds
-
-
 def find_silent_network(index: CaseIndex) -> Interval | None:
-    """Return when the guests of one network received nothing, unless the report is about a single guest."""
-    return index.case.history.silent_network if index.case.guest_story is None else None
+    """Return when the guests of one network received nothing."""
+    return index.case.history.silent_network
+
+
+def find_unexplained_restarts(case: Case) -> list[Finding]:
+    """Return the gaps in the evidence that are about something that a node did, which is to boot or to go down."""
+    gaps = (finding for finding in case.findings if finding.class_ == "evidence_gap")
+    return [gap for gap in gaps if gap.headline.says and gap.headline.about == "nodes"]
+
+
+def has_new_error(index: CaseIndex) -> bool:
+    """Return whether an unrecognized error or an unexplained restart of the last day may be a new failure."""
+    day_ago_us = index.end.us - DAY if index.end else 0
+    times = [error.at for error in index.case.unresolved_errors if not _is_as_old_as_logs(index, error)]
+    times += (restart.end for restart in find_unexplained_restarts(index.case))
+    return any(at is None or at.us > day_ago_us for at in times)
+
+
+def _is_as_old_as_logs(index: CaseIndex, error: Event) -> bool:
+    """Return whether a program keeps repeating an error that is there from the first minute of the logs.
+
+    A log is often cut to begin with a failure, so neither a burst nor an error of the kernel counts as old.
+    """
+    if index.start is None or index.end is None or error.at is None or error.program == "kernel":
+        return False
+    last = error.last or error.at
+    continues = error.count > 1 and index.end.us - last.us <= longest_pause_us(error.at, last, error.count)
+    return continues and error.at.us - index.start.us <= MINUTE

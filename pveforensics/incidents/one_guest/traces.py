@@ -1,4 +1,4 @@
-"""Finds the node of a guest and its failed starts, also if no incident has that guest."""
+"""Finds the node of a guest, also if no incident has that guest."""
 
 from pveforensics.common.grouping import only_name
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -27,9 +27,3 @@ def _only_node_that_names_guest(index: CaseIndex, guest: str) -> str:
     events = (each for each in index.case.events if each.program != "pve-ha-crm")
     nodes = {each.node for each in events if number_of(guest) in numbers_in_event(each)}
     return nodes.pop() if len(nodes) == 1 and nodes <= index.nodes.keys() else ""
-
-
-def has_failed_start_task(index: CaseIndex, guest: str) -> bool:
-    """Return whether a task failed to start a guest, which then was not running."""
-    tasks = (f"task:{kind}:{number_of(guest)}" for kind in ("qmstart", "vzstart", "hastart"))
-    return any(index.intervals(f"{task}@{node}", "failed") for task in tasks for node in index.nodes)

@@ -13,7 +13,6 @@ from pveforensics.report.impact_table import filled_columns
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.proofs import ProvenClaim
 from pveforensics.report.story.reading import StoryReading
-from pveforensics.report.story.statements import StatementKind
 
 
 class LabeledText(NamedTuple):
@@ -37,11 +36,21 @@ class Brief(StoryReading):
         super().__init__(report, replace(story, statements=statements, activity=[], activity_note=""), anonymous)
         self.rows = [replace(row, what=private.label(row.what), last_backup="") for row in story.impact]
         self.columns = filled_columns(self.rows, ("start", "until", "duration"))
-        self.advises_change = any(each.kind in (StatementKind.CHANGE, StatementKind.NEXT_STEP) for each in anonymous)
 
     def anonymize(self, text: str) -> str:
         """Return a sentence that is no statement of the story without its accounts."""
         return self._private.word(self.report.private_names.mark(replace(self.title, text=text)))
+
+    @cached_property
+    def downtime_rows(self) -> list[tuple[str, ...]]:
+        """The other downtime of the guests in its own table. It leaves out the other guests, and who asked for a stop."""
+        own = {subject for row in self.rows for subject in row.subjects}
+        rows = []
+        for entry in (entry for entry in self.other_downtime.shown if entry.guests & own):
+            totals = [total for total in entry.totals if total.first.subject in own]
+            reason = "Requested stop" if entry.first.planned else self.anonymize(entry.reason)
+            rows.append(entry._replace(totals=totals, reason=reason).cells)
+        return rows
 
     @cached_property
     def guest_metrics(self) -> schema.LeadUp | None:

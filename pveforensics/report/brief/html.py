@@ -16,7 +16,7 @@ from pveforensics.report.story.compose import ToldReport, tell_report
 def brief_html(document: AnyDocument | ToldReport) -> str:
     """Return the brief about the leading incident of a JSON report. Raises UsageError if the report is damaged."""
     brief = Brief(tell_report(document))
-    return render_frame(plain_prose(brief.title.text, brief.clock, brief.near), render_body(brief))
+    return render_frame(plain_prose(brief.title.text, brief.headline_clock, brief.near), render_body(brief))
 
 
 def render_frame(title: str = "", body: str = "") -> str:
@@ -36,6 +36,8 @@ def render_body(brief: Brief, *, is_draft: bool = False) -> Markup:
             is_draft=is_draft,
             chart=draw_brief(brief),
             prose=functools.partial(_local_prose, brief.clock, near=brief.near),
+            headline_prose=functools.partial(_local_prose, brief.headline_clock, near=brief.near),
+            dated=functools.partial(_local_prose, brief.downtime_clock, near=brief.near),
             story_prose=functools.partial(_local_prose, brief.events_clock, near=brief.near),
             row_time=functools.partial(_local_prose, brief.sequence_clock, near=brief.near),
             cell=functools.partial(_local_prose, brief.list_clock, near=brief.near),

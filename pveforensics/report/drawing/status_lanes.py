@@ -13,10 +13,8 @@ from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing.canvas import AxisTick, Span
 from pveforensics.report.drawing.status_axis import FULL_WIDTH, StatusAxis
-from pveforensics.report.next_incidents import describe_duration, describe_incident
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.simultaneous import join_spans, known_span
 from pveforensics.report.subject_names import kind_of, name_subjects, with_same_nodes
 from pveforensics.timebase import FOREVER_US, MINUTE
 
@@ -118,8 +116,7 @@ def draw_status(report: ReportContent) -> StatusChart | None:
 def _write_titles(report: ReportContent, lanes: Iterable[StatusLane]) -> Iterator[tuple[str, str]]:
     for key in {mark.incident for lane in lanes for mark in lane.marks if mark.incident}:
         incident = report.summaries[key]
-        line = describe_incident(report.clock, incident, describe_duration(report, incident))
-        yield key, plain_prose(line, report.clock, time_us(incident.start))
+        yield key, plain_prose(incident.headline, report.clock.with_dates().with_rounding(), time_us(incident.start))
 
 
 def _periods_by_lane(report: ReportContent) -> Iterator[tuple[str, list[_LanePeriod]]]:
@@ -150,7 +147,7 @@ def _dated_rows(report: ReportContent) -> _Rows:
 def _periods_of_rows(rows: _Rows, owners: Mapping[str, schema.IncidentSummary]) -> Iterator[_LanePeriod]:
     """Yield the period of each dated row. One without an owner is routine work."""
     for row in rows:
-        span = known_span(row.start, row.end, is_ongoing=row.ongoing)
+        span = _known_span(row.start, row.end, is_ongoing=row.ongoing)
         incident = owners.get(row.incident or "")
         if span and incident:
             yield _LanePeriod(incident.incident, "planned" if row.planned else _style_of(incident), span)
@@ -163,7 +160,7 @@ def _periods_of_incidents(
 ) -> Iterator[_LanePeriod]:
     """Yield the period of each main failure. A side effect that lasts does not extend it."""
     for incident in incidents:
-        if span := known_span(incident.start, incident.end, is_ongoing=incident.head in ongoing):
+        if span := _known_span(incident.start, incident.end, is_ongoing=incident.head in ongoing):
             yield _LanePeriod(incident.incident, _style_of(incident), span)
 
 
@@ -223,7 +220,7 @@ def _draw_marks(periods: Iterable[_LanePeriod], axis: StatusAxis) -> Iterator[St
     first, last = axis.period
     visible = (period for period in periods if period.span[1] >= first and period.span[0] <= last)
     for owner, spans in group_by_key(((each.incident, each.style), each.span) for each in visible).items():
-        yield from (StatusMark(*owner, *extent) for extent in join_spans(map(extent_of, spans)))
+        yield from (StatusMark(*owner, *extent) for extent in _join_spans(map(extent_of, spans)))
 
 
 def _stack_marks(report: ReportContent, marks: Iterable[StatusMark]) -> list[StatusMark]:
@@ -255,7 +252,7 @@ def _draw_gaps(nodes: Sequence[schema.Node], axis: StatusAxis) -> Iterator[Statu
     gaps = {node.name: own for node in nodes if (own := _find_gaps(node, axis))}
     groups = list(group_by_key((own, name) for name, own in gaps.items()).values())
     for names in groups if len(groups) <= _MOST_LOG_LANES else [list(gaps)]:
-        extents = join_spans(gap for name in names for gap in gaps[name])
+        extents = _join_spans(gap for name in names for gap in gaps[name])
         marks = [StatusMark("", "gap", *extent) for extent in extents]
         yield StatusLane(f"Logs of {join_names(sort_names(names), _MOST_NAMES)}", marks)
 
@@ -263,9 +260,31 @@ def _draw_gaps(nodes: Sequence[schema.Node], axis: StatusAxis) -> Iterator[Statu
 def _find_gaps(node: schema.Node, axis: StatusAxis) -> tuple[Span, ...]:
     """Return the positions between which a node has no log. The pause of a reboot is too short to count."""
     first, last = axis.period
-    covered = filter(None, (known_span(span.start, span.end, is_ongoing=False) for span in node.coverage))
-    spans = join_spans([(first, first), *covered, (last, last)])
+    covered = filter(None, (_known_span(span.start, span.end, is_ongoing=False) for span in node.coverage))
+    spans = _join_spans([(first, first), *covered, (last, last)])
     gaps = ((start, end) for (_, start), (end, _) in pairwise(spans) if end - start >= _SHORTEST_GAP_US)
     # The margin keeps a few minutes of logs visible between two gaps of days.
     extents = ((axis.x(start) + _GAP_MARGIN, axis.x(end) - _GAP_MARGIN) for start, end in gaps)
     return tuple((min(start_x, end_x - 1), end_x) for start_x, end_x in extents if end_x > 0)
+
+
+def _known_span(start: str | None, end: str | None, *, is_ongoing: bool) -> tuple[int, int] | None:
+    """Return the part of a period that is known. With only one of its edges, that is a moment."""
+    edges = list(known_times(start, end))
+    if not edges:
+        return None
+    return min(edges), FOREVER_US if is_ongoing else max(edges)
+
+
+def _join_spans(spans: Iterable[tuple[int, int]]) -> Iterator[tuple[int, int]]:
+    """Yield the spans in order, with those that touch each other as one."""
+    ordered = sorted(spans)
+    if not ordered:
+        return
+    first, last = ordered[0]
+    for start, end in ordered:
+        if start > last:
+            yield first, last
+            first = start
+        last = max(last, end)
+    yield first, last

@@ -10,7 +10,7 @@ from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.scope import select_facts
 from pveforensics.report.story.viewpoint import Viewpoint
 
-_TOLD_BY_STORY = ("confidence", "missing_evidence", "missing_logs", "root_cause", "unexplained_boot")
+_TOLD_BY_STORY = ("missing_evidence", "missing_logs")
 
 
 def describe_background(report: ToldReport) -> Iterator[Row]:

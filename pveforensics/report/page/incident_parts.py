@@ -106,7 +106,7 @@ class IncidentPart:
         report = self.report
         others = [other for other in report.happened if other.incident != self.id and not other.long_standing]
         ongoing = sum(other.status == Status.ONGOING for other in others)
-        known = sum(problem.long_standing for problem in report.doc.summary.other_problems)
+        known = sum(other.long_standing for other in report.summary.incidents if other.incident != self.id)
         contents = (
             others and count_words(len(others), "other incident") + (f" ({ongoing} ongoing)" if ongoing else ""),
             known and count_words(known, "known problem"),

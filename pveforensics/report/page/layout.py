@@ -2,19 +2,19 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Criticality
 from pveforensics.model.basics import severity_rank
 from pveforensics.report import details
+from pveforensics.report.availability import describe_period, write_totals
 from pveforensics.report.drawing.lead_up import draw_lead_ups
 from pveforensics.report.drawing.status_lanes import draw_status
 from pveforensics.report.incidents import Card
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
-from pveforensics.report.overview import listed_outages, warnings_by_kind
 from pveforensics.report.page.background import quote_original_summary
 from pveforensics.report.page.incident_parts import IncidentPart, list_incidents
 from pveforensics.report.page.quotes import Quotes
+from pveforensics.report.problems import Problem, list_problems
 from pveforensics.report.repairs import DisplayedRepair
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.what_to_do import group_actions
@@ -37,8 +37,8 @@ class Page:
         self.other_repairs = self._select_other_repairs()
         self.actions = group_actions(report.actions)
         self.kinds = list_incidents(report)
-        self.outages = listed_outages(report)
-        self.warnings = warnings_by_kind(report)
+        self.totals = write_totals(report.doc.availability)
+        self.period = describe_period(report.doc.availability, report.clock)
         self.status_chart = draw_status(report)
         other_cards = self._other_cards()
         self.other_cards = other_cards[:_MOST_OTHER_CARDS]
@@ -75,9 +75,9 @@ class Page:
         return quote_original_summary(self._report, incident)
 
     @property
-    def problems(self) -> dict[str, Sequence[schema.OtherProblem]]:
+    def problems(self) -> dict[str, Sequence[Problem]]:
         """What else is wrong at the end of the logs, under the headings of what is new and what is known."""
-        problems = self._report.doc.summary.other_problems
+        problems = list_problems(self._report.doc)
         return dict(group_by_key((KNOWN_PROBLEMS if each.long_standing else OTHER_PROBLEMS, each) for each in problems))
 
     def _other_cards(self) -> list[Card]:
@@ -112,7 +112,7 @@ class Page:
         """Return the anchor that a link to a finding leads to; empty if the finding is not on the page."""
         return self._targets.get(finding, "")
 
-    def target_of_problem(self, problem: schema.OtherProblem) -> str:
+    def target_of_problem(self, problem: Problem) -> str:
         """Return the anchor of the page or else the finding that explains a problem; empty if there is none."""
         if problem.incident in self._report.pages:
             return problem.incident

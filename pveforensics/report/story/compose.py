@@ -6,19 +6,18 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.case.document import turn_to_page
-from pveforensics.model import Phrase
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument, ReportContent
+from pveforensics.report.other_downtime import DowntimeEntry, list_downtime
 from pveforensics.report.statements import head_with_statement
 from pveforensics.report.story.annotations import tell_annotations
 from pveforensics.report.story.follow_ups import choose_follow_ups, state_follow_up
 from pveforensics.report.story.hazard import tell_hazard
-from pveforensics.report.story.impact import tell_alerts, tell_effects, tell_other_downtimes, write_table
+from pveforensics.report.story.impact import tell_alerts, tell_effects, write_table
 from pveforensics.report.story.mentions import PrivateNames
 from pveforensics.report.story.narration import cite_headline, headline_of, narrate
 from pveforensics.report.story.other_matters import tell_other_matters
-from pveforensics.report.story.other_outages import tell_other_outages
 from pveforensics.report.story.outcome import tell_state, word_outcome
 from pveforensics.report.story.proofs import find_proofs
 from pveforensics.report.story.repair import choose_repair, tell_repair
@@ -44,6 +43,11 @@ class ToldReport(ReportContent):
         return PrivateNames(self.doc)
 
     @cached_property
+    def downtime(self) -> list[DowntimeEntry]:
+        """All downtime of the report."""
+        return list_downtime(self)
+
+    @cached_property
     def story(self) -> schema.Story:
         """The story of the leading incident, or of the whole bundle if none leads."""
         story = _write_story(Viewpoint(self, self.lead, self.focus))
@@ -59,6 +63,7 @@ class ToldReport(ReportContent):
         reports = {key: ToldReport(turn_to_page(self.stored, stored[key])) for key in others}
         for report in reports.values():
             report.private_names, report.keys_of_lines = self.private_names, self.keys_of_lines
+            report.downtime = self.downtime
         return reports
 
     def clock_for(self, story: schema.Story) -> ReportClock:
@@ -67,11 +72,8 @@ class ToldReport(ReportContent):
 
     def with_stories(self, document: schema.Document) -> schema.Document:
         """Return the document of this report with its headline as shown, and with the stories that the page has."""
-        title, *remarks = headline_of(self.story)
-        parts = [Phrase(title, strong=True), *(Phrase(f" {remark}") for remark in remarks)]
         stored = head_with_statement(document).summary
-        summary = replace(stored, headline=" ".join((title, *remarks)), headline_parts=parts)
-        summary = replace(summary, citations=cite_headline(self.story))
+        summary = replace(stored, headline=" ".join(headline_of(self.story)), citations=cite_headline(self.story))
         stories = [report.story for report in (self, *self.pages.values())]
         return replace(document, summary=summary, stories=stories)
 
@@ -89,24 +91,20 @@ def add_stories(document: schema.Document) -> schema.Document:
 def _write_story(view: Viewpoint) -> schema.Story:
     at = view.incident.start or view.incident.end
     table = write_table(view)
-    clock = view.report.clock.with_rounding(is_rounded=not table.shows_seconds)
     sequence = tell_sequence(view)
     repair = choose_repair(view)
     alerts = [*tell_alerts(view), *tell_hazard(view, repair)]
-    narration = narrate(view, shows_seconds=table.shows_seconds)
+    narration = narrate(view)
     has_question = any(statement.part == StoryPart.QUESTIONS for statement in narration)
     follow_ups = choose_follow_ups(view, has_question=has_question)
-    other_matters = tell_other_matters(view, clock, repair.ids)
     statements = (
         *sequence.rows,
         *narration,
         *tell_state(view, has_rows=bool(table.rows)),
         *alerts,
         *tell_missing_logs(view),
-        *other_matters,
+        *tell_other_matters(view, repair.ids),
         *tell_effects(view, table, has_alert=bool(alerts)),
-        *tell_other_downtimes(view),
-        *tell_other_outages(view, clock, {matter.incident for matter in other_matters}),
         *tell_annotations(view),
         *(state_follow_up(goal, repair) for goal in follow_ups),
         *tell_scope(view),

@@ -10,8 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of
 from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
-from pveforensics.report.clock import timestamp
-from pveforensics.report.impact_table import UNKNOWN, duration_text, has_lost_data, impact_cells
+from pveforensics.report.impact_table import UNKNOWN, has_lost_data, impact_cells
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.story.data_loss import describe_data_loss
 from pveforensics.report.story.rows import select_rows
@@ -23,7 +22,6 @@ from pveforensics.timebase import FOREVER_US, SECOND
 
 _SHORT_OUTAGE_S = 120
 _MOST_NAMED_GUESTS = 6
-_MOST_OTHER_DOWNTIMES = 5
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _OPERATIONS = ("backup:", "replication:", "lock:")
 _FAILED_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
@@ -185,24 +183,3 @@ def _tell_exposed_guests(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> s
     cited = view.report.doc.evidence
     lines = [key for key in view.incident.lines.exposure if key in cited and cited[key].path.endswith(files)]
     return state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
-
-
-def tell_other_downtimes(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield the latest downtimes of the guest of `--guest` that belong to other incidents, or to none."""
-    downtimes = view.report.doc.downtimes if view.guest else ()
-    others = [row for row in downtimes if row.start and not (view.id and row.incident == view.id)]
-    if not (view.guest and others and view.report.outages_of(view.id)):
-        return
-    periods = join_names(list(map(_describe_downtime, reversed(others))), _MOST_OTHER_DOWNTIMES)
-    text = f"Apart from this incident, {guest_label(view.guest.guest)} was unavailable {periods}."
-    latest = (
-        row for row in view.report.doc.outages if (row.subject, row.start) == (view.guest.guest, others[-1].start)
-    )
-    lines = [key for row in latest for key in row.proof]
-    statement = state(StoryPart.IMPACT, StatementKind.OTHER_OUTAGE, StoryBasis.DERIVED, text, lines)
-    yield replace(statement, is_internal=True)
-
-
-def _describe_downtime(row: schema.DowntimeRow) -> str:
-    remarks = ", ".join(filter(None, (duration_text(row), "requested" if row.planned else "")))
-    return f"at {timestamp(row.start)} ({remarks})" if remarks else f"at {timestamp(row.start)}"

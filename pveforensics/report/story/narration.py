@@ -8,18 +8,17 @@ from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic
 from pveforensics.model.case import FIX
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_with_lines, state
 from pveforensics.report.story.viewpoint import Viewpoint
-from pveforensics.summary.rounding import round_durations
 from pveforensics.summary.stories import kinds
 
 _BASES = {basis.value: basis for basis in StoryBasis}
 
 
-def narrate(view: Viewpoint, *, shows_seconds: bool) -> list[schema.StoryStatement]:
+def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
     """Return the title, the lead, the events and the open questions. The topic of a sentence says where it belongs."""
     incident = view.incident
     narrative = _select_narrative(view)
     headline, (of_title, *of_remarks) = _split_headline(view)
-    title, *remarks = _as_shown(headline, shows_seconds=shows_seconds)
+    title, *remarks = headline
     change = _select_change(view)
     questions = filter(view.concerns_reader, select_questions(narrative) if view.is_failure else ())
 
@@ -59,8 +58,6 @@ def _tell_events(
     # The story of a rule does not know whether the headline had room for the same quotation or consequence.
     news = (sentence for sentence in narrative if sentence.text not in remarks)
     yield from (_state_event(each) for each in news if _is_event(view, each))
-    if view.incident.earlier:
-        yield state(StoryPart.IMPACT, StatementKind.EVENT, StoryBasis.DERIVED, view.incident.earlier)
 
 
 def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence) -> bool:
@@ -98,11 +95,6 @@ def _split_headline(view: Viewpoint) -> tuple[list[str], list[list[str]]]:
     title, *remarks = split_with_lines(summary.headline, summary.citations) or [("The logs show no incident.", [])]
     shown = [title, *((text, lines) for text, lines in remarks if view.concerns_reader(text))]
     return [text for text, _ in shown], [lines for _, lines in shown]
-
-
-def _as_shown(headline: list[str], *, shows_seconds: bool) -> list[str]:
-    """Return the sentences with the durations that a reader sees, so that `summary.headline` has the same."""
-    return headline if shows_seconds else list(map(round_durations, headline))
 
 
 def _select_change(view: Viewpoint) -> list[str]:

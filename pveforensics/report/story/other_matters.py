@@ -1,116 +1,55 @@
-"""The lines of a story about other incidents. Whatever its reader cannot have noticed stays in the appendix."""
+"""The lines at the top about other incidents: one on what else is urgent, and each hazard to data."""
 
 from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.totals import sum_by_subject
-from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, OutageRow, RepairStage, StepRole
-from pveforensics.model.incidents import SKIPPED_AT_BOOT
-from pveforensics.model.outages import NEARBY_US
-from pveforensics.model.tickets import SERVICES_OF_WEB_INTERFACE
+from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, RepairStage, StepRole
 from pveforensics.model.wording import list_guests
-from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
-from pveforensics.report.next_incidents import describe_duration, describe_incident
+from pveforensics.report.other_downtime import list_downtime
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
+from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
-from pveforensics.report.subject_names import kind_of
-from pveforensics.setup.service_table import ServiceRole, units_with
-from pveforensics.summary.rounding import round_durations
+from pveforensics.timebase import DAY, FOREVER_US
 
-_NOTICEABLE = ("guest", "node", "quorum", "web")
-_WEB_DAEMONS = tuple(f"service:{unit}@" for unit in SERVICES_OF_WEB_INTERFACE)
-_BACKGROUND_DAEMONS = tuple(f"service:{unit}@" for unit in units_with(ServiceRole.BACKGROUND))
+_NOTICEABLE = ("guest", "node", "quorum", "web", "storage", "service", "replication")
 _OF_NODES = ("fencing", "unclean_boot", "kernel_crash", "node_lost", "quorum_loss", "network_failure")
 _MOST_HAZARDS = 3
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
 
-def tell_other_matters(view: Viewpoint, clock: ReportClock, own_repairs: Sequence[str]) -> list[schema.StoryStatement]:
-    """Return one line about another problem or outage, one about a later outage, and each further hazard to data."""
+def tell_other_matters(view: Viewpoint, own_repairs: Sequence[str]) -> list[schema.StoryStatement]:
+    """Return at most one line about another incident, and one for each further hazard to data."""
     hazards = [*_tell_hazards(view, own_repairs), *_tell_saving_steps(view)]
-    if view.guest:
-        return hazards
-    lines = _tell_worst_other(view, clock)
-    named = {line.incident for line in lines}
-    lines += (line for line in _tell_later(view, clock) if line.incident not in named)
-    # A plain line can stand for a diverged replica, but never for data that is about to be lost.
-    lesser = [hazard for hazard in hazards if hazard.kind != StatementKind.HAZARD]
-    repairs = {hazard.incident: hazard.repair for hazard in reversed(lesser)}
-    linked = [replace(line, repair=repairs.get(line.incident, "")) for line in lines]
-    linked_repairs = {line.repair for line in linked}
-    return [*linked, *(each for each in hazards if not (each in lesser and each.repair in linked_repairs))]
+    named = {view.id, *(hazard.incident for hazard in hazards)}
+    others = (line for line in _list_other_incidents(view) if line.incident not in named)
+    first = None if view.guest else next(others, None)
+    return [first, *hazards] if first else hazards
 
 
-def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, text: str) -> schema.StoryStatement:
+def _list_other_incidents(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield what is still out or endangers data, and then the outages of the last day that did more harm."""
+    report = view.report
+    for other in report.unresolved_incidents:
+        if _is_still_out(report, other) or _endangers_data(report, other):
+            yield _about(view, other, StatementKind.OTHER_PROBLEM, "Another problem has not been resolved")
+    entries = [entry for entry in list_downtime(report) if entry.guests and not entry.first.planned]
+    own_s = sum(entry.seconds for entry in entries if entry.incident == view.id)
+    recent = (entry for entry in entries if entry.touches((report.end_of_logs or 0) - DAY, FOREVER_US))
+    for entry in sorted(recent, key=attrgetter("seconds"), reverse=True):
+        if entry.seconds > own_s and entry.incident in report.summaries:
+            opening = "Another outage of the last day"
+            yield _about(view, report.summaries[entry.incident], StatementKind.OTHER_OUTAGE, opening)
+
+
+def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, opening: str) -> schema.StoryStatement:
+    """Return a line with the title of another incident, as its own page has it."""
+    text = f"{opening}: {split_sentences(other.headline or other.title)[0]}"
     statement = state(StoryPart.OTHER_MATTERS, kind, StoryBasis.DERIVED, text, view.proof_of([other.head]))
-    return replace(statement, incident=other.incident)
-
-
-def _tell_worst_other(view: Viewpoint, clock: ReportClock) -> list[schema.StoryStatement]:
-    """Return the line on what else is still out or endangers data, or on a nearby outage, or on a background daemon."""
-    report = view.report
-    unresolved = [other for other in report.unresolved_incidents.values() if other.incident != view.id]
-    serious = [other for other in unresolved if _is_still_out(report, other) or _endangers_data(report, other)]
-    if lines := list(_tell_unresolved(view, clock, serious)) or list(_tell_nearby(view, clock)):
-        return lines
-    in_background = [other for other in unresolved if _has_background_daemon_down(report, other)]
-    return list(_tell_unresolved(view, clock, in_background))
-
-
-def _tell_unresolved(
-    view: Viewpoint, clock: ReportClock, lasting: Sequence[schema.IncidentSummary]
-) -> Iterator[schema.StoryStatement]:
-    """Yield the first of some problems that last, with their number."""
-    if not lasting:
-        return
-    opening = "Another problem has not been resolved"
-    if len(lasting) > 1:
-        opening = f"{len(lasting):,} other problems have not been resolved, including this one"
-    yield _about(view, lasting[0], StatementKind.OTHER_PROBLEM, f"{opening}: {describe_incident(clock, lasting[0])}")
-
-
-def _tell_nearby(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
-    """Yield the worst other outage at the same time, or else within an hour."""
-    report = view.report
-    # A ticket without an end also spans the outages of later days.
-    meanwhile = "in the reported period" if view.is_only_reported else "at the same time"
-    for margin_us, when in ((0, meanwhile), (NEARBY_US, "within an hour of this one")):
-        nearby = report.simultaneous.during(view.incident, margin_us)
-        # Any outage at the time of an unexplained ticket is a lead, even one that no user can have noticed.
-        is_lead = margin_us == 0 and view.is_only_reported
-        if outages := [other for other in nearby if is_lead or list_noticeable_rows(report, other)]:
-            first = outages[0]
-            line = describe_incident(clock, first, describe_duration(report, first))
-            yield _about(view, first, StatementKind.OTHER_OUTAGE, f"Another outage {when}: {line}")
-            return
-
-
-def _tell_later(view: Viewpoint, clock: ReportClock) -> Iterator[schema.StoryStatement]:
-    """Yield the most recent outage that began after the leading one was over. The two may still share a cause."""
-    report, end = view.report, view.incident.end
-    if not (view.has_proof and end):
-        return
-    lesser = [other for other in report.happened if other != view.incident and _has_unintended_stop(report, other)]
-    outages = [other for other in report.other_outages if list_noticeable_rows(report, other)]
-    later = [other for other in (*outages, *lesser) if (other.start or "") > end and not other.long_standing]
-    if latest := max(later, key=lambda other: other.start or "", default=None):
-        line = _describe_later(report, clock, latest)
-        yield _about(view, latest, StatementKind.OTHER_OUTAGE, f"A later outage: {line}")
-
-
-def _describe_later(report: ReportContent, clock: ReportClock, incident: schema.IncidentSummary) -> str:
-    """Return the line of an incident. Of a planned reboot, only the guests that it left off are an outage."""
-    left_off = [row for row in report.rows_of(incident.incident) if row.condition == SKIPPED_AT_BOOT]
-    if not left_off or incident.category != IncidentCategory.PLANNED:
-        return describe_incident(clock, incident, describe_duration(report, incident))
-    title = f"A requested reboot left {list_guests(row.subject for row in left_off)} stopped"
-    length = round_durations(describe_length(sum_by_subject(left_off)))
-    return describe_incident(clock, replace(incident, title=title), length and f"down for {length}")
+    return replace(statement, incident=other.incident, is_internal=True)
 
 
 def _tell_hazards(view: Viewpoint, own_repairs: Sequence[str]) -> Iterator[schema.StoryStatement]:
@@ -167,33 +106,14 @@ def _about_repair(view: Viewpoint, repair: schema.Repair, kind: StatementKind, t
     return replace(statement, incident=repair.incident, repair=repair.id, is_internal=True)
 
 
-def list_noticeable_rows(report: ReportContent, incident: schema.IncidentSummary) -> list[OutageRow]:
-    """Return the unplanned rows of guests, nodes, quorum and web interfaces. Nobody misses a guest that never ran."""
-    rows = (row for row in report.rows_of(incident.incident) if _is_noticeable(row) and not row.planned)
-    return [row for row in rows if not (incident.is_of_unknown_age and row.effect == "down")]
-
-
-def _has_unintended_stop(report: ReportContent, incident: schema.IncidentSummary) -> bool:
-    """Return whether a service failed, or a planned reboot left a guest off until somebody started it."""
-    rows = report.rows_of(incident.incident)
-    return any(row.condition == SKIPPED_AT_BOOT or (kind_of(row) == "service" and not row.planned) for row in rows)
-
-
-def _is_noticeable(row: OutageRow) -> bool:
-    return kind_of(row) in _NOTICEABLE or row.subject.startswith(_WEB_DAEMONS)
-
-
 def _is_still_out(report: ReportContent, incident: schema.IncidentSummary) -> bool:
-    """Return whether a noticeable row is open. A node that only its collected state shows to be out may have none."""
-    if any(row.ongoing for row in list_noticeable_rows(report, incident)):
+    """Return whether a row that users notice is open. A node that only its collected state shows to be out has none."""
+    lasting = (row for row in report.rows_of(incident.incident) if row.ongoing and not row.planned)
+    # Nobody misses a guest that never ran.
+    if any(row.kind in _NOTICEABLE and not (incident.is_of_unknown_age and row.effect == "down") for row in lasting):
         return True
     is_of_node = any(failure.class_ in _OF_NODES for failure in _lasting_failures(report, incident))
     return is_of_node and incident.category == IncidentCategory.OUTAGE
-
-
-def _has_background_daemon_down(report: ReportContent, incident: schema.IncidentSummary) -> bool:
-    """Return whether a daemon is still down that nobody misses at once, such as the scheduler of all backups."""
-    return any(row.ongoing and row.subject.startswith(_BACKGROUND_DAEMONS) for row in report.rows_of(incident.incident))
 
 
 def _lasting_failures(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.Finding]:

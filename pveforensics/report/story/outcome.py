@@ -25,7 +25,6 @@ from pveforensics.report.story.statements import (
     StatementKind,
     StoryBasis,
     StoryPart,
-    split_sentences,
     split_with_lines,
     state,
 )
@@ -135,8 +134,7 @@ def describe_outcome(outcome: schema.StoryOutcome, clock: ReportClock) -> str:
 def tell_state(view: Viewpoint, *, has_rows: bool) -> Iterator[schema.StoryStatement]:
     """Yield what is true at the end of the logs, and what may be missing. An all-clear says what it cannot cover."""
     report = view.report
-    of_time_since = [schema.Citation() for _ in split_sentences(report.summary.since_then)]
-    sentences = dict(split_with_lines(report.status_text, [*of_time_since, *report.doc.at_end.citations]))
+    sentences = dict(split_with_lines(report.status_text, report.doc.at_end.citations))
     for text in filter(view.concerns_reader, sentences):
         yield state(StoryPart.STATUS, StatementKind.STATE, StoryBasis.DERIVED, text, sentences[text])
     if view.status == Status.NO_FAILURE and not has_rows and not view.guest:

@@ -7,6 +7,7 @@ from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.impact_table import filled_columns
+from pveforensics.report.other_downtime import OtherDowntime, select_other_downtime
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import RepairSelection
@@ -60,6 +61,22 @@ class StoryReading:
     def number_of(self, row: schema.StoryStatement) -> int | None:
         """Return the number that a row has in the chart, if it is a step."""
         return self.steps.index(row) + 1 if row in self.steps else None
+
+    @cached_property
+    def headline_clock(self) -> ReportClock:
+        """The clock of the headline, which has minutes, and dates whatever is not of the last day of the logs."""
+        end_us = self.report.end_of_logs
+        return (self.clock.with_dates() if end_us is None else self.clock.relative_to(end_us)).with_rounding()
+
+    @cached_property
+    def other_downtime(self) -> OtherDowntime:
+        """The table of all other downtime."""
+        return select_other_downtime(self.report, self.report.downtime)
+
+    @cached_property
+    def downtime_clock(self) -> ReportClock:
+        """The clock of that table, in which each row has its date."""
+        return self.clock.with_dates().with_rounding()
 
     @cached_property
     def list_clock(self) -> ReportClock:

@@ -11,13 +11,10 @@ from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
-from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
+from pveforensics.summary.missing_logs import MISSING_LOGS
 
-_ALWAYS = frozenset(
-    {"analysis_result", "findings", "internal_error", "latest_evidence", "later_shutdown"}
-    | {"requested_time", "ticket"}
-)
-_WITHOUT_FAILURE = _ALWAYS | {"accepted", "not_checked", "working"}
+_ALWAYS = frozenset({"analysis_result", "findings", "internal_error"})
+_WITHOUT_FAILURE = _ALWAYS | {"accepted", "benign", "not_checked", "working"}
 """An all-clear has to state its scope."""
 
 
@@ -28,11 +25,9 @@ def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 
 def tell_missing_logs(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield the boot that a failure began with, and the alert that asks for further logs."""
+    """Yield the alert that asks for further logs."""
     for fact in view.report.summary.facts:
-        if fact.topic == UNEXPLAINED_BOOT:
-            yield state(StoryPart.LEAD, StatementKind.GAP, StoryBasis.DERIVED, fact.answer, fact.evidence)
-        elif fact.topic == MISSING_LOGS:
+        if fact.topic == MISSING_LOGS:
             alert = replace(_state_fact(fact), part=StoryPart.ALERT.value, kind=StatementKind.GAP.value)
             yield replace(alert, command=schema.StoryCommand(line=SAVE_JOURNAL), is_internal=True)
 
@@ -50,10 +45,6 @@ def _is_needed(view: Viewpoint, fact: schema.KeyFact) -> bool:
     if fact.topic == "missing_evidence":
         # The headline says that logs are missing, and the open question of a known problem is no part of this story.
         return not (has_no_system_logs(view.report.doc) or view.is_old_news)
-    if fact.topic == "changes":
-        return not (view.has_happened and view.incident.narrative) or view.is_old_news
-    if fact.topic == "confidence":
-        return not view.id and bool(fact.detail)  # It explains why the lines of an excerpt are harmless.
     return fact.topic in _WITHOUT_FAILURE
 
 

@@ -1,4 +1,4 @@
-"""Selects the incidents that concern one guest, and writes the first screen, the impact and the steps about it."""
+"""Selects the incidents that concern one guest, and writes the summary, the impact and the steps about it."""
 
 from collections.abc import Iterator, Sequence
 
@@ -19,10 +19,8 @@ from pveforensics.incidents.impact.impact_level import rate_impact
 from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
 from pveforensics.incidents.one_guest.lookup import find_guest
 from pveforensics.incidents.one_guest.scope import select_incidents, with_state_of_guest
+from pveforensics.incidents.one_guest.traces import find_node_of_guest
 from pveforensics.incidents.outage_rows import OutageTable
-from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.selection import list_answers
-from pveforensics.incidents.tickets.matching import TicketVerdict
 from pveforensics.incidents.totals import join_adjoining
 from pveforensics.model import (
     AdvisedStep,
@@ -38,15 +36,11 @@ from pveforensics.model import (
 )
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.assemble import describe_incidents, write_first_screen
+from pveforensics.summary.assemble import describe_incidents, write_top
+from pveforensics.summary.headline import Headlines
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
-from pveforensics.summary.known_problems import write_own_headline
-from pveforensics.summary.one_guest.opening import GuestOpener
-from pveforensics.summary.opening import Opening
+from pveforensics.summary.one_guest.opening import open_for_guest
 from pveforensics.summary.stories.teller import Storyteller
-from pveforensics.summary.tickets.suggestion import suggest_ticket
-from pveforensics.summary.times import TimePhrases
-from pveforensics.timebase import parse_moment
 
 _NOT_CHECKED = "The inside of {} and the network beyond its node were not checked."
 
@@ -69,65 +63,35 @@ def restrict_to_guest(
     index = CaseIndex(replace(advised, at_end=replace(advised.at_end, guests=(state,))))
     focus = GuestStory(guest, index.record_of(guest).name, findings=find_guest_findings(index, guest))
     case = replace(index.case, guest_story=focus)
-    opener = GuestOpener(index, state, case.counted_findings)
-    scope = CaseIndex(without_accepted(with_state_of_guest(case, guest, opener.node)))
+    node = find_node_of_guest(index, state)
+    scope = CaseIndex(without_accepted(with_state_of_guest(case, guest, node)))
     incidents = list(select_incidents(scope, assessed, guest))
-    opening, selection = _open(scope, opener, incidents)
+    headlines = Headlines(counted, [row for row in table.rows if row.kind != "guest" or row.subject == guest])
+    opening = open_for_guest(CaseIndex(case), guest, node, incidents, headlines)
 
     case = replace(case, steps=_steps_of_guest(case))
     if planner is not None:
         case = planner.add_repairs(case, counted, assessed)
-    case = describe_incidents(case, counted, incidents, opening, teller)
-    case = _with_impact_on_guest(write_first_screen(case, scope, incidents, opening), index, focus, table)
-    detail = case.at_end.detail
-    if 0 < len(case.at_end.nodes) < len(advised.at_end.nodes):
-        detail = f"{detail} Nodes that are unrelated to this guest are not listed.".strip()
-    hints = _suggest_ticket(case, guest, opener, incidents)
-    if hints or (case.summary.news_status or case.summary.status) is Status.NO_FAILURE:
-        detail = f"{detail} {_NOT_CHECKED.format(guest_label(guest))}".strip()
+    case = describe_incidents(case, counted, incidents, opening, headlines, teller)
+    case = _with_impact_on_guest(write_top(case, scope, incidents, opening, headlines), index, focus, table)
+    brief = case.at_end.brief
+    if (case.summary.news_status or case.summary.status) is Status.NO_FAILURE or opening.incident is None:
+        brief = f"{brief} {_NOT_CHECKED.format(guest_label(guest))}"
     summary = replace(
         case.summary,
         status=Status.ONGOING if state.state is GuestState.DOWN else case.summary.status,
-        facts=(*hints, *case.summary.facts, _describe_scope(advised, focus)),
-        selection=selection or case.summary.selection,
+        facts=(*case.summary.facts, _describe_scope(advised, focus)),
     )
     return replace(
         case,
         options=replace(case.options, guest=guest),  # Unlike a name, the ID needs no redaction.
         summary=summary,
-        at_end=replace(
-            advised.at_end, statement=case.at_end.statement, detail=detail, brief="", citations=case.at_end.citations
-        ),
+        at_end=replace(advised.at_end, statement=case.at_end.statement, brief=brief, citations=case.at_end.citations),
         downtimes=tuple(row for row in table.downtimes if row.guest == guest),
-        outages=tuple(row for row in table.rows if row.kind != "guest" or row.subject == guest),
+        outages=tuple(headlines.rows),
+        availability=tuple(total for total in case.availability if total.guest == guest),
         story=_story_of_guest(case, guest),
     )
-
-
-def _open(scope: CaseIndex, opener: GuestOpener, incidents: Sequence[AssessedIncident]) -> tuple[Opening, str]:
-    """Return the opening and the sentence on its selection. The first ticket that concerns the guest decides."""
-    opening, selection = opener.open(incidents)
-    answers = list_answers(scope, incidents)
-    if not answers:
-        return opening, selection
-    answer = answers[0]
-    match = answer.tickets[0]
-    is_confirmed = match.verdict is TicketVerdict.CONFIRMED and not opener.has_found_nothing(incidents)
-    if is_confirmed and answer.impact and opening.incident is answer:
-        return opening, ""
-    if is_confirmed and match.ticket.guest and match.ticket.start and not answer.impact:
-        return Opening(opening.headline, answer.status, answer), ""  # It tells the same requested stop.
-    times = TimePhrases(scope.clock, scope.start, scope.end)
-    return Opening.about(answer, write_own_headline(scope, answer, times)), ""
-
-
-def _suggest_ticket(
-    case: Case, guest: str, opener: GuestOpener, incidents: Sequence[AssessedIncident]
-) -> list[KeyFact]:
-    """Return the command with `--outage` if nothing was found close to the time of `--at`."""
-    if case.reported or case.options.at is None or not opener.has_found_nothing(incidents):
-        return []
-    return [suggest_ticket(guest, parse_moment(case.options.at))]
 
 
 def _story_of_guest(case: Case, guest: str) -> tuple[StoryRow, ...]:

@@ -56,7 +56,7 @@ def write_sequences(
     loose = _find_loose_states(index, opening, incidents)
     every_state = [state for own in states.values() for state in own]
     builder = SequenceBuilder(index, sources.errors, sources.guest, every_state)
-    lead = opening.incident or opening.planned_work
+    lead = opening.incident
     sequences = []
     leads = {}
     lead_up: list[StoryRow] = []

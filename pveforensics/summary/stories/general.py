@@ -27,7 +27,6 @@ from pveforensics.model import STEADY_FROM, Course, Ending, Finding, NarrativeRo
 from pveforensics.model.hedges import basis_at, hedge
 from pveforensics.model.wording import name_guests, repeats_error
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence, write_clause
-from pveforensics.summary.headline_parts import HeadlineFact
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.stories import kinds
 from pveforensics.summary.stories.statements import Statement, state_event
@@ -40,8 +39,7 @@ _Group = Sequence[Finding]
 class GeneralForm:
     """Writes the passages of one incident from the headlines of its rules."""
 
-    def __init__(self, logs: LogContext, incident: AssessedIncident, in_headline: HeadlineFact) -> None:
-        self._in_headline = in_headline
+    def __init__(self, logs: LogContext, incident: AssessedIncident) -> None:
         self._logs = logs
         self._incident = incident
         self._view = incident.view
@@ -145,7 +143,7 @@ class GeneralForm:
         """Yield the words of the log, if they add something to the failure and no reason explains them."""
         headline, lines = finding.headline, lines_of([finding])
         is_repetition = repeats_error(describe([finding], self._logs), headline.detail)
-        is_said = HeadlineFact.QUOTE in self._in_headline and finding is self._view.head
+        is_said = finding is self._view.head
         if headline.detail and not (headline.because or is_repetition or is_said):
             text = f"The log states: {quote_error(headline.detail)}."
             yield Statement(kinds.QUOTE, text, lines, link="The log states")

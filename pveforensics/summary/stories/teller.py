@@ -17,14 +17,12 @@ from pveforensics.model import Finding, NarrativeRole, NarrativeSentence, Narrat
 from pveforensics.rulepack.stories import SharedPart, StoryTemplate
 from pveforensics.summary.cause import tell_cause
 from pveforensics.summary.clauses import describe, in_mid_sentence
-from pveforensics.summary.headline_parts import HeadlineFact, HeadlinePart
 from pveforensics.summary.stories import background, clues, particulars, plot
 from pveforensics.summary.stories.blocked_starts import tell_blocked_starts
 from pveforensics.summary.stories.facts import gather_facts
 from pveforensics.summary.stories.fill import FailureBases, FilledSentence, fill_story
 from pveforensics.summary.stories.general import GeneralForm, basis_of_reason
 from pveforensics.summary.stories.guests import tell_still_down
-from pveforensics.summary.stories.later_stops import tell_later_stops
 from pveforensics.summary.stories.preludes import (
     tell_earlier_disk_errors,
     tell_failure_under_repair,
@@ -55,19 +53,17 @@ class Storyteller:
         self.errors = errors
         self.notes: list[str] = []
 
-    def write_narrative(
-        self, index: CaseIndex, incident: AssessedIncident, headline: HeadlinePart
-    ) -> tuple[NarrativeSentence, ...]:
+    def write_narrative(self, index: CaseIndex, incident: AssessedIncident) -> tuple[NarrativeSentence, ...]:
         """Return the sentences about one incident in reading order. Their topics say which the headline has too."""
         if incident.is_only_reported:
             return tell_report(index, incident, self._finder)
         by_text: dict[str, NarrativeSentence] = {}
         found = self._finder.circumstances_of(index, incident)
-        for statement in limit_explanations(list(_Narration(self, index, incident, found, headline).write())):
+        for statement in limit_explanations(list(_Narration(self, index, incident, found).write())):
             # A requested stop has a list of steps, which has the start of the guest.
             if not (incident.is_undone_stop and incident.response and statement.role is NarrativeRole.RECOVERY):
                 by_text.setdefault(statement.text, statement.finish())
-        return (*by_text.values(), *tell_answers(index, incident), *tell_later_stops(index, incident))
+        return (*by_text.values(), *tell_answers(index, incident))
 
     def fill(self, index: CaseIndex, incident: AssessedIncident, group: _Group) -> list[FilledSentence]:
         """Return the sentences of the first story that can tell a group of equal findings, if there is one."""
@@ -109,14 +105,12 @@ class _Narration:
         index: CaseIndex,
         incident: AssessedIncident,
         found: Circumstances,
-        headline: HeadlinePart,
     ) -> None:
         self._teller = teller
-        self._headline = headline
         self._index = index
         self._incident = incident
         self._found = found
-        self._general = GeneralForm(index, incident, headline.facts)
+        self._general = GeneralForm(index, incident)
         self._covered: dict[str, Finding] = {}
         self._described_guests: set[str] = set()
         self._replaced: set[str] = set()
@@ -149,7 +143,7 @@ class _Narration:
     def _is_reason_said(self) -> bool:
         """Whether the headline has the reason for the main failure, or an event of the story has it."""
         is_in_story = SharedPart.CAUSE in self._replaced or self._incident.late_ticket is not None
-        return is_in_story or HeadlineFact.REASON in self._headline.facts
+        return is_in_story or self._incident.cause.reason is not None
 
     def _tell_open_cause(self) -> list[Statement]:
         """Return what is unknown about the cause. The test that follows from a clue replaces the general one."""
@@ -231,7 +225,7 @@ class _Narration:
 
     def _mark_repeated_quote(self, sentence: FilledSentence, group: _Group) -> FilledSentence:
         """Mark a quotation that the headline has too, although it may have shortened it."""
-        is_in_headline = HeadlineFact.QUOTE in self._headline.facts and self._incident.view.head in group
+        is_in_headline = self._incident.cause.reason is None and self._incident.view.head in group
         if not (sentence.is_quote and is_in_headline):
             return sentence
         return sentence._replace(statement=sentence.statement.with_topic(NarrativeTopic.HEADLINE))
@@ -242,7 +236,7 @@ class _Narration:
         # The headline for a late ticket only dates the outage, so the story has to say what failed.
         if incident.view.head in group and not (incident.is_led_by_later_fault or incident.late_ticket):
             return NarrativeTopic.FAILURE
-        return NarrativeTopic.HEADLINE if group[0].id in self._headline.other_failures else NarrativeTopic.BY_ROLE
+        return NarrativeTopic.HEADLINE if group[0] in self._incident.graver_effects else NarrativeTopic.BY_ROLE
 
     def _record(self, sentences: Sequence[FilledSentence], group: _Group) -> list[Statement]:
         """Record what the sentences of a story cover, and return its passage with the hints of the rule."""

@@ -1,7 +1,6 @@
 """A script finds the fix of a finding in its `remedies`, also if a repair provides it."""
 
 from msgspec.structs import replace
-
 from pveforensics.advice.finding_remedies import add_repairs_to_findings
 
 

@@ -4,6 +4,7 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
+from pveforensics.summary.planned_stops import find_planned_stops
 from support.bundles.pve import case
 from support.checks.case_facts import leading_incident
 from support.checks.invariants import find_contradictions
@@ -13,7 +14,6 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.totals import join_restarts, sum_by_subject
 from pveforensics.model import GuestState
 from pveforensics.report.unavailable import write_rows
-from pveforensics.summary.planned_stops import find_planned_stops
 
 EPISODES = Path(__file__).parents[2] / "drills" / "episodes" / "customers-1"
 START = 1773482400

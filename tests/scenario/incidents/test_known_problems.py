@@ -5,6 +5,7 @@ from functools import cache
 
 import pytest
 from msgspec.structs import replace
+from pveforensics.summary.headline_parts import plain_text
 from support.bundles.pve import case_on_disk
 from support.checks.case_facts import leading_incident, main_failure
 from support.shared_cases import recording_case
@@ -26,7 +27,6 @@ from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import Example
 from pveforensics.summary.assemble import choose_opening
-from pveforensics.summary.headline_parts import plain_text
 from pveforensics.summary.times import TimePhrases
 
 END = datetime(2026, 3, 14, 2, tzinfo=UTC)

@@ -5,6 +5,7 @@ import re
 from functools import cached_property
 
 import pytest
+from pveforensics.summary.rounding import round_durations
 from support.checks.case_facts import leading_incident
 from support.simulations.cluster_simulation import tarball
 from support.simulations.random_histories import HOUR, OUTAGES, random_history
@@ -23,7 +24,6 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
-from pveforensics.summary.rounding import round_durations
 from pveforensics.unattended import boot_analysis
 from pveforensics.unattended.store import ARCHIVE
 

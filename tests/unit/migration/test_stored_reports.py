@@ -7,6 +7,7 @@ from pathlib import Path
 import msgspec
 import pytest
 from jsonschema import Draft202012Validator
+from pveforensics.summary.rounding import round_durations
 from support.command_line import run
 from support.shared_cases import demo_json
 
@@ -15,7 +16,6 @@ from pveforensics.case.document import document_json
 from pveforensics.case.json_schema import make_json_schema
 from pveforensics.migration.loading import load_document, parse_document
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.summary.rounding import round_durations
 
 FOLDER = Path(__file__).parents[2] / "fixtures/stored-reports"
 NAMES = sorted(path.name.removesuffix(".json.gz") for path in FOLDER.glob("*.json.gz"))

@@ -2,6 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
+from pveforensics.report.next_incidents import describe_duration
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
@@ -10,7 +11,6 @@ from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.markdown import MARKDOWN
-from pveforensics.report.next_incidents import describe_duration
 from pveforensics.report.phrases import time_us
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.story.compose import ToldReport

@@ -32,7 +32,7 @@ from pveforensics.model import (
 from pveforensics.rulepack.clauses import CausalPath
 from pveforensics.rulepack.traits import shipped_traits
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.assemble import add_summary, choose_opening, settle_case, write_summary
+from pveforensics.summary.assemble import add_summary, settle_case, write_summary
 from pveforensics.timebase import Meaning, parse_moment
 
 BEGIN = parse_moment("2026-03-14T02:00:00Z")
@@ -156,7 +156,7 @@ def account(*findings, intervals=(), nodes=(), changes=(), paths=(), **keys):
 def summarize_with(case, planner=None, teller=None):
     """The case with a summary that has the repairs of `planner` and the stories of `teller`."""
     case = settle_case(case)
-    return write_summary(case, assess_case(without_accepted(case)), choose_opening, planner, teller)
+    return write_summary(case, assess_case(without_accepted(case)), planner, teller)
 
 
 def chain(*findings, links=None):

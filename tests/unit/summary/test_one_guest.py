@@ -4,6 +4,7 @@ import json
 
 import pytest
 from msgspec.structs import replace
+from pveforensics.summary.headline_parts import MOST_WORDS
 from small_cases import NIC_HANG, account, at, downtime, finding, interval, line, node, rebooted, reset, summarize_with
 
 from pveforensics.advice.adapt import give_advice
@@ -31,7 +32,6 @@ from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.identity import name_nodes
 from pveforensics.summary.accepted_findings import without_accepted
-from pveforensics.summary.headline_parts import MOST_WORDS
 from pveforensics.summary.one_guest.restrict import restrict_to_guest
 
 NAMES = {"vm:105": "ledger", "vm:1050": "builder", "vm:110": "intranet", "ct:201": "test", "ct:202": "test"}

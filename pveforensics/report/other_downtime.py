@@ -1,0 +1,179 @@
+"""The table of all downtime besides the incident of a page. It is read from the record, and claims no relation."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from operator import attrgetter
+from typing import NamedTuple
+
+from pveforensics.case import schema
+from pveforensics.case.restore import restore_rows
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.length_words import describe_length_so_far
+from pveforensics.incidents.totals import SubjectTotal, as_estimate, join_restarts, sum_by_subject, sum_most_noticeable
+from pveforensics.model import OutageRow
+from pveforensics.model.incidents import SKIPPED_AT_BOOT
+from pveforensics.model.outcomes import OutcomeStatus
+from pveforensics.model.stop_wording import describe_request
+from pveforensics.model.wording import count_words, list_nodes
+from pveforensics.report.content import ReportContent
+from pveforensics.report.impact_table import UNKNOWN, time_cell
+from pveforensics.report.phrases import capitalize, time_us
+from pveforensics.report.subject_names import name_subjects
+from pveforensics.summary.total_words import times_words
+from pveforensics.timebase import DAY, FOREVER_US
+
+_MOST_NAMED = 2
+_WITH_NODE = ("node_shutdown", "")
+"""The requests for which a guest stops with its node. Reports of earlier releases have none."""
+
+
+class DowntimeEntry(NamedTuple):
+    """One row of the table: the subjects of a failure that users notice most, or those of one requested stop."""
+
+    totals: Sequence[SubjectTotal]
+    reason: str
+    incident: str = ""
+    nodes: Sequence[str] = ()
+    """The nodes that went down with these guests."""
+
+    @property
+    def first(self) -> OutageRow:
+        """The row that has its start."""
+        return min((total.first for total in self.totals), key=lambda row: row.start_us or FOREVER_US)
+
+    @property
+    def guests(self) -> set[str]:
+        """The guests that were out."""
+        return {total.first.subject for total in self.totals if total.first.kind == "guest"}
+
+    @property
+    def is_ongoing(self) -> bool:
+        """Whether any of its subjects is out at the end of the logs."""
+        return any(total.last.ongoing for total in self.totals)
+
+    @property
+    def seconds(self) -> float:
+        """The known downtime of all its subjects together."""
+        return sum(total.seconds or 0 for total in self.totals)
+
+    @property
+    def what(self) -> str:
+        """Its subjects. Many guests are counted."""
+        if len(self.guests) <= _MOST_NAMED:
+            return name_subjects(self.first.kind, [total.first for total in self.totals])
+        return count_words(len(self.guests), "guest") + (f" on {list_nodes(self.nodes)}" if self.nodes else "")
+
+    @property
+    def cells(self) -> tuple[str, ...]:
+        """Its subjects, start, duration and reason in words."""
+        first, count = self.first, max(len(total.periods) for total in self.totals)
+        start = time_cell(first.start.iso() if first.start else None, first.start_bound)
+        length = describe_length_so_far(self.totals) or UNKNOWN
+        remarks = [*([times_words(count)] if count > 1 else ()), *(["ongoing"] if self.is_ongoing else ())]
+        return self.what, start, ", ".join((length, *remarks)), self.reason
+
+    def touches(self, first_us: int, last_us: int) -> bool:
+        """Return whether any of its rows is known to reach into a period."""
+        rows = (row for total in self.totals for row in total.rows)
+        return any(row.start_us <= last_us and first_us <= _last_known_us(row) for row in rows)
+
+
+class OtherDowntime(NamedTuple):
+    """The entries in order of time: those that are shown, the other requested stops, and all that is outside the period."""
+
+    shown: Sequence[DowntimeEntry]
+    requested: Sequence[DowntimeEntry]
+    older: Sequence[DowntimeEntry]
+
+    @property
+    def longest_stop(self) -> DowntimeEntry | None:
+        """The requested stop that the label of their fold names."""
+        return max(self.requested, key=lambda entry: max(total.seconds or 0 for total in entry.totals), default=None)
+
+
+def list_downtime(report: ReportContent) -> list[DowntimeEntry]:
+    """Return the entries of the whole report in order of time. A report about one guest has only those of that guest."""
+    focus = report.doc.guest_story
+    stored = (row for row in report.doc.outages if focus is None or row.subject == focus.guest)
+    rows = [as_estimate(row) for row in join_restarts(restore_rows(stored)) if not row.is_reported]
+    failures = group_by_key((row.incident, row) for row in rows if not row.planned)
+    entries = [DowntimeEntry(sum_by_subject([row]), UNKNOWN) for row in failures.pop(None, ()) if row.start]
+    for key, own in failures.items():
+        incident = report.summaries.get(key or "")
+        if incident and _is_downtime(incident):
+            nodes = [row.subject.removeprefix("node:") for row in own if row.kind == "node"]
+            entries.append(
+                DowntimeEntry(sum_most_noticeable(own), _name_reason(report, incident), incident.incident, nodes)
+            )
+    entries += _list_stops([row for row in rows if row.planned])
+    return sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
+
+
+def _is_downtime(incident: schema.IncidentSummary) -> bool:
+    return not incident.long_standing and incident.outcome.status != OutcomeStatus.FAILED_REQUEST
+
+
+def _name_reason(report: ReportContent, incident: schema.IncidentSummary) -> str:
+    """Return the cause, or what failed if that is all that is known."""
+    stated = report.describe_statement(incident.incident, "cause")
+    return stated or (incident.cause.brief or incident.title).removesuffix(".")
+
+
+def _list_stops(rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:
+    """Yield an entry for each stop of a node with its guests, and for each other stop of a guest."""
+    guests = [row for row in rows if row.kind == "guest"]
+    with_nodes = [row for row in guests if row.request in _WITH_NODE and row.condition != SKIPPED_AT_BOOT]
+    taken: set[int] = set()
+    for node in (row for row in rows if row.kind == "node" and row.effect == "down" and not row.condition):
+        own = [row for row in with_nodes if id(row) not in taken and _spans(row, node)]
+        taken.update(map(id, own))
+        name = node.subject.removeprefix("node:")
+        actor = next((f" by {row.actor}" for row in own if row.actor), "")
+        reason = f"Requested reboot or shutdown of {name}{actor}"
+        yield DowntimeEntry(sum_by_subject(own or [node]), reason, (own or [node])[0].incident or "", [name])
+    for row in (row for row in guests if id(row) not in taken):
+        is_skipped = row.condition == SKIPPED_AT_BOOT
+        clause = (
+            "it was not started at boot"
+            if is_skipped
+            else describe_request(row) or f"{capitalize(row.effect)} on request"
+        )
+        reason = capitalize(clause) if clause.startswith("it") else clause
+        yield DowntimeEntry(sum_by_subject([row]), reason, row.incident or "")
+
+
+def _spans(guest: OutageRow, node: OutageRow) -> bool:
+    """Return whether a guest was down when its node went down."""
+    return guest.start_us <= node.end_us and node.start_us <= guest.end_us and guest.start_us >= node.start_us - DAY
+
+
+def _last_known_us(row: OutageRow) -> int:
+    """Return the end of a row. Nobody misses a guest that was stopped on request and left off."""
+    return row.end_us if row.end or (row.ongoing and not row.planned) else row.start_us
+
+
+def select_other_downtime(report: ReportContent, entries: Iterable[DowntimeEntry]) -> OtherDowntime:
+    """Return the table for the page of the leading incident. It shows the stops of the guests in its impact table."""
+    others = [entry for entry in entries if not entry.incident or entry.incident != report.lead_id]
+    period = _find_period(report)
+    own = {row.subject for row in report.outages_of(report.lead_id)}
+    shown: list[DowntimeEntry] = []
+    requested: list[DowntimeEntry] = []
+    older: list[DowntimeEntry] = []
+    for entry in others:
+        if not entry.touches(*period):
+            older.append(entry)
+        elif entry.first.planned and not (report.doc.guest_story or entry.guests & own):
+            requested.append(entry)
+        else:
+            shown.append(entry)
+    return OtherDowntime(shown, requested, older)
+
+
+def _find_period(report: ReportContent) -> tuple[int, int]:
+    """Return the day of `--at`, or all that `--since` or `--guest` leaves, or else the last day of the logs."""
+    options = report.doc.generator.options
+    day = time_us(str(options.get("at"))), time_us(str(options.get("day_end")))
+    if day[0] and day[1]:
+        return day[0], day[1]
+    is_limited = options.get("since") or report.doc.guest_story
+    return 0 if is_limited else (report.end_of_logs or 0) - DAY, FOREVER_US
