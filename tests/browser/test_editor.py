@@ -28,7 +28,6 @@ from editing import (
 )
 from msgspec.structs import replace
 from printout import pdf_text
-from small_cases import several_outages
 from support.bundles.repair_logs import RepairLog, failed_start
 from support.shared_cases import recording_case
 from support.variations import seeds
@@ -127,7 +126,7 @@ def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report
     press(page, "Done")
     assert row in page.locator(".sequence").text_content()
     page.locator(".sequence .cite").first.click()
-    assert page.locator(":target").is_visible()
+    assert page.locator(".proof:visible").count() == 1
 
 
 def test_the_brief_and_both_copies_follow_the_edits_without_accounts(edit, small, tmp_path):
@@ -215,24 +214,6 @@ def test_a_stated_recovery_folds_the_steps_but_keeps_their_cautions(edit):
     assert commands.count() == 0
     assert CAUTION in page.locator("#repair").inner_text()
     assert "advised for the state at the end of the logs" in page.locator(".events ~ #repair").inner_text()
-
-
-def test_copy_print_brief_and_file_follow_the_chosen_outage(open_report, tmp_path):
-    page = open_report(several_outages(), appendix=True)
-    leading = page.title()
-    page.locator(".outages").get_by_role("link", name="beta was reset by its watchdog").click()
-    press(page.locator(".incident:has(:target)"), "Use for the report")
-    chosen = page.title()
-    assert chosen.startswith("beta was reset")
-    forms = [save(page, tmp_path / "saved.html"), "".join(pdf_text(page.pdf()))]
-    show_version(page, "brief")
-    forms.append(save(page, tmp_path / "brief.html"))
-    page.go_back()
-    forms += copy(page, "Copy summary")
-    for form in forms:
-        assert found_in(form, [leading, chosen]) == [chosen]
-    press(page, "Show the original")
-    assert page.title() == leading
 
 
 def test_the_copy_has_the_story_in_the_shown_time_zone(open_report, fenced):

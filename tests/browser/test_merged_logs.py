@@ -54,6 +54,7 @@ def test_the_pane_starts_at_the_cited_line_and_can_be_paged(open_report):
 @pytest.mark.parametrize("width", [1280, 390])
 def test_a_link_shows_its_line_even_if_a_filter_hides_it(open_report, width):
     page = open_report(log_cases.fenced_with_logs(), width=width)
+    page.locator(".events :has(> .proof a) > .cite").first.click()
     link = page.locator(".events a[href^='#logs']").first
     row = page.locator(link.get_attribute("href"))
     for _ in range(2):  # The second click does not change the address.
@@ -72,11 +73,14 @@ def test_without_script_all_lines_are_shown_and_links_jump(open_report):
     page = open_report(log_cases.fenced_with_logs(), script=False)
     assert page.locator(ROWS).count() == 94
     assert page.locator("button:visible, input:visible").count() == 0
-    links = page.locator(".events a[href^='#logs']").all()
-    assert links
-    for link in links:
+    citations = page.locator(".events :has(> .proof a) > .cite").all()
+    assert citations
+    for citation in citations:
+        citation.click()
+        link = page.locator(".proof:visible a").first
+        target = page.locator(link.get_attribute("href"))
         link.click()
-        assert page.locator(link.get_attribute("href")).evaluate(IS_IN_VIEW)
+        assert target.evaluate(IS_IN_VIEW)
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
@@ -92,9 +96,9 @@ def test_paper_has_the_main_lines_whatever_the_filter_says(open_report, script):
 
 def test_the_story_of_another_outage_links_into_its_own_logs(open_report):
     page = open_report(log_cases.many_with_logs())
-    outage = page.locator(".incident").first
+    outage = page.locator("[data-story]").nth(1)
     pane = outage.locator(".pane")
-    target = outage.locator(".headline a[href^='#logs']").get_attribute("href")
+    target = outage.locator("h1 + .proof a").first.get_attribute("href")
     page.evaluate("target => { location.hash = target; }", target)
     pane.locator(".here").wait_for()
     assert pane.locator(target).evaluate(IS_IN_VIEW)

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.browser
 @pytest.mark.parametrize("place", [".status-chart", ".outages"])
 def test_one_click_opens_an_incident(open_report, place, script):
     page = open_report(several_outages(), script=script, appendix=True)
-    story = page.locator(".incident .headline", has_text="beta")
+    story = page.locator("h1", has_text="beta")
     assert not story.is_visible()
     page.locator(place).get_by_role("link", name="beta was reset by its watchdog").first.click()
     assert story.is_visible()
@@ -47,12 +47,12 @@ def test_the_tab_key_visits_each_incident_once_and_enter_opens_it(open_report):
     page.locator(visited[-1]).wait_for()
 
 
-def test_a_mark_opens_its_incident_again_after_that_was_closed(open_report):
+def test_a_mark_opens_its_incident_again_after_another_was_opened(open_report):
     page = open_report(several_outages(), appendix=True)
     mark = page.locator(".status-chart").get_by_role("link", name="beta was reset").first
     for _ in range(2):
         mark.click()
-        page.locator(".incident[open] > summary").click()
+        page.get_by_role("link", name="Back to the first page").click()
 
 
 def test_the_line_of_another_problem_opens_its_brief(open_report):
@@ -62,7 +62,7 @@ def test_the_line_of_another_problem_opens_its_brief(open_report):
     page = open_report(replace(document, summary=replace(document.summary, other_problems=problems)), appendix=True)
     page.locator(".problems li", has_text="beta").get_by_role("button").click()
     assert page.locator("main").inner_text().startswith("Incident brief")
-    assert page.locator("h1").inner_text().startswith("beta was reset")
+    assert page.locator("h1:visible").inner_text().startswith("beta was reset")
 
 
 def test_no_label_overlaps_and_a_phone_needs_no_scrolling_sideways(open_report):

@@ -85,14 +85,14 @@ def test_it_reads_under_the_harshest_policy(browser):
 
 def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_into(open_report):
     page = open_report(cases.many())
-    headline, local = page.locator("h1").inner_text(), page.locator("main").text_content()
+    headline, local = page.locator("h1").first.inner_text(), page.locator("main").text_content()
     time = page.locator(".timed .when").first
     hour = int(time.text_content()[-8:-6])
     page.locator("#zone").click()
     # The incident is in summer, so Berlin is two hours ahead.
     assert int(time.text_content()[-8:-6]) == (hour - 2) % 24
-    assert "Times in UTC" in page.locator(".top .about").inner_text()
-    assert page.locator("h1").inner_text() == headline.replace("19:11 (17:11 UTC)", "17:11 UTC")
+    assert "Times in UTC" in page.locator(".top .about").first.inner_text()
+    assert page.locator("h1").first.inner_text() == headline.replace("19:11 (17:11 UTC)", "17:11 UTC")
     page.locator("#zone").click()
     assert page.locator("main").text_content() == local
     folded = page.evaluate("document.querySelector('details [id]').id")
@@ -133,7 +133,7 @@ def test_the_page_never_scrolls_sideways(open_report, name):
 def test_the_first_screen_answers(open_report, name):
     """A phone shows what failed and whether it is over. A desktop also shows who was affected, and why."""
     page = open_report(RECOVERED[name](), script=False)
-    assert page.locator("h1").inner_text().endswith(".")
+    assert page.locator("h1").first.inner_text().endswith(".")
     for width, parts in ((1280, ".top, .impact h2, .events h2"), (390, ".top")):
         page.set_viewport_size({"width": width, "height": 800})
         assert max(map(bottom_of, page.locator(parts).filter(visible=True).all())) < 800
@@ -160,8 +160,9 @@ def test_the_line_of_a_hazard_to_data_opens_its_repair(open_report, script):
         id="save", goal="Save it.", immediate=True, stage="data", findings=[other.id], guests=["vm:777"], steps=steps
     )
     page = open_report(replace(report, findings=[*report.findings, other], repairs=[hazard]), script=script)
-    step = page.get_by_text("Copy the disk.").first
+    step = page.locator("#appendix").get_by_text("Copy the disk.").first
     assert not step.is_visible()
+    assert "".join(printed_pages(page)).count("Copythedisk.") == 1
     page.locator(".alert", has_text="VM 777").get_by_role("link").click()
     step.wait_for(timeout=5000)
 
@@ -204,13 +205,13 @@ def test_a_recovered_outage_prints_on_two_pages_with_the_answer_on_the_first(ope
     page = open_report(RECOVERED[name](), script=False)
     pages = printed_pages(page)
     for part in ("h1", ".top .status"):
-        assert without_spaces(page.locator(part).inner_text()) in pages[0]
+        assert without_spaces(page.locator(part).first.inner_text()) in pages[0]
     assert len(pages) <= 2
 
 
 def test_a_story_that_is_longer_than_a_page_begins_on_the_first(open_report):
     page = open_report(shared_case(demo_bundle()), script=False)
-    page.locator(".top").evaluate("header => { header.style.minHeight = '1000px'; }")
+    page.locator(".top").first.evaluate("header => { header.style.minHeight = '1000px'; }")
     assert without_spaces(page.locator(".impact thead").first.inner_text()) in printed_pages(page)[0]
 
 

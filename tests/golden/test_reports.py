@@ -28,7 +28,7 @@ def checked_page(label, case):
 @pytest.mark.parametrize("name", sorted(ARCHIVES))
 def test_report(name, snapshot):
     page, facts, faults = checked_page(name, shared_case(ARCHIVES[name]))
-    assert report_text(page) == snapshot(extension_class=TextFile)
+    assert report_text(page, with_proofs=True) == snapshot(extension_class=TextFile)
     assert facts == expected_facts()[name]
     assert faults == []
 
@@ -36,7 +36,7 @@ def test_report(name, snapshot):
 @pytest.mark.parametrize("name", names_with_check("ticket"))
 def test_report_with_ticket(name, snapshot):
     page, facts, faults = checked_page(f"ticket.{name}", ticket_case(name))
-    assert report_text(page) == snapshot(extension_class=TextFile)
+    assert report_text(page, with_proofs=True) == snapshot(extension_class=TextFile)
     assert facts == expected_facts()[f"ticket.{name}"]
     assert faults == []
 

@@ -16,6 +16,7 @@ from pveforensics.report.impact_table import ImpactCells, impact_cells
 from pveforensics.report.incidents import Card, at_option
 from pveforensics.report.page.background import describe_background, quote_original_summary
 from pveforensics.report.page.log_pane import make_pane
+from pveforensics.report.page.proof_lines import ProofWriter
 from pveforensics.report.page.requirement_chains import MOST_CHAINS, find_chains
 from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import capitalize
@@ -39,26 +40,41 @@ class CausalLink(NamedTuple):
     why: str
 
 
+class PageLimits(NamedTuple):
+    """How many rows the list of guests may have, and how many lines the proof of a row of the other activity."""
+
+    guests: int = 100_000
+    lines_of_activity: int = 3
+
+    @classmethod
+    def shared_by(cls, pages: int) -> "PageLimits":
+        """Return the limits of each of this many further pages, which together must not swell the file."""
+        return cls(guests=500 // pages, lines_of_activity=3 if pages <= 3 else 1)
+
+
 class IncidentPart:
     """The page of the incident that leads a report, or of a report that has none. `prefix` begins its HTML ids."""
 
-    def __init__(self, report: ToldReport, prefix: str, lead_up: DrawnLeadUp | None) -> None:
+    def __init__(self, report: ToldReport, prefix: str, lead_up: DrawnLeadUp | None, limits: PageLimits) -> None:
         self.report = report
         self.id = report.lead_id
         self.anchor = self.id or "result"
         self.prefix = prefix
+        self.limits = limits
         self.prose = functools.cache(functools.partial(prose_html, report.clock))
         self.reading = TeamReading(report)
         self.repair_anchors = {repair.id: prefix + repair.anchor for repair in reversed(self.reading.repairs.whole)}
         self.charts = self._draw_timeline()
         self.lead_up = lead_up
         self.pane = make_pane(report, f"{prefix}logs")
+        self.proof_of = ProofWriter(report, self.pane, prefix).write
         self.has_pane_on_top = self.pane is not None and self.pane.has_focus
         """Logs without a line that the story cites would only suggest that something in them matters."""
         self.proofs = [] if self.has_pane_on_top else best_lines(report.story)
         self.background = list(describe_background(report))
         self.original_summary = quote_original_summary(report, self.id)
-        self.impact = _list_guests(report.guest_groups)
+        guests = _list_guests(report.guest_groups)
+        self.impact, self.guests_left_out = guests[: limits.guests], len(guests[limits.guests :])
         chains = find_chains([row for row in report.doc.requirements if row.incident == self.id], report.doc.evidence)
         self.chains, self.chains_left_out = chains[:MOST_CHAINS], len(chains[MOST_CHAINS:])
         groups = [(role.role, group) for role in report.lead_roles if (group := report.look_up(role.findings))]

@@ -16,7 +16,7 @@ from pveforensics.report.subject_choices import SubjectChoice, list_choices, nam
 from pveforensics.report.unavailable import describe_row, write_rows
 
 _MOST_OF_SUBJECT = 10
-_MOST_IN_ALL = 1_000
+_MOST_IN_ALL = 500
 """Where many subjects were out, each lists fewer periods, so that the page stays small."""
 _FEWEST_TO_SEARCH = 20
 _GROUPS = {"guest": "Guests", "node": "Nodes", "other": "Other subjects"}

@@ -54,7 +54,7 @@ class Quotes:
         parts = split_at_match(line.text, line.match, _LONGEST_LINE)
         written = line.written if has_context and not line.derived else ""
         row = pane.anchor_of(line) if pane else ""
-        return Quote(anchor, location_of(line), parts, written, before, after, not _has_own_timestamp(line), row)
+        return Quote(anchor, location_of(line), parts, written, before, after, not has_own_timestamp(line), row)
 
     def link(self, keys: Iterable[str], pane: LogPane | None = None) -> tuple[str, str] | None:
         """Return the anchor of the first of these lines, and link text such as `syslog line 43 (alpha)`.
@@ -91,7 +91,7 @@ def _link_text(line: schema.Evidence) -> str:
     return text if line.node in ("", UNKNOWN_NODE) else f"{text} ({line.node})"
 
 
-def _has_own_timestamp(line: schema.Evidence) -> bool:
+def has_own_timestamp(line: schema.Evidence) -> bool:
     """Return whether the timestamp is in the line itself. Lines of task logs and command output inherit theirs."""
     return " ".join(line.written.split()) in " ".join(line.text.split())
 

@@ -31,11 +31,10 @@ const keptRepairs = (story, withdrawn) => {
 // The findings and the other incidents would repeat what the administrator has corrected. The evidence stays.
 const makeAppendix = (story, edits, withdrawn) => {
   const repairs = keptRepairs(story, withdrawn), linked = targetsOf(story);
-  // The rows of a stated outage still cite the logs that have left its page.
-  const removedPanes = edits.shown.logs === false ? withdrawn.flatMap(item => all(item, ".pane")) : [];
-  const own = new Set([...all(story, "[id]"), ...removedPanes].map(element => element.id));
+  const own = new Set(all(story, "[id]").map(element => element.id));
   const missing = selector => all(SOURCE, selector).filter(part => !own.has(part.id));
   const guests = edits.isOwnOutage ? [] : copyOf(`[data-guests="${story.dataset.story}"]`);
+  // The rows of a stated outage still cite the logs that have left its page.
   const panes = missing(".pane").filter(pane => hasTarget(pane, linked)).map(pane => make("section", clone(pane)));
   const lines = missing(".log[id]").map(clone);
   const quoted = lines.length ? [makeFold("Quoted log lines", `${lines.length} in total.`, lines)] : [];
@@ -51,6 +50,12 @@ const removeDeadLinks = report => {
   for (const link of all(report, "a[href^='#']")) if (!ids.has(targetOf(link))) link.remove();
 };
 
+// The lines of a statement go with its link.
+const removeOrphanedProofs = story => {
+  const linked = new Set(all(story, ".cite").map(targetOf));
+  for (const proof of all(story, ".proof")) if (!linked.has(proof.id)) proof.remove();
+};
+
 // Returns the `main` element of both versions, and the echoes that the report has lost.
 const compose = ({ outage, edits }) => {
   const story = originalStory(outage), brief = originalBrief(outage);
@@ -60,6 +65,8 @@ const compose = ({ outage, edits }) => {
   for (const key of Object.keys(edits.texts)) removeAll(story, `.follow-up [data-key="${key}"] > a`);
   // Nor does the evidence of the original headline prove another.
   if ("title" in edits.texts) removeAll(story, "h1 .cite");
+  if (edits.shown.logs === false) removeAll(story, ".cite");
+  removeOrphanedProofs(story);
   const report = make("main", story, makeAppendix(story, edits, withdrawn), ...copyOf("main > footer"));
   const echoes = removeEchoes(report, originalStory(outage), edits);
   removeDeadLinks(report);

@@ -1,17 +1,15 @@
 // Copies the story that a page shows, as simple HTML and as plain text. Ticket systems take one or the other.
-const NOT_COPIED = `[hidden], button, .buttons, .offer, .cite, a.details, .number, .chart, .draw, .lead-up, .proofs,
-  .activity, #totals, section:has(> .pane), #appendix, .announcement`;
+const NOT_COPIED = `[hidden], button, .buttons, .offer, .cite, .proof, a.details, .number, .chart, .draw, .lead-up,
+  .proofs, .activity, #totals, section:has(> .pane), #appendix, .announcement`;
 const COPIED_TAGS = new Set("H1 H2 H3 P UL OL LI TABLE THEAD TBODY TR TH TD B I CODE PRE".split(" "));
 const MOST_COPIED_LINES = 4;
 
-// The lines behind the headline and the marked rows, with their node instead of their path.
+// The best line behind the headline and each marked row, with its node instead of its path.
 const citedLines = page => {
   const links = all(storyIn(page) ?? page, "h1 .cite, .sequence li:has(.mark) .cite");
-  const lines = links.map(link => first(page, `[id="${targetOf(link)}"]`)).filter(Boolean);
-  const write = line => line.matches("tr")
-    ? [...line.cells].slice(0, 4).map(cell => cell.textContent).join(" ")
-    : first(line, ":scope > pre:not(.near)")?.textContent ?? "";
-  return [...new Set(lines.map(line => oneLine(write(line))).filter(Boolean))].slice(0, MOST_COPIED_LINES);
+  const lines = links.map(link => clone(first(page, `[id="${targetOf(link)}"] > span`)));
+  for (const line of lines) removeAll(line, "a, .u");
+  return [...new Set(lines.map(lineOf))].slice(0, MOST_COPIED_LINES);
 };
 
 // Returns nodes without attributes, in the few elements that ticket systems keep.

@@ -171,7 +171,7 @@
     remove(control, item) {
       session.edit(edits => removeItem(edits, keyOf(item)));
       redrawAround(control);
-      if (keyOf(item) === "logs") say("Removed the log excerpt and the links to its lines.");
+      if (keyOf(item) === "logs") say("Removed the log excerpt and the lines behind each statement.");
     },
   };
 

@@ -52,7 +52,8 @@ const addImpactRows = (page, edits, clock) => {
     const columns = () => [...head.cells].map(cell => cell.textContent);
     for (const name of Object.keys(cells).filter(each => !columns().includes(each))) {
       head.append(make("th", { scope: "col" }, name));
-      for (const row of body.rows) row.append(makeCell(name));
+      for (const row of all(body, "[data-key]")) row.append(makeCell(name));
+      for (const cell of all(body, ".proof > td")) cell.colSpan += 1;
     }
     const row = body.appendChild(make("tr", ...columns().map(makeCell)));
     Object.assign(row.dataset, { key, stated: "" });

@@ -139,6 +139,6 @@ const dateKeptTimes = (page, story) => {
   const note = nameLoggedDay(story);
   removeAll(page, ".logged-day");
   const kept = all(page, ":is(.lead, .status) > [data-kind], [data-warning], :is(.pane, .draw) > h2")
-    .filter(item => item.matches("h2") || /\d:\d\d/.test(item.textContent));
+    .filter(item => item.matches("h2") || /\d:\d\d/.test(textOf(item) || lineOf(item)));
   for (const item of note ? kept : []) endOf(item).append(make("i.source.logged-day", " ", note));
 };

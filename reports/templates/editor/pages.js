@@ -1,5 +1,7 @@
-// Shows the page of one incident, with its parts of the appendix. pages.css does that without this script.
+// Opens pages and proofs. Without this script, the style sheets do that for the target of a link.
 const incidentOf = part => part.dataset.story ?? part.dataset.page;
+
+// A page is shown with its parts of the appendix.
 const openPage = incident => {
   const main = first(document, "main"), parts = all(main, "[data-story], [data-page]");
   if (!parts.some(part => part.hidden && incidentOf(part) === incident)) return;
@@ -13,5 +15,16 @@ document.documentElement.classList.add("live");
 addEventListener("reveal", ({ target }) => {
   const part = target.closest("[data-story], [data-page]");
   if (part) openPage(incidentOf(part));
+  if (target.matches(".proof")) target.hidden = false;
 }, { capture: true });
 addEventListener("hashchange", () => { if (location.hash.length < 2) openPage(LEADING); });
+// The page stays where it is, and any number of proofs can be open.
+addEventListener("click", event => {
+  const link = event.target.closest(".cite");
+  if (!link) return;
+  event.preventDefault();
+  event.stopPropagation();
+  const proof = document.getElementById(targetOf(link));
+  proof.hidden = !proof.hidden;
+  link.ariaExpanded = !proof.hidden;
+}, { capture: true });

@@ -36,7 +36,7 @@ for (const list of all(SOURCE, "[data-packed]")) {
   delete list.dataset.packed;
   [...list.children].forEach((row, position) => {
     const change = entries[position].replace("*", ""), what = first(row, ".what");
-    const words = [...what.childNodes].filter(node => !node.matches?.(".cite, .mark"));
+    const words = [...what.childNodes].filter(node => !node.matches?.(".cite, .mark, .proof"));
     what.prepend(make("span.words", ...words));
     row.dataset.key = `a${position + 1}`;
     if (change !== entries[position]) row.dataset.outside ??= "";

@@ -1,5 +1,6 @@
 """The link of a statement opens a line that shows it."""
 
+import html
 import re
 import tarfile
 from functools import cache
@@ -9,7 +10,6 @@ import pytest
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
-from pveforensics.report.content import location_of
 from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import ToldReport
 
@@ -102,19 +102,18 @@ def test_a_guest_that_only_lost_its_storage_leaves_the_link_to_that_storage():
 
 
 @pytest.mark.parametrize("episode", ["17-backup-killed", "14-unreplicated-container-fails-over"])
-def test_the_page_links_each_statement_to_its_first_line(episode):
+def test_the_link_of_each_statement_opens_all_of_its_lines(episode):
     report = report_of(episode)
-    page = report_html(report)
-    top = page[page.index("<h1") :]
+    top = report_html(report).partition("<h1")[2]
     claims = [each for each in report.story.statements if each.part in ("title", "lead")]
     claims += [report.story.outcome, *(each for each in report.story.statements if each.part == "status")]
-    lines = [report.doc.evidence[claim.evidence[0]] for claim in claims if claim.evidence]
-    anchors = re.findall(r'<a class="cite" href="#([^"]+)"', top)[: len(lines)]
-    assert len(anchors) > 3
-    for anchor, line in zip(anchors, lines, strict=True):
-        assert page.count(f' id="{anchor}"') == 1
-        target = page[page.index(f' id="{anchor}"') :][:1000]
-        assert location_of(line) in target
+    cited = [claim for claim in claims if claim.evidence and not getattr(claim, "in_repair", False)]
+    proofs = re.findall(r'<span class="proof".*?</span></span>', top)
+    assert len(cited) > 3
+    for claim, proof in zip(cited, proofs, strict=False):
+        shown = re.findall(r"<b>(.*?)</b> <samp>(.*?)</samp>", html.unescape(proof))
+        for line, (node, text) in zip(all_lines(report, claim), shown, strict=True):
+            assert (node, line.text.strip().endswith(text)) == (line.node, True)
 
 
 def test_an_all_clear_says_what_was_not_found_and_in_which_logs():

@@ -1,5 +1,9 @@
-"""Turns the page of a report into what a reader sees without opening a fold, with a line for each statement."""
+"""Turns the page of a report into what a reader sees without opening a fold, with a line for each statement.
 
+Below a statement, `>` marks the first line that its link opens.
+"""
+
+import html
 import re
 from html.parser import HTMLParser
 
@@ -18,12 +22,16 @@ _UNSEEN = ("head", "script", "template", "button", "svg", "thead", "footer")
 """The footer changes with each version."""
 _EMPTY = ("br", "input", "meta")
 _DECORATIONS = ("legend", "break")
+_FIRST_LINE = re.compile(r'class="proof" id="([^"]+)".*?<b>(.*?)</b> <samp>(.*?)</samp>', re.DOTALL)
+_LONGEST_LINE = 160
+_QUOTE = "\0"
 
 
 class _PageReader(HTMLParser):
-    def __init__(self, incident):
+    def __init__(self, incident, first_lines):
         super().__init__()
         self._incident = incident
+        self._first_lines = first_lines
         self.text = []
         self._open = []
         """The tag of each open element, and whether it hides its content."""
@@ -44,6 +52,8 @@ class _PageReader(HTMLParser):
         self._open.append((tag, is_unseen or is_folded or is_other_log_line))
         if not self._is_hidden():
             self.text.append(self._opening(tag, classes))
+            if "cite" in classes and (line := self._first_lines.get(attributes["href"][1:])):
+                self.text.insert(-1, f"{_QUOTE}{line}{_QUOTE}")
 
     def _is_closed(self, attributes):
         owner = attributes.get("data-story", attributes.get("data-page"))
@@ -72,9 +82,17 @@ class _PageReader(HTMLParser):
             self.text.append(re.sub(r"\s+", " ", data))
 
 
-def report_text(page, incident=None):
+def report_text(page, incident=None, *, with_proofs=False):
     """Return the text of the first page, or that which a link to an incident opens."""
-    reader = _PageReader(incident)
+    proofs = _FIRST_LINE.findall(page) if with_proofs else ()
+    first_lines = {key: " ".join(html.unescape(f"{node} {text}").split()) for key, node, text in proofs}
+    reader = _PageReader(incident, first_lines)
     reader.feed(page)
-    lines = (" ".join(line.strip(" |").split()) for line in "".join(reader.text).splitlines())
+    lines = (line for marked in "".join(reader.text).splitlines() for line in _split_off_proofs(marked))
     return "".join(f"{line}\n" for line in lines if line).replace("\n## ", "\n\n## ")
+
+
+def _split_off_proofs(marked):
+    parts = marked.split(_QUOTE)
+    yield " ".join("".join(parts[::2]).strip(" |").split())
+    yield from (f"  > {line[:_LONGEST_LINE].rstrip()}" for line in parts[1::2])

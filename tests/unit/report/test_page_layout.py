@@ -13,7 +13,6 @@ from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.model import NotRead
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.templates import keep_together
 from pveforensics.resources import demo_bundle
 
@@ -49,13 +48,6 @@ def test_the_table_of_other_outages_is_in_the_appendix_which_counts_them():
     page = report_html(make_document(several_outages()))
     assert page.index('id="appendix"') < page.index('class="outages"')
     assert "[folded] Appendix 5 other incidents," in report_text(page)
-
-
-def test_each_statement_links_to_its_first_line():
-    report = ToldReport(cases.document(cases.fenced()))
-    events = [statement for statement in report.story.statements if statement.part == "events"]
-    section = report_html(report).partition("<h2>What happened")[2].partition("Still unknown")[0]
-    assert re.findall(r'class="cite" href="#([^"]*)', section) == [event.evidence[0] for event in events] != []
 
 
 def test_a_closed_group_names_unrecognized_errors_and_reading_problems():
