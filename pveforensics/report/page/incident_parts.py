@@ -41,7 +41,7 @@ class CausalLink(NamedTuple):
 
 
 class PageLimits(NamedTuple):
-    """How many rows the list of guests may have, and how many lines the proof of a row of the other activity."""
+    """How many rows a list of guests may have, and how many lines the proof of a row of the other activity."""
 
     guests: int = 100_000
     lines_of_activity: int = 3

@@ -1,6 +1,6 @@
 // Copies the story that a page shows, as simple HTML and as plain text. Ticket systems take one or the other.
 const NOT_COPIED = `[hidden], button, .buttons, .offer, .cite, .proof, a.details, .number, .chart, .draw, .lead-up,
-  .proofs, .activity, #totals, section:has(> .pane), #appendix, .announcement`;
+  .proofs, .activity, [id$=totals], section:has(> .pane), #appendix, .announcement`;
 const COPIED_TAGS = new Set("H1 H2 H3 P UL OL LI TABLE THEAD TBODY TR TH TD B I CODE PRE".split(" "));
 const MOST_COPIED_LINES = 4;
 
