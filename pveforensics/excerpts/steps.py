@@ -29,7 +29,7 @@ class ExcerptExtent(NamedTuple):
 
 LEADING = ExcerptExtent(3 * MINUTE, MINUTE, 3 * MINUTE, 1_000, 120_000)
 """The kernel reports a hang only after two minutes, so the lines that explain it are older than that."""
-LINES_OF_OTHERS = 1_800
+LINES_OF_OTHERS = 1_500
 """The other pages share this many lines, so that the file stays small. Routine lines are the first to go."""
 _CHARACTERS_PER_LINE = LEADING.characters // LEADING.lines
 

@@ -49,7 +49,7 @@ class PageLimits(NamedTuple):
     @classmethod
     def shared_by(cls, pages: int) -> "PageLimits":
         """Return the limits of each of this many further pages, which together must not swell the file."""
-        return cls(guests=500 // pages, lines_of_activity=3 if pages <= 3 else 1)
+        return cls(guests=300 // pages, lines_of_activity=3 if pages <= 3 else 1)
 
 
 class IncidentPart:

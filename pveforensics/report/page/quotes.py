@@ -11,7 +11,7 @@ from pveforensics.report.page.log_pane import LogPane
 from pveforensics.report.safe_text import shorten, split_at_match
 
 MOST_ADDITIONAL = 500
-MOST_WITH_CONTEXT = 250
+MOST_WITH_CONTEXT = 150
 _LONGEST_LINE = 600
 _LONGEST_CONTEXT = 240
 
