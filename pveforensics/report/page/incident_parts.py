@@ -1,8 +1,8 @@
 """The page of one incident with its part of the appendix, and the rows that the appendix has for all incidents."""
 
 import functools
-from collections.abc import Sequence
-from itertools import zip_longest
+from collections.abc import Iterator, Sequence
+from itertools import islice, zip_longest
 from typing import NamedTuple
 
 from pveforensics.case import schema
@@ -73,8 +73,8 @@ class IncidentPart:
         self.proofs = [] if self.has_pane_on_top else best_lines(report.story)
         self.background = list(describe_background(report))
         self.original_summary = quote_original_summary(report, self.id)
-        guests = _list_guests(report.guest_groups)
-        self.impact, self.guests_left_out = guests[: limits.guests], len(guests[limits.guests :])
+        self.impact = list(islice(_list_guests(report.guest_groups), limits.guests))
+        self.guests_left_out = sum(len(group.rows) for group in report.guest_groups) - len(self.impact)
         chains = find_chains([row for row in report.doc.requirements if row.incident == self.id], report.doc.evidence)
         self.chains, self.chains_left_out = chains[:MOST_CHAINS], len(chains[MOST_CHAINS:])
         groups = [(role.role, group) for role in report.lead_roles if (group := report.look_up(role.findings))]
@@ -135,9 +135,9 @@ class IncidentPart:
         return f"{capitalize(join_names([str(content) for content in contents if content], None))}."
 
 
-def _list_guests(groups: Sequence[GuestGroup]) -> list[ImpactCells]:
+def _list_guests(groups: Sequence[GuestGroup]) -> Iterator[ImpactCells]:
     """Return the searchable list of many guests, in the order of their groups."""
-    return [impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows]
+    return (impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows)
 
 
 def _causal_links(report: ToldReport, incident: schema.Incident) -> list[CausalLink]:

@@ -69,6 +69,7 @@ class LogPane:
             for excerpt in excerpts
         ]
         rows = [row for period in self.periods for row in period.rows]
+        self._linked_rows = {_location_key(row.line): row for row in rows if row.anchor}
         self.nodes = sort_names({row.node for row in rows})
         self.focus_at = self._focus.at
         self.focus_anchor = self.anchors[_location_key(self._focus)]
@@ -79,9 +80,9 @@ class LogPane:
         self.omitted = sum(excerpt.omitted for excerpt in excerpts)
         self.incomplete_nodes = _incomplete_nodes(excerpts)
 
-    def anchor_of(self, line: schema.Evidence) -> str:
-        """Return the anchor of the row that shows a cited line, or nothing if there is none."""
-        return self.anchors.get(_location_key(line), "")
+    def row_of(self, line: schema.Evidence) -> LogRow | None:
+        """Return the row that shows a cited line, if there is one."""
+        return self._linked_rows.get(_location_key(line))
 
     def _row(self, clock: ReportClock, line: schema.ExcerptLine) -> LogRow:
         location = _location_key(line)

@@ -5,6 +5,7 @@ from itertools import count
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.report.content import ReportContent, location_of
 from pveforensics.report.page.log_pane import LogPane
@@ -14,15 +15,17 @@ from pveforensics.report.story.proofs import TASK_FOLDER, common_time_us
 
 MOST_LINES = 12
 _LONGEST_LINE = 600
+_ISO_TIMESTAMP = LazyPattern(r"^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\S+(?: UTC)? ")
 
 
 class ProofLine(NamedTuple):
-    """One line without its timestamp and host. It has either the anchor of its `row` in the logs, or its `location`."""
+    """One line without its timestamp and host. `note` names its node IDs, and `row` is its anchor in the logs."""
 
     time: str
     utc: str
     node: str
     text: str
+    note: str
     row: str
     location: str
 
@@ -56,20 +59,20 @@ class ProofWriter:
         # A line of a task log has the time at which its task began, which may be hours too early.
         is_dated = TASK_FOLDER not in line.path or has_own_timestamp(line)
         us = common_time_us(self._report, line) if is_dated else None
-        row = self._pane.anchor_of(line) if self._pane else ""
+        label = "" if line.written or line.derived else "collected "
+        time, utc = ("", "") if us is None else (label + clock.stamp(us), label + clock.utc.stamp(us))
+        text = line.text.strip() if us is None else _without_header(line)
+        row = self._pane.row_of(line) if self._pane else None
+        # The other notes repeat the story.
+        note = row.line.note if row and not row.line.note.endswith(".") else ""
+        node = "" if line.node == UNKNOWN_NODE else line.node
         return ProofLine(
-            time="" if us is None else clock.stamp(us),
-            utc="" if us is None else clock.utc.stamp(us),
-            node="" if line.node == UNKNOWN_NODE else line.node,
-            text=shorten(line.text.strip() if us is None else _without_header(line), _LONGEST_LINE),
-            row=row,
-            location="" if row else location_of(line),
+            time, utc, node, shorten(text, _LONGEST_LINE), note, row.anchor if row else "", location_of(line)
         )
 
 
 def _without_header(line: schema.Evidence) -> str:
     """Return a line without the timestamp and the host with which it begins, because the page has its own for both."""
     text = line.text.strip()
-    if not (line.written and text.startswith(f"{line.written} ")):
-        return text
-    return text.removeprefix(line.written).lstrip().removeprefix(f"{line.node} ")
+    message = _ISO_TIMESTAMP.sub("", text.removeprefix(f"{line.written} ")).lstrip()
+    return text if message == text else message.removeprefix(f"{line.node} ")

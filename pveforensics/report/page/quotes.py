@@ -53,7 +53,7 @@ class Quotes:
         before, after = (_join_lines(side) if has_context else "" for side in (line.before, line.after))
         parts = split_at_match(line.text, line.match, _LONGEST_LINE)
         written = line.written if has_context and not line.derived else ""
-        row = pane.anchor_of(line) if pane else ""
+        row = _anchor_in(pane, line)
         return Quote(anchor, location_of(line), parts, written, before, after, not has_own_timestamp(line), row)
 
     def link(self, keys: Iterable[str], pane: LogPane | None = None) -> tuple[str, str] | None:
@@ -66,8 +66,7 @@ class Quotes:
             return None
         self._linked[key] = None
         line = self._evidence[key]
-        row = pane.anchor_of(line) if pane else ""
-        return row or key, _link_text(line)
+        return _anchor_in(pane, line) or key, _link_text(line)
 
     def remaining(self, cited: Iterable[str]) -> tuple[list[str], int]:
         """Return the linked and cited lines that are not quoted yet, file by file, and how many more are left out."""
@@ -79,6 +78,11 @@ class Quotes:
 
     def _has_place(self, key: str) -> bool:
         return key in self._quoted or key in self._linked
+
+
+def _anchor_in(pane: LogPane | None, line: schema.Evidence) -> str:
+    row = pane.row_of(line) if pane else None
+    return row.anchor if row else ""
 
 
 def _link_text(line: schema.Evidence) -> str:

@@ -50,7 +50,7 @@ class ToldReport(ReportContent):
     @cached_property
     def story(self) -> schema.Story:
         """The story of the leading incident, or of the whole bundle if none leads."""
-        story = _write_story(Viewpoint(self, self.lead, self.focus))
+        story = _write_story(Viewpoint(self, self.lead, self.focus), self.downtime)
         marked = list(map(self.private_names.mark, story.statements))
         activity = list(map(self.private_names.mark, story.activity))
         return replace(story, statements=marked, activity=activity)
@@ -88,7 +88,7 @@ def add_stories(document: schema.Document) -> schema.Document:
     return ToldReport(document).with_stories(document)
 
 
-def _write_story(view: Viewpoint) -> schema.Story:
+def _write_story(view: Viewpoint, downtime: list[DowntimeEntry]) -> schema.Story:
     at = view.incident.start or view.incident.end
     table = write_table(view)
     sequence = tell_sequence(view)
@@ -103,7 +103,7 @@ def _write_story(view: Viewpoint) -> schema.Story:
         *tell_state(view, has_rows=bool(table.rows)),
         *alerts,
         *tell_missing_logs(view),
-        *tell_other_matters(view, repair.ids),
+        *tell_other_matters(view, repair.ids, downtime),
         *tell_effects(view, table, has_alert=bool(alerts)),
         *tell_annotations(view),
         *(state_follow_up(goal, repair) for goal in follow_ups),

@@ -9,7 +9,7 @@ from pveforensics.case import schema
 from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, RepairStage, StepRole
 from pveforensics.model.wording import list_guests
 from pveforensics.report.content import ReportContent
-from pveforensics.report.other_downtime import list_downtime
+from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
@@ -21,22 +21,24 @@ _MOST_HAZARDS = 3
 _HOLD_DATA = ("storage_failure", "hardware_error", "replication_divergence")
 
 
-def tell_other_matters(view: Viewpoint, own_repairs: Sequence[str]) -> list[schema.StoryStatement]:
+def tell_other_matters(
+    view: Viewpoint, own_repairs: Sequence[str], downtime: Sequence[DowntimeEntry]
+) -> list[schema.StoryStatement]:
     """Return at most one line about another incident, and one for each further hazard to data."""
     hazards = [*_tell_hazards(view, own_repairs), *_tell_saving_steps(view)]
     named = {view.id, *(hazard.incident for hazard in hazards)}
-    others = (line for line in _list_other_incidents(view) if line.incident not in named)
+    others = (line for line in _list_other_incidents(view, downtime) if line.incident not in named)
     first = None if view.guest else next(others, None)
     return [first, *hazards] if first else hazards
 
 
-def _list_other_incidents(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+def _list_other_incidents(view: Viewpoint, downtime: Sequence[DowntimeEntry]) -> Iterator[schema.StoryStatement]:
     """Yield what is still out or endangers data, and then the outages of the last day that did more harm."""
     report = view.report
     for other in report.unresolved_incidents:
         if _is_still_out(report, other) or _endangers_data(report, other):
             yield _about(view, other, StatementKind.OTHER_PROBLEM, "Another problem has not been resolved")
-    entries = [entry for entry in list_downtime(report) if entry.guests and not entry.first.planned]
+    entries = [entry for entry in downtime if entry.guests and not entry.first.planned]
     own_s = sum(entry.seconds for entry in entries if entry.incident == view.id)
     recent = (entry for entry in entries if entry.touches((report.end_of_logs or 0) - DAY, FOREVER_US))
     for entry in sorted(recent, key=attrgetter("seconds"), reverse=True):

@@ -4,7 +4,6 @@ import json
 import re
 
 import pytest
-from msgspec.structs import replace
 from support.checks.report_text import report_text
 from support.growth.growing_guests import repeated_failovers
 from support.recordings.index import recording_bundles
@@ -31,9 +30,7 @@ def analyzed(name, **options):
 
 
 def text_of(report, incident=None):
-    """Return the text of a page with its proofs. Only `--at` can say how its time selected the incident."""
-    selected = replace(report.stored, summary=replace(report.stored.summary, selection=""))
-    return report_text(report_html(selected), incident, with_proofs=True)
+    return report_text(report_html(report), incident, with_proofs=True)
 
 
 @pytest.mark.parametrize(("name", "guest"), [(RECORDING, None), ("network-edit-during", "120")])
