@@ -21,7 +21,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all test-debian golden facts statements timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-debian golden facts timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -74,14 +74,6 @@ golden: $(DEV)
 facts: $(DEV)
 	@PYTHONPATH=$(CURDIR):$(CURDIR)/tests $(BIN)/python -m support.checks.expected_facts '$(or $(ONLY),^$$)'
 	@git diff -- tests/golden/facts.yaml
-
-# Count the recorded outages that have each kind of statement. BUNDLES names further bundles.
-# Their reports are kept until the code or the rules change.
-statements: $(DEV) build/statements/.current
-	@PYTHONPATH=$(CURDIR):$(CURDIR)/tests $(BIN)/python -m support.checks.statement_kinds build/statements $(BUNDLES)
-
-build/statements/.current: $(SHIPPED)
-	@rm -rf $(@D) && mkdir -p $(@D) && touch $@
 
 check: lint types contracts rules
 

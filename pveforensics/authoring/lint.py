@@ -11,7 +11,7 @@ from pveforensics.authoring.check_outcomes import find_undecided_checks
 from pveforensics.authoring.remedy_lint import aim_problems, remedy_problems, safety_problems, why_dangerous
 from pveforensics.authoring.repair_trials import trial_problems
 from pveforensics.authoring.risky_steps import find_unchecked_steps
-from pveforensics.authoring.template_lint import procedure_problems, step_fact_problems, story_problems
+from pveforensics.authoring.template_lint import procedure_problems, step_fact_problems
 from pveforensics.authoring.verdict_lint import find_errors_without_rule, look_problems, verdict_problems
 from pveforensics.errors import RulePackError
 from pveforensics.rulepack import clauses, find_unused_files, rule_folders
@@ -37,8 +37,6 @@ from pveforensics.rulepack.single_files import (
     read_routine_files,
     unknown_base,
 )
-from pveforensics.rulepack.stories import StoryTemplate
-from pveforensics.rulepack.story_files import load_stories
 from pveforensics.rulepack.taken_names import BUILTIN, TakenName, find_taken_ids, find_taken_names
 from pveforensics.rulepack.unknown_names import (
     SYNTHETIC,
@@ -118,28 +116,25 @@ def lint_pack(only: Sequence[str] = (), more: Sequence[str] = ()) -> list[LintPr
     try:
         pack = _load_linted_pack(entries, own, every)
         procedures = load_procedures(every[0]) if every[0] in own else ()
-        stories = load_stories(every[0]) if every[0] in own else ()
     except RulePackError as error:
         return [*problems, _problem_of_error(error)]
-    found = [*_run_checks(pack, problems), *_check_templates(pack, (*procedures, *stories))]
+    found = [*_run_checks(pack, problems), *_check_procedures(pack, procedures)]
     for repair in procedures:
         found += [LintProblem(repair.path, repair.line, problem) for problem in trial_problems(repair, procedures)]
         found += [LintProblem(repair.path, *problem) for problem in find_unchecked_steps(repair, procedures)]
         found += [LintProblem(repair.path, *problem) for problem in find_undecided_checks(repair, procedures)]
     unused = find_unused_files([folder for folder in own if folder.resolve() != every[0].resolve()])
-    message = "not used, because an additional pack cannot add repairs or stories"
+    message = "not used, because an additional pack cannot add repairs"
     found += [LintProblem(str(path), 1, message, advice=True) for path in unused]
     return sorted(found, key=lambda each: (each.path, each.line, each.message))
 
 
-def _check_templates(pack: LintedPack, templates: Sequence[Procedure | StoryTemplate]) -> Iterator[LintProblem]:
-    """Yield the problems of repairs and stories."""
+def _check_procedures(pack: LintedPack, procedures: Sequence[Procedure]) -> Iterator[LintProblem]:
     rules = {rule.id: rule for rule in pack.rules}
-    for template in templates:
-        own = procedure_problems(template) if isinstance(template, Procedure) else story_problems(template, pack.rules)
-        yield from (LintProblem(template.path, line, message) for line, message in own)
-        for message in step_fact_problems(template, rules, pack.names):
-            yield LintProblem(template.path, template.line, message)
+    for procedure in procedures:
+        yield from (LintProblem(procedure.path, line, message) for line, message in procedure_problems(procedure))
+        for message in step_fact_problems(procedure, rules, pack.names):
+            yield LintProblem(procedure.path, procedure.line, message)
 
 
 def _load_linted_pack(entries: Sequence[Entry], own: Sequence[Path], every: Sequence[Path]) -> LintedPack:

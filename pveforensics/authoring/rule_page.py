@@ -28,9 +28,7 @@ from pveforensics.rulepack.clauses import (
 )
 from pveforensics.rulepack.procedures import Procedure, RepairTrial
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.yamlfile import read_rule_text
-from pveforensics.summary.stories.facts import describe_facts
 from pveforensics.timebase import duration_words
 
 _WEIGHTS = """\
@@ -71,7 +69,7 @@ _COURSES = {
 _STEPS = {"look": "Checks", "hold": "Actions to avoid", "press": "Fix", "later": "Follow-up"}
 
 
-_Shown = Rule | Question | clauses.BenignRule | Procedure | StoryTemplate | Signature
+_Shown = Rule | Question | clauses.BenignRule | Procedure | Signature
 
 
 def show_entry(name: str, extra: Sequence[str] = ()) -> str:
@@ -84,7 +82,7 @@ def show_entry(name: str, extra: Sequence[str] = ()) -> str:
     pack = load_pack(extra)
     found = re.fullmatch(r"docs/rules/(?:question-)?(.+)\.md", name)
     identity = found[1] if found else name
-    entries: tuple[_Shown, ...] = (*pack.entries, *pack.procedures, *pack.stories, *pack.signatures)
+    entries: tuple[_Shown, ...] = (*pack.entries, *pack.procedures, *pack.signatures)
     for entry in entries:
         if entry.id == identity:
             source = _source_text(Path(entry.path), entry.line)
@@ -97,9 +95,6 @@ def _introduce(entry: _Shown, pack: RulePack) -> str:
     if isinstance(entry, Rule | Question):
         page = _rule_page(entry, pack) if isinstance(entry, Rule) else _question_page(entry, pack)
         return f"\n{page.rstrip()}\n\n## YAML source\n\n"
-    if isinstance(entry, StoryTemplate):
-        facts = "".join(f"#   {name}: {text}\n" for name, text in describe_facts(entry.facts).items())
-        return f"# Facts, in addition to the steps of its rules:\n{facts}"
     if not isinstance(entry, Procedure):
         return ""
     risks = describe_risks(entry, pack.procedures)

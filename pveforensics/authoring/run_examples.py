@@ -1,9 +1,8 @@
 """Tests a rule pack by running its samples and examples through the real readers and the real pipeline."""
 
 import contextlib
-import re
 import sqlite3
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -29,7 +28,6 @@ from pveforensics.rulepack.procedures import RepairExample
 from pveforensics.rulepack.shadowing import search_line
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
 from pveforensics.rulepack.single_files import unknown_base
-from pveforensics.rulepack.stories import StoryExample
 from pveforensics.sources.logs.formats.recognize import recognize
 from pveforensics.sources.logs.scan import make_matcher, scan_log
 from pveforensics.sources.logs.scan.matcher import Matcher
@@ -82,8 +80,6 @@ def run_examples(pack: RulePack, mine: RulePack | None = None) -> list[ExampleRe
     results += [_run_example(rule, example, plain) for rule in rules for example in rule.examples]
     for procedure in chosen.procedures:
         results += [_run_template_example(procedure.id, example, plain) for example in procedure.examples]
-    for story in chosen.stories:
-        results += [_run_template_example(story.id, example, plain) for example in story.examples]
     return results
 
 
@@ -95,45 +91,14 @@ def _test_chosen_signatures(chosen: Sequence[Signature], pack: RulePack) -> list
     return results + _test_signatures(shadowed, [entry for entry in pack.signatures if entry.id not in shadowing])
 
 
-def _run_template_example(template: str, example: RepairExample | StoryExample, pack: RulePack) -> ExampleResult:
-    """Return the result of running an example of a repair or a story through the pipeline."""
+def _run_template_example(template: str, example: RepairExample, pack: RulePack) -> ExampleResult:
+    """Return the result of running an example of a repair through the pipeline."""
     try:
         case = case_of_example(example, pack)
     except Exception as error:  # noqa: BLE001 - An exception in any stage is reported as a failed example.
         return ExampleResult(template, example.name, ok=False, message=f"{type(error).__name__}: {error}")
-    if isinstance(example, StoryExample):
-        message = compare_narrative(example, case)
-    else:
-        message = compare_repairs(template, example, case.repairs)
+    message = compare_repairs(template, example, case.repairs)
     return ExampleResult(template, example.name, not message, message)
-
-
-def compare_narrative(example: StoryExample, case: Case) -> str:
-    """Return how a case differs from what an example of a story expects, or an empty string.
-
-    A phrase that no narrative has can be in the rows of a list. The order is checked within each of the two.
-    """
-    narrative = _join_without_dates(each.text for incident in case.summary.incidents for each in incident.narrative)
-    rows = (row for sequence in case.sequences if sequence.incident for row in sequence.rows)
-    listed = _join_without_dates(f"At {row.at.utc_words()}, {row.text}" for row in rows if row.at)
-    got = (narrative or "no narrative") + (f" The list has: {listed}" if listed else "")
-    problem = _compare_phrases(example, narrative, listed)
-    return problem and f"{problem}; got {got}"
-
-
-def _compare_phrases(example: StoryExample, narrative: str, listed: str) -> str:
-    remaining = {narrative: narrative, listed: listed}
-    for phrase in example.says:
-        text = narrative if phrase in narrative else listed
-        if phrase not in remaining[text]:
-            return f"expected '{phrase}' in this order"
-        remaining[text] = remaining[text].partition(phrase)[2]
-    unwanted = (phrase for phrase in example.never if phrase in narrative or phrase in listed)
-    return next((f"expected no '{phrase}'" for phrase in unwanted), "")
-
-
-def _join_without_dates(sentences: Iterable[str]) -> str:
-    return re.sub(r"\d{4}-\d\d-\d\d ([\d:]+) UTC", r"\1", " ".join(sentences))
 
 
 def compare_repairs(procedure: str, example: RepairExample, repairs: Sequence[Repair]) -> str:

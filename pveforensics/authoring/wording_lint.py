@@ -12,7 +12,6 @@ from pveforensics.rulepack import FOLDERS
 from pveforensics.rulepack.clauses import STEP_KEYS
 from pveforensics.rulepack.load import rule_files
 from pveforensics.rulepack.single_files import ROUTINE_FILE
-from pveforensics.rulepack.story_files import STORY_FILES
 from pveforensics.rulepack.verdicts import LOOKS_FILE, VERDICTS_FILE
 from pveforensics.rulepack.yamlfile import YamlList, YamlMapping, load_yaml
 
@@ -34,7 +33,7 @@ _QUOTATION_OR_PLACEHOLDER = re.compile(r'`[^`]*`|"[^"]*"|\{[^{}]*\}')
 
 def lint_wording(folders: Sequence[Path]) -> list[LintProblem]:
     """Return a warning for each listed word in the prose of these rule packs, sorted by file and line."""
-    patterns = [*(f"{kind}/**/*.yaml" for kind in FOLDERS), LOOKS_FILE, VERDICTS_FILE, ROUTINE_FILE, STORY_FILES]
+    patterns = [*(f"{kind}/**/*.yaml" for kind in FOLDERS), LOOKS_FILE, VERDICTS_FILE, ROUTINE_FILE]
     paths = [path for pattern in patterns for path in rule_files(folders, pattern)]
     warnings = {warning for path in paths for warning in _lint_file(path)}
     return sorted(warnings, key=lambda each: (each.path, each.line, each.message))

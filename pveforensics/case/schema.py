@@ -595,6 +595,8 @@ class SequenceRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     result: str = "unknown"
     mark: str = ""
     evidence: list[str] = []
+    bound: str = "exact"
+    is_key: bool = False
 
 
 class EventSequence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -605,6 +607,7 @@ class EventSequence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     end: Time = None
     omitted: int = 0
     unread: int = 0
+    has_suspected_change: bool = False
 
 
 class Annotation(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -684,16 +687,11 @@ class KeyFact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
 
 
-class NarrativeSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    role: str = "unknown"
+class ExplanationSentence(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    kind: str = "state"
     text: str = ""
-    link: str = ""
     evidence: list[str] = []
-    starts_paragraph: bool = False
-    topic: str = "by_role"
-    kind: str = ""
-    basis: str = "unknown"
-    in_list: bool = False
+    basis: str = "derived"
 
 
 class Lead(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -726,6 +724,7 @@ class ResponseStep(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     automatic: bool = False
     routine: bool = False
     short: str = ""
+    bound: str = "exact"
 
 
 class ResponseMilestones(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -766,7 +765,7 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     roles: list[FindingRole] = []
     impact_level: str = "unknown"
     impact_reason: str = ""
-    narrative: list[NarrativeSentence] = []
+    explanation: list[ExplanationSentence] = []
     leads: list[Lead] = []
     headline: str = ""
     cause: IncidentCause = IncidentCause()
@@ -801,7 +800,7 @@ class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     impact: str = ""
     impact_level: str = ""
     impact_reason: str = ""
-    narrative: list[NarrativeSentence] = []
+    gaps: list[str] = []
     facts: list[KeyFact] = []
     incidents: list[IncidentSummary] = []
     selection: str = ""
@@ -930,6 +929,8 @@ class StoryStatement(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     command: StoryCommand | None = None
     in_repair: bool = False
     is_internal: bool = False
+    bound: str = "exact"
+    is_key: bool = False
 
 
 class StoryOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -42,10 +42,10 @@ def warn_about_pack(pack: "RulePack") -> None:
     if missing := count_missing_files(main):
         warn(
             f"{main} replaces the built-in rules, but this copy lacks {missing} of their files. Only the repairs "
-            "and stories are taken from the built-in rules. Move your own rules into a separate pack."
+            "are taken from the built-in rules. Move your own rules into a separate pack."
         )
     for path in find_unused_files(added):
-        warn(f"{path} is not used, because an additional pack cannot add repairs or stories.")
+        warn(f"{path} is not used, because an additional pack cannot add repairs.")
     for each in pack.unknown_names:
         warn(f"{each}.")
 

@@ -50,7 +50,6 @@ def rules_list(folders: Folders = None, rules: arguments.RuleFolders = None) -> 
     rows += [f"question   {question.id:34} {len(question.hypotheses)} hypotheses" for question in pack.questions]
     rows += [f"benign     {benign.id:34} {benign.text}" for benign in pack.benign]
     rows += [f"repair     {repair.id:34} {repair.stage:24} {repair.goal}" for repair in pack.procedures if repair.goal]
-    rows += [f"story      {story.id:34} {story.title}" for story in pack.stories]
     rows += [f"signature  {signature.id:34} {signature.kind:34} {signature.says}" for signature in pack.signatures]
     typer.echo("\n".join(rows) if rows else "No rules were found.")
 
@@ -178,13 +177,12 @@ def _only_with_identities(pack: "RulePack", identities: list[str]) -> "RulePack"
         rules=tuple(entry for entry in pack.rules if entry.id in identities),
         benign=tuple(entry for entry in pack.benign if entry.id in identities),
         procedures=tuple(entry for entry in pack.procedures if entry.id in identities),
-        stories=tuple(entry for entry in pack.stories if entry.id in identities),
     )
 
 
 def _check_identities(pack: "RulePack", identities: list[str]) -> None:
     """Raise UsageError for an ID that names nothing with examples or samples."""
-    testable = (pack.signatures, pack.rules, pack.benign, pack.procedures, pack.stories)
+    testable = (pack.signatures, pack.rules, pack.benign, pack.procedures)
     known = {entry.id for entries in testable for entry in entries}
     for identity in identities:
         if identity not in known:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.case.incident_lookup import has_only_findings
 from pveforensics.common.grouping import group_by_key
 from pveforensics.excerpts.log_lines import ExcerptPeriod
-from pveforensics.model import Case, Evidence, Finding, NarrativeRole
+from pveforensics.model import Case, Evidence, ExplanationKind, Finding
 from pveforensics.model.summary import NO_INCIDENT
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, Meaning
 
@@ -14,7 +14,7 @@ _SAME_FAULT_US = 30 * SECOND
 """The first error of a fault can precede its finding by this much."""
 _MOST_ROWS_AT_EACH_END = 30
 """Of a failure that keeps coming back, the first and the last periods show all that the others would."""
-_BACKGROUND = frozenset({NarrativeRole.CONTRIBUTING, NarrativeRole.UNKNOWN})
+_BACKGROUND = frozenset({ExplanationKind.CONTRIBUTING, ExplanationKind.QUESTION})
 
 
 class ExcerptExtent(NamedTuple):
@@ -59,15 +59,14 @@ def choose_incidents(case: Case) -> Iterator[tuple[str, ExcerptExtent]]:
 
 
 class IncidentSteps:
-    """The lists, timelines and narratives of a case by incident."""
+    """The lists, timelines and explanations of a case by incident."""
 
     def __init__(self, case: Case) -> None:
         self._summary = case.summary
         self._leading = _find_leading(case)
-        self._summaries = {each.incident: each for each in (case.summary, *(page.summary for page in case.pages))}
         self._lists = {sequence.incident: sequence.rows for sequence in case.sequences}
         self._rows = group_by_key((row.incident, row) for row in case.story)
-        self._narratives = {entry.incident: entry.narrative for entry in case.summary.incidents}
+        self._explanations = {entry.incident: entry.explanation for entry in case.summary.incidents}
         self._findings = {finding.id: finding for finding in case.findings}
         self._members = {incident.id: incident.findings for incident in case.incidents}
         self._causes = {entry.incident: entry.cause.finding or entry.head for entry in case.summary.incidents}
@@ -81,7 +80,7 @@ class IncidentSteps:
         return [*self._find_other_steps(incident), *listed]
 
     def _find_other_steps(self, incident: str) -> list[IncidentStep]:
-        """Return the timeline and the narrative."""
+        """Return the timeline and the explanation."""
         if incident == NO_INCIDENT:
             worst = (self._findings[key] for key in self._summary.findings)
             return [IncidentStep(None, finding.proof or finding.evidence[:1]) for finding in worst]
@@ -89,9 +88,9 @@ class IncidentSteps:
         if len(rows) > 2 * _MOST_ROWS_AT_EACH_END:
             del rows[_MOST_ROWS_AT_EACH_END:-_MOST_ROWS_AT_EACH_END]
         steps = [IncidentStep(row.at, row.evidence, row.text if row.basis == "logged" else "") for row in rows]
-        sentences = (*self._summaries[incident].narrative, *self._narratives.get(incident, ()))
+        sentences = self._explanations.get(incident, ())
         return steps + [
-            IncidentStep(None, sentence.evidence, background=sentence.role in _BACKGROUND) for sentence in sentences
+            IncidentStep(None, sentence.evidence, background=sentence.kind in _BACKGROUND) for sentence in sentences
         ]
 
     def findings_of(self, incident: str) -> list[Finding]:

@@ -1,4 +1,4 @@
-"""Fills stories and repairs: the matches of a rule under names such as `lock.fields.vmid`, conditions and placeholders."""
+"""Fills repairs: the matches of a rule under names such as `lock.fields.vmid`, conditions and placeholders."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
@@ -85,9 +85,8 @@ def fill_placeholders(template: str, write: WritePlaceholder) -> str | None:
     return filled + template[position:]
 
 
-def write_names(placeholder: re.Match[str], names: Sequence[str], count: int | None = None) -> str:
+def write_names(placeholder: re.Match[str], names: Sequence[str]) -> str:
     """Return a list of names for a sentence, or the word that agrees with it if the placeholder offers two."""
     if placeholder["plural"] is None:
         return join_names(names, MOST_NAMED)
-    is_single = (len(names) if count is None else count) == 1
-    return placeholder["singular" if is_single else "plural"]
+    return placeholder["singular" if len(names) == 1 else "plural"]

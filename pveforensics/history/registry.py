@@ -86,7 +86,7 @@ from pveforensics.history.storage import (
     taken_controllers,
 )
 from pveforensics.history.storage.storage_uses import find_ceph_users, find_uses
-from pveforensics.history.storage.thin_provisioning import find_overcommitted_pools
+from pveforensics.history.storage.thin_provisioning import describe_full_pools
 from pveforensics.history.storage.zfs_pools import find_use_of_imported_pools
 from pveforensics.index import links
 from pveforensics.index.timeline_index import TimelineIndex
@@ -184,7 +184,7 @@ _FIELD_FINDERS = (
     find_uses,
     find_ceph_users,
     find_hung_backups,
-    find_overcommitted_pools,
+    describe_full_pools,
     find_memory_limits,
     own_services.find_logged_guests,
     services.find_idle_services,

@@ -67,7 +67,6 @@ from pveforensics.incidents.outages import (
 )
 from pveforensics.incidents.rank import rank_incidents
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.repeats import find_recurrence, find_similar_tasks
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import find_end_evidence, find_lasting_failures, has_gone_wrong
 from pveforensics.incidents.tickets.actions import find_response_to_stops, find_response_to_tickets
@@ -289,16 +288,14 @@ def assess_incident(
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
-        similar_tasks=find_similar_tasks(index, view, cause.finding),
         changes=origin.changes,
         response=response,
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
         holdup=holdup,
-        particulars=find_particulars(index, view, cause, holdup),
+        particulars=find_particulars(index, view, cause),
         aggravations=find_aggravations(index, view, impact),
-        recurrence=find_recurrence(index, view.findings),
         long_standing=view.incident.long_standing,
         tickets=tickets,
     )

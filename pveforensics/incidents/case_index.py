@@ -197,19 +197,6 @@ class CaseIndex:
     def _positions(self) -> Mapping[str, int]:
         return {key: position for position, key in enumerate(self.findings)}
 
-    def latest_like(self, finding: Finding, *, same_guests: bool) -> Finding | None:
-        """Return the counted finding with the same rule and nodes that began last."""
-        return self._latest_findings.get((finding.rule, finding.nodes, finding.guests if same_guests else None))
-
-    @cached_property
-    def _latest_findings(self) -> Mapping[tuple[object, ...], Finding]:
-        dated = [(finding.start, finding) for finding in self.case.counted_findings if finding.start]
-        latest: dict[tuple[object, ...], Finding] = {}
-        for _, finding in sorted(dated, key=itemgetter(0), reverse=True):
-            for guests in (finding.guests, None):
-                latest.setdefault((finding.rule, finding.nodes, guests), finding)
-        return latest
-
     def outages_of(self, guest: str) -> Sequence[GuestOutage]:
         """Return the periods in which a guest was down, in order of time."""
         return self._outages_by_guest.get(guest, ())

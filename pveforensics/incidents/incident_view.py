@@ -115,6 +115,11 @@ class IncidentView:
         others = [finding for finding in self.findings if finding.id not in left_out]
         return IncidentView(self.incident, others, self._depths) if any(map(is_problem, others)) else None
 
+    def with_equals(self, finding: Finding) -> list[Finding]:
+        """Return a finding together with the others that the same sentence describes."""
+        others = (other for other in self.findings if other.id != finding.id)
+        return [finding, *(other for other in others if is_same_failure(finding, other))]
+
     def look_up(self, ids: Iterable[str]) -> list[Finding]:
         """Return those findings with these ids that the view includes."""
         return [self._by_id[key] for key in ids if key in self._by_id]

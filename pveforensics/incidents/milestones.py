@@ -58,6 +58,11 @@ class Milestone(Struct, frozen=True):
         return self.sentences == _QUORATE
 
     @property
+    def is_rejoin(self) -> bool:
+        """Whether the node was back in the cluster."""
+        return self.sentences in (_QUORATE, _REJOINED)
+
+    @property
     def is_boot(self) -> bool:
         """Whether the step is the beginning of a boot."""
         return self.sentences == _BOOTED

@@ -107,10 +107,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     risks: Sequence[Finding]
     fence: FenceFacts
     milestones: Sequence[Milestone]
-    similar_tasks: Sequence[Finding]
-    """The tasks on other nodes that failed in the same way at about that time."""
-    recurrence: Finding | None
-    """The last time that the same shortage occurred again."""
     changes: Sequence[CandidateChange]
     """The changes that touch one of its first faults, the newest first."""
     obstacles: Sequence[Finding] = ()

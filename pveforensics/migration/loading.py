@@ -21,12 +21,12 @@ from pveforensics.common.user_text import parse_json
 from pveforensics.errors import InputError, UsageError
 from pveforensics.migration.asides import quote_asides
 from pveforensics.migration.citations import add_citations
+from pveforensics.migration.narratives import add_key_rows, add_origins, convert_narratives
 from pveforensics.migration.older_keys import OlderKeys, add_missing_keys, without_nulls
 from pveforensics.migration.periods import add_periods
 from pveforensics.migration.sentences import (
     add_short_headlines,
     keep_original_summary,
-    update_narratives,
     with_one_headline,
 )
 from pveforensics.migration.sequences import add_sequences
@@ -94,11 +94,7 @@ def parse_document(document: Mapping[str, Any] | schema.Document, name: str = "T
 
 def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
     """Return a report in today's shape. Whatever is derived rests on the masked text and on the advice that stands."""
-    if any(repair.requires is None for repair in older.repairs or ()):
-        document = update_unchecked_repairs(document)
-    pages = [replace(page, steps=_withdraw(turn_to_page(document, page), older).steps) for page in document.pages]
-    document = replace(_withdraw(document, older), pages=pages)
-    document = mask_document(add_missing_keys(quote_asides(keep_original_summary(document, older), older), older))
+    document = mask_document(add_missing_keys(_convert_statements(document, older), older))
     if any(node.periods is None for node in older.nodes):
         document = add_periods(document)
     document = complete_summary(document)
@@ -110,7 +106,7 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
         document = add_outcomes(document, lacking)
     document = add_news_status(document)
     if older.stories is None:
-        document = update_narratives(document, older)
+        document = add_origins(document, older)
     if older.sequences is None:
         document = add_sequences(document)
     document = with_one_headline(document, older)
@@ -120,6 +116,16 @@ def _migrate(document: schema.Document, older: OlderKeys) -> schema.Document:
     if older.summary.citations is None:
         document = add_citations(document)
     return add_pages(document) if older.pages is None else document
+
+
+def _convert_statements(document: schema.Document, older: OlderKeys) -> schema.Document:
+    """Return the report without unsafe advice, and with its retired sentences in the keys of today."""
+    if any(repair.requires is None for repair in older.repairs or ()):
+        document = update_unchecked_repairs(document)
+    pages = [replace(page, steps=_withdraw(turn_to_page(document, page), older).steps) for page in document.pages]
+    document = replace(_withdraw(document, older), pages=pages)
+    document = quote_asides(keep_original_summary(document, older), older)
+    return document if older.summary.narrative is None else add_key_rows(convert_narratives(document, older))
 
 
 def _withdraw(document: schema.Document, older: OlderKeys) -> schema.Document:

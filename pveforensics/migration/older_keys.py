@@ -36,6 +36,18 @@ class _OlderStep(Struct, frozen=True):
     attempt: str = ""
 
 
+class OlderSentence(Struct, frozen=True):
+    """A sentence of the narrative that reports had up to 0.12.0. The earliest releases stored neither kind nor basis."""
+
+    text: str = ""
+    role: str = "unknown"
+    topic: str = "by_role"
+    kind: str = ""
+    basis: str = "derived"
+    evidence: list[str] = []
+    in_list: bool = False
+
+
 class OlderIncidentSummary(Struct, frozen=True):
     """An entry of `summary.incidents`."""
 
@@ -48,6 +60,7 @@ class OlderIncidentSummary(Struct, frozen=True):
     cause: _OlderCause = _OlderCause()
     response: list[_OlderStep] = []
     outcome: Any = None
+    narrative: list[OlderSentence] | None = None
 
 
 class _OlderText(Struct, frozen=True):
@@ -73,6 +86,7 @@ class _OlderSummary(Struct, frozen=True):
     worse_outage: str = ""
     citations: Any = None
     without_cause: str | None = None
+    narrative: list[OlderSentence] | None = None
     incidents: list[OlderIncidentSummary] = []
 
 

@@ -9,10 +9,8 @@ from pveforensics.case.schema import OriginalPassage
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.migration.older_keys import OlderIncidentSummary, OlderKeys
-from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic, SentenceBasis, Status
-from pveforensics.model.hedges import basis_at
+from pveforensics.model import IncidentCategory, Status
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.stories import kinds
 
 
 def keep_original_summary(document: schema.Document, older: OlderKeys) -> schema.Document:
@@ -40,7 +38,7 @@ def _quote_result(document: schema.Document, older: OlderKeys) -> Iterator[Origi
     texts = {
         "Impact": f"{summary.impact_reason} {summary.impact} {older.summary.worse_outage}",
         "Severity": summary.severity_reason and as_sentence(f"{summary.severity}, because {summary.severity_reason}"),
-        "What happened": " ".join(sentence.text for sentence in summary.narrative),
+        "What happened": " ".join(sentence.text for sentence in older.summary.narrative or ()),
         "Next time": document.next_failure.scenario if document.next_failure else "",
     }
     yield from (OriginalPassage(incident=lead, label=label, text=text) for label, text in texts.items())
@@ -66,7 +64,7 @@ def _quote_account(incident: schema.IncidentSummary, retired: OlderIncidentSumma
     label = retired.chart_label and as_sentence(retired.chart_label)
     yield OriginalPassage(label="Summary", text=f"{incident.headline} {label}")
     yield OriginalPassage(label="Impact", text=retired.impact)
-    yield OriginalPassage(label="What happened", text=" ".join(sentence.text for sentence in incident.narrative))
+    yield OriginalPassage(label="What happened", text=" ".join(sentence.text for sentence in retired.narrative or ()))
     yield OriginalPassage(label="Root cause", text=incident.cause.text)
 
 
@@ -80,35 +78,6 @@ def _quote_details(
     yield OriginalPassage(label="Detection", text=incident.detection)
     yield OriginalPassage(label="Resolution", text=retired.resolution, items=[step.text for step in incident.response])
     yield OriginalPassage(label="Without effect", items=[step.attempt for step in retired.response if step.attempt])
-
-
-def update_narratives(document: schema.Document, older: OlderKeys) -> schema.Document:
-    """Return a report from before the stories with the basis of each sentence, and with the origin of each fault."""
-    proofs = {finding.id: finding.proof or finding.evidence for finding in document.findings}
-    # The oldest causes have neither a conclusion nor an origin, but only their short form.
-    short = {each.incident for each in older.summary.incidents if each.cause.conclusion is None}
-    incidents = []
-    for incident in document.summary.incidents:
-        cause = incident.cause
-        narrative = [
-            each if each.kind else replace(each, basis=SentenceBasis.DERIVED.value) for each in incident.narrative
-        ]
-        origin = cause.origin or (cause.brief if incident.incident in short else "")
-        if origin not in ("", cause.change, *(sentence.text for sentence in narrative)):
-            narrative.append(_state_origin(origin, cause, proofs.get(cause.finding, [])))
-        incidents.append(replace(incident, narrative=narrative))
-    return replace(document, summary=replace(document.summary, incidents=incidents))
-
-
-def _state_origin(text: str, cause: schema.IncidentCause, evidence: list[str]) -> schema.NarrativeSentence:
-    return schema.NarrativeSentence(
-        kind=kinds.CAUSE.name,
-        role=NarrativeRole.MECHANISM.value,
-        topic=NarrativeTopic.EXPLANATION.value,
-        basis=basis_at(cause.confidence or 0).value,
-        text=text,
-        evidence=evidence,
-    )
 
 
 def with_one_headline(document: schema.Document, older: OlderKeys) -> schema.Document:

@@ -6,7 +6,6 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import NarrativeTopic
 from pveforensics.model.sequence import RowKind
 
 
@@ -20,16 +19,7 @@ def add_sequences(document: schema.Document) -> schema.Document:
     activity = group_by_key(sorted(_list_activity(document), key=lambda pair: pair[1].at or ""))
     stored = (incident for incident in dict.fromkeys((*steps, *activity)) if incident not in derived)
     added = [schema.EventSequence(incident=key, rows=steps.get(key, []), activity=activity[key]) for key in stored]
-    incidents = list(map(_with_current_topics, document.summary.incidents))
-    summary = replace(document.summary, incidents=incidents)
-    return replace(document, summary=summary, sequences=[*document.sequences, *added])
-
-
-def _with_current_topics(incident: schema.IncidentSummary) -> schema.IncidentSummary:
-    """Return an incident whose full sentence on its change is shown only if the top of the story has none."""
-    topic = NarrativeTopic.HEADLINE if incident.cause.change else NarrativeTopic.EXPLANATION
-    narrative = [replace(each, topic=topic.value) if each.topic == "change" else each for each in incident.narrative]
-    return replace(incident, narrative=narrative)
+    return replace(document, sequences=[*document.sequences, *added])
 
 
 def _list_activity(document: schema.Document) -> Iterator[tuple[str, schema.SequenceRow]]:

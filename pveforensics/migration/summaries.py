@@ -3,7 +3,6 @@
 import re
 from collections import Counter
 from collections.abc import Collection, Sequence
-from functools import partial
 
 from msgspec.structs import replace
 
@@ -19,6 +18,7 @@ from pveforensics.findings.starts import FirstLines, is_open_state
 from pveforensics.history.endings import ending_of_state
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.endings.outcome import EndEvidence, date_return, decide_outcome
 from pveforensics.incidents.impact.downtime_rows import list_stored_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
@@ -47,11 +47,11 @@ from pveforensics.model.outcomes import service_status
 from pveforensics.model.tickets import Ticket
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary
-from pveforensics.summary.gaps import add_gaps
+from pveforensics.summary.explanation.assemble import explain_incident
+from pveforensics.summary.gaps import list_gaps
 from pveforensics.summary.headline import Headlines
 from pveforensics.summary.incident_summary import summarize_incident
 from pveforensics.summary.stored_incidents import assess_stored_incidents
-from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.timebase import Meaning
 
 _FIRST_RELEASE_HEADLINES = {
@@ -69,7 +69,7 @@ _EXAMPLE_ADDRESS = re.compile(r"\b(?:192\.0\.2|198\.51\.100|203\.0\.113)\.\d")
 _IMPERATIVES = ("Look ", "See ", "Check ", "Compare ", "Ask ", "Run ")
 _DERIVED_KEYS = ("end", "logged_end", "headline", "course", "ending", "proof")
 _DECISIONS = ("headline", "cause", "category", "rank")
-_DESCRIPTIONS = ("impact_level", "impact_reason", "narrative")
+_DESCRIPTIONS = ("impact_level", "impact_reason", "explanation")
 
 
 def complete_summary(document: schema.Document) -> schema.Document:
@@ -282,9 +282,8 @@ def _extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     missing = _DECISIONS if has_impact_levels else (*_DECISIONS, *_DESCRIPTIONS)
     entries = {stored.incident: stored for stored in case.summary.incidents}
     for incident in incidents:
-        derived = summarize_incident(
-            index, incident, headlines.of(incident), partial(Storyteller().write_narrative, index, incident)
-        )
+        explanation, _ = explain_incident(index, incident, CircumstanceFinder())
+        derived = replace(summarize_incident(index, incident, headlines.of(incident)), explanation=explanation)
         entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:
@@ -294,7 +293,7 @@ def _extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
         return replace(case, summary=summary)
     if lead is not None:
         rating = lead.rating
-        summary = replace(summary, narrative=add_gaps(index, lead, entries[lead.id].narrative))
+        summary = replace(summary, gaps=list_gaps(index, lead, entries[lead.id].explanation))
     else:
         rating = rate_impact(index, index.look_up(summary.findings), (), summary.status)
     summary = replace(summary, impact_level=rating.level, impact_reason=rating.reason)

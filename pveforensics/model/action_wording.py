@@ -11,7 +11,6 @@ from pveforensics.model.changes import Change
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.wording import list_guests, list_nodes, sort_names
-from pveforensics.timebase import SECOND
 
 _IRREGULAR_PARTICIPLES: dict[str, str] = {
     Verb.BACK_UP: "backed up",
@@ -200,9 +199,7 @@ def _by_whom(action: Action) -> str:
 
 def _circumstance(action: Action) -> str:
     if action.login:
-        # HA logs a request up to a round later, when the session that made it can be over.
-        has_ended = action.login.end.us + SECOND < action.at.us
-        return "" if has_ended else f" while {describe_login(action.login)}"
+        return f" while {describe_login(action.login)}" if action.live_login else ""
     return " automatically at boot" if action.actor == START_AT_BOOT else ""
 
 

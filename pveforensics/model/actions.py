@@ -8,7 +8,7 @@ from pveforensics.model.changes import Change
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.evidence import Evidence
-from pveforensics.timebase import MINUTE, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 SHUTDOWN_TIMEOUT_US = 3 * MINUTE
 """By default, Proxmox VE waits this long for a guest to shut down."""
@@ -197,6 +197,11 @@ class Action(Struct, frozen=True):
     def has_freed_space(self) -> bool:
         """Whether a task removed a guest or a snapshot, or moved a disk."""
         return self.verb in _FREEING_VERBS and self.has_succeeded is True
+
+    @property
+    def live_login(self) -> Login | None:
+        """Its login, if that was still open. HA logs a request up to a round later, when the session can be over."""
+        return self.login if self.login and self.at.us <= self.login.end.us + SECOND else None
 
     @property
     def author(self) -> str:

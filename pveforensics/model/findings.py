@@ -113,6 +113,8 @@ class Headline(Struct, frozen=True, gc=False):
     because_many: str = ""
     inferred: bool = False
     """No line states `because`, which is therefore only likely."""
+    mechanism: str = ""
+    question: str = ""
 
 
 class GuestEffect(Struct, frozen=True):

@@ -40,6 +40,7 @@ class ResponseStep(Struct, frozen=True):
     """Whether it is implied by another step, as the start of a guest is by a boot, and its stop by a restart."""
     short: str = ""
     """The same sentence without what only the team sees: the command, the login and the count of repeats."""
+    bound: str = "exact"
 
 
 class ResponseMilestones(Struct, frozen=True):

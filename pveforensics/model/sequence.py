@@ -48,6 +48,10 @@ class SequenceRow(Struct, frozen=True, kw_only=True, gc=False):
     result: ActionResult = ActionResult.UNKNOWN
     mark: RowMark = RowMark.NONE
     evidence: tuple[Evidence, ...] = ()
+    bound: str = "exact"
+    """How its time is to be read: `exact`, `earliest`, `latest` or `about`."""
+    is_key: bool = False
+    """Whether it is the trigger, an onset or the fix, which a shortened summary keeps."""
 
 
 class EventSequence(Struct, frozen=True, kw_only=True, gc=False):
@@ -63,3 +67,5 @@ class EventSequence(Struct, frozen=True, kw_only=True, gc=False):
     """How many rows the limit of `activity` has left out."""
     unread: int = 0
     """About how many actions and logins of the period were not read, because a log is large."""
+    has_suspected_change: bool = False
+    """Whether a listed change can explain the first fault."""

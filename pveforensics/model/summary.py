@@ -166,26 +166,22 @@ class KeyFact(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
-class NarrativeRole(enum.StrEnum):
-    """The part that a sentence plays in the narrative of an incident."""
+class ExplanationKind(enum.StrEnum):
+    """What a sentence adds to the timed list of an incident."""
 
-    UNKNOWN = "unknown"  # What the bundle cannot show.
-    TRIGGER = "trigger"
+    STATE = "state"  # A fact that has no time.
     MECHANISM = "mechanism"
-    EFFECT = "effect"
-    RECOVERY = "recovery"
+    CAUSE = "cause"  # A cause that the administrator states replaces it.
     CONTRIBUTING = "contributing"  # Why the fault became an outage.
-
-
-class NarrativeTopic(enum.StrEnum):
-    """What a sentence adds to the headline and the table of outages. The brief selects by this."""
-
-    BY_ROLE = "by_role"  # A recovery is a detail, and any other sentence an explanation.
-    EXPLANATION = "explanation"
-    FAILURE = "failure"  # It only restates the main failure.
-    HEADLINE = "headline"  # The headline has it too, as the reason or as a remark.
-    DETAIL = "detail"
+    DATA = "data"  # Why data is old or lost.
+    QUESTION = "question"
+    OPEN_FIX = "open_fix"
+    OPEN_END = "open_end"
     NEXT_TEST = "next_test"  # What would settle an open cause.
+
+
+QUESTIONS = (ExplanationKind.QUESTION, ExplanationKind.OPEN_FIX, ExplanationKind.OPEN_END)
+"""The kinds of sentences that say what is unknown."""
 
 
 class SentenceBasis(enum.StrEnum):
@@ -199,22 +195,13 @@ class SentenceBasis(enum.StrEnum):
     POSSIBLE = "possible"  # The lines allow it, but other explanations fit too.
 
 
-class NarrativeSentence(Struct, frozen=True, gc=False, kw_only=True):
-    """One sentence of "What happened". `link` is the part of its text that leads to its first line, or empty."""
+class ExplanationSentence(Struct, frozen=True, gc=False):
+    """One sentence that follows the timed list of an incident."""
 
-    kind: str
-    basis: SentenceBasis
-    role: NarrativeRole
+    kind: ExplanationKind
     text: str
     evidence: tuple[Evidence, ...] = ()
-    link: str = ""
-    starts_paragraph: bool = False
-    topic: NarrativeTopic = NarrativeTopic.BY_ROLE
-    in_list: bool = False
-    """Whether a row of the timed list has it."""
-    at: Instant | None = None
-    row_text: str = ""
-    """Its words without the time `at`, if it opens such a row."""
+    basis: SentenceBasis = SentenceBasis.DERIVED
 
 
 class FindingRole(Struct, frozen=True, gc=False):
@@ -257,7 +244,7 @@ class IncidentCause(Struct, frozen=True, gc=False):
     confidence: float | None = None
     finding: str = ""
     origin: str = ""
-    """The change or the shared part behind the first fault, unless the narrative names it."""
+    """The change or the shared part behind the first fault, unless the list has it as the trigger."""
     change: str = ""
     """A sentence on the change or action that caused the failure, unless the headline has it."""
 
@@ -290,7 +277,7 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     roles: tuple[FindingRole, ...] = ()
     impact_level: ImpactLevel = ImpactLevel.UNKNOWN
     impact_reason: str = ""
-    narrative: tuple[NarrativeSentence, ...] = ()
+    explanation: tuple[ExplanationSentence, ...] = ()
     leads: tuple[Lead, ...] = ()
     headline: str = ""
     cause: IncidentCause = IncidentCause()
@@ -337,7 +324,8 @@ class Summary(Struct, frozen=True):
     impact: str = ""
     impact_level: ImpactLevel = ImpactLevel.UNKNOWN
     impact_reason: str = ""
-    narrative: tuple[NarrativeSentence, ...] = ()
+    gaps: tuple[str, ...] = ()
+    """What the bundle lacks for the leading incident."""
     facts: tuple[KeyFact, ...] = ()
     incidents: tuple[IncidentSummary, ...] = ()
     selection: str = ""

@@ -22,8 +22,8 @@ def keep_known_lines(document: schema.Document, events: Iterable[Event] = ()) ->
 
     `events` are those whose names were learned in addition to the sample in the report.
     """
-    narratives = [document.summary.narrative, *(incident.narrative for incident in document.summary.incidents)]
-    keys = [key for sentences in narratives for sentence in sentences for key in sentence.evidence]
+    sentences = (sentence for incident in document.summary.incidents for sentence in incident.explanation)
+    keys = [key for sentence in sentences for key in sentence.evidence]
     keys += [key for row in document.story for key in row.evidence]
     keys += [key for event in document.events for key in event.evidence]
     known = {(line.path, line.line) for line in map(document.evidence.get, keys) if line is not None}

@@ -15,6 +15,7 @@ from pveforensics.model.wording import (
     time_words,
     zone_words,
 )
+from pveforensics.report.labels import BOUNDS
 from pveforensics.report.phrases import known_times, stamp_words, time_us
 from pveforensics.timebase import DAY, Instant
 
@@ -182,6 +183,11 @@ def clock_of(doc: schema.Document) -> ReportClock:
     incident = list(known_times(doc.summary.at, *rows)) if doc.summary.incident else []
     logged = (min(edges), max(edges)) if edges else None
     return ReportClock(doc.summary.clock, time_us(doc.summary.at), logged, incident)
+
+
+def bounded_timestamp(row: schema.StoryStatement) -> str:
+    """Return the time of a row as `timestamp` does, after a word such as `by` if it is only a bound."""
+    return f"{BOUNDS.get(row.bound, '')} {timestamp(row.at)}".lstrip()
 
 
 def timestamp(time: str | None, otherwise: str = "Unknown") -> str:

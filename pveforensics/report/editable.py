@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 
 from pveforensics.case import schema
 from pveforensics.common.prefixes import shared_length
-from pveforensics.model import Status
+from pveforensics.model import ExplanationKind, Status
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.sequence import RowMark
@@ -15,7 +15,6 @@ from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import StoryReading, TeamReading
 from pveforensics.report.story.statements import StatementKind, StoryPart
-from pveforensics.summary.stories.kinds import OPEN_END, OPEN_FIX
 
 _LENGTH_OF_TIME = len("2026-03-14T02:16:05")
 _ABOUT_DATA = (StatementKind.HAZARD, StatementKind.DATA_LOSS)
@@ -27,7 +26,7 @@ _REPLACED_BY: Mapping[str, str] = {
 }
 """What a stated cause or fix replaces, as it does with `--cause` and `--fix`."""
 _STATUS = "status"
-_ANSWERS_TO_QUESTIONS = {OPEN_FIX.name: FIX, OPEN_END.name: _STATUS}
+_ANSWERS_TO_QUESTIONS: Mapping[str, str] = {ExplanationKind.OPEN_FIX: FIX, ExplanationKind.OPEN_END: _STATUS}
 _MARKS_OF_FIXES = (RowMark.FIX, RowMark.LIKELY_FIX, RowMark.WORKAROUND)
 _OUTCOMES_WITH_EVIDENCE = (OutcomeStatus.POSSIBLY_ONGOING, OutcomeStatus.STILL_STOPPED, OutcomeStatus.FAILED_REQUEST)
 """These say something about the end of the logs even where the status is unknown."""
@@ -180,7 +179,7 @@ def _find_replacement(reading: StoryReading, statement: schema.StoryStatement) -
     if statement.in_repair and _only_checks_status(reading.report):
         return _STATUS
     incident = reading.report.summaries.get(reading.story.incident)
-    kind = next((each.kind for each in (incident.narrative if incident else ()) if each.text == statement.text), "")
+    kind = next((each.kind for each in (incident.explanation if incident else ()) if each.text == statement.text), "")
     return _ANSWERS_TO_QUESTIONS.get(kind) or _REPLACED_BY.get(statement.kind)
 
 

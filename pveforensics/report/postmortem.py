@@ -10,7 +10,7 @@ from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import count_words, list_nodes
-from pveforensics.report.clock import ReportClock, timestamp
+from pveforensics.report.clock import ReportClock, bounded_timestamp, timestamp
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.incidents import Card
@@ -104,7 +104,7 @@ class _Postmortem(MarkupWriter):
         result = "" if row.result == ActionResult.UNKNOWN else RESULTS.get(row.result, "")
         if remarks := list(filter(None, (row.label or result, "Inferred" if row.basis == StoryBasis.DERIVED else ""))):
             text += f" ({', '.join(remarks).capitalize()})"
-        time = self._cell(timestamp(row.at), clock=clock)
+        time = self._cell(bounded_timestamp(row), clock=clock)
         return [time, self._cell(text, time_us(row.at), self.reading.clock), self._refer_to(row.evidence)]
 
     def _refer_to(self, evidence: Sequence[str]) -> str:

@@ -5,9 +5,9 @@ from collections.abc import Collection, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import IncidentCategory, NarrativeRole, Purpose, Status
+from pveforensics.model import ExplanationKind, IncidentCategory, Purpose, Status
 from pveforensics.model.case import STATEMENT_KINDS
-from pveforensics.summary.stories import kinds as sentence_kinds
+from pveforensics.model.summary import QUESTIONS
 from pveforensics.timebase import MINUTE, SECOND
 
 ANALYSIS_RESULT = "analysis_result"
@@ -72,32 +72,22 @@ def close_repairs(doc: schema.Document, fixed: Collection[str]) -> schema.Docume
 
 
 def _with_known_fix(incident: schema.IncidentSummary) -> schema.IncidentSummary:
-    narrative = [sentence for sentence in incident.narrative if sentence.kind != sentence_kinds.OPEN_FIX.name]
-    return replace(incident, narrative=narrative)
+    explanation = [sentence for sentence in incident.explanation if sentence.kind != ExplanationKind.OPEN_FIX]
+    return replace(incident, explanation=explanation)
 
 
 def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Annotation]) -> schema.Summary:
-    lead = next((incident for incident in summary.incidents if incident.incident == summary.incident), None)
-    if lead and lead.incident in explained:
-        summary = _without_questions(summary, lead)
+    if summary.incident in explained:
+        facts = [fact for fact in summary.facts if fact.topic != "missing_evidence"]
+        summary = replace(summary, facts=facts)
     incidents = [_closed(incident) if incident.incident in explained else incident for incident in summary.incidents]
     return replace(summary, incidents=incidents)
 
 
 def _closed(incident: schema.IncidentSummary) -> schema.IncidentSummary:
     """Return an incident without its questions. The short form of its cause has only what the logs show."""
-    narrative = [sentence for sentence in incident.narrative if sentence.role != NarrativeRole.UNKNOWN]
-    return replace(incident, narrative=narrative, cause=replace(incident.cause, text=incident.cause.brief))
-
-
-def _without_questions(summary: schema.Summary, lead: schema.IncidentSummary) -> schema.Summary:
-    """Return the first screen without the questions of its incident. What the whole bundle lacks stays in the story."""
-    questions = [sentence for sentence in lead.narrative if sentence.role == NarrativeRole.UNKNOWN]
-    return replace(
-        summary,
-        narrative=[sentence for sentence in summary.narrative if sentence not in questions],
-        facts=[fact for fact in summary.facts if fact.topic != "missing_evidence"],
-    )
+    known = [each for each in incident.explanation if each.kind not in (*QUESTIONS, ExplanationKind.NEXT_TEST)]
+    return replace(incident, explanation=known, cause=replace(incident.cause, text=incident.cause.brief))
 
 
 def _searches_cause(step: schema.AdvisedStep, findings: set[str]) -> bool:

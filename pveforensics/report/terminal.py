@@ -81,8 +81,8 @@ def terminal_answer(
 ) -> str:
     """Return the short form for a person at a terminal.
 
-    It fits into `ANSWER_LINES` together with the lines in `followed_by`. The opening, the other current problems and
-    the repairs that end the outage are never left out. The other parts are added by their value while they fit.
+    It fits into `ANSWER_LINES` together with the lines in `followed_by`. The opening, the key rows of the list, the other
+    current problems and the repairs that end the outage are never left out. The other parts are added by their value while they fit.
     """
     screen = _Screen(TextReading(tell_report(document)), width, colour=colour, wraps_logs=True)
     free_rows = ANSWER_LINES - _count_rows(followed_by, screen.width)
@@ -239,7 +239,7 @@ class _Screen(TextScreen):
         """Yield each text after its time, with the times in a column."""
         column = max((len(time) for time, _ in rows), default=0)
         for time, text in rows:
-            yield from wrap_behind(f"{time:<{column}}  ", text, self.prose_width)
+            yield from wrap_behind(f"{time:>{column}}  ", text, self.prose_width)
 
     def repair(self, repairs: RepairSelection, further_steps: Iterable[DisplayedStep]) -> list[str]:
         """Return what is left to do about this incident. Its cautions come first, because they hold for all steps."""

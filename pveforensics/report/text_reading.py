@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.model import join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words
-from pveforensics.report.clock import ReportClock, timestamp
+from pveforensics.report.clock import ReportClock, bounded_timestamp, timestamp
 from pveforensics.report.impact_table import UNKNOWN
 from pveforensics.report.labels import DOWNTIME_COLUMNS, QUESTIONS, STATEMENTS
 from pveforensics.report.other_downtime import DowntimeEntry
@@ -17,7 +17,7 @@ from pveforensics.report.prose import plain_prose
 from pveforensics.report.repairs import DisplayedStep, RepairSelection, StepPart
 from pveforensics.report.response import is_credited
 from pveforensics.report.safe_text import show_command
-from pveforensics.report.story.narration import cite_headline, headline_of
+from pveforensics.report.story.narration import headline_of
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.report.story.statements import StatementKind
 
@@ -142,27 +142,20 @@ class TextReading(TeamReading):
         return self._joined([self.stated_fix], STATEMENTS[FIX]) if self.stated_fix else []
 
     def dated_rows(self, most: int) -> list[tuple[str, StoryPassage]]:
-        """Return up to `most` rows of the list after their times. The failure and its beginning are left out last."""
-        failure = self._find_row_of_title()
+        """Return the rows of a list of about this length after their times."""
+        times = ((plain_prose(bounded_timestamp(row), self.sequence_clock), row) for row in self._select_rows(most))
+        return [(time, StoryPassage(_marked(row), self.clock, time_us(row.at))) for time, row in times]
 
-        def importance(row: schema.StoryStatement) -> tuple[bool, ...]:
-            return row == failure, bool(row.label), row == self.sequence[0], is_credited(row)
+    def _select_rows(self, most: int) -> list[schema.StoryStatement]:
+        """Return the trigger, each onset and the fix, and up to `most` rows in all. Those in the middle go first."""
+        last = len(self.sequence) - 1
 
-        shown = sorted(self.sequence, key=importance, reverse=True)[:most]
-        return [
-            (
-                plain_prose(timestamp(row.at), self.sequence_clock),
-                StoryPassage(_marked(row), self.clock, time_us(row.at)),
-            )
-            for row in self.sequence
-            if row in shown
-        ]
+        def importance(position: int) -> tuple[bool, bool, int]:
+            row = self.sequence[position]
+            return not row.is_key, not is_credited(row), min(position, last - position)
 
-    def _find_row_of_title(self) -> schema.StoryStatement | None:
-        """Return the row that has the most of the lines on which the first sentence of the headline rests."""
-        lines = {line for citation in cite_headline(self.story)[:1] for line in citation.evidence}
-        rows = (row for row in self.sequence if not lines.isdisjoint(row.evidence))
-        return max(rows, key=lambda row: len(lines.intersection(row.evidence)), default=None)
+        count = max(most, sum(row.is_key for row in self.sequence))
+        return [self.sequence[position] for position in sorted(sorted(range(last + 1), key=importance)[:count])]
 
     @property
     def dated_notes(self) -> list[StoryPassage]:
@@ -196,9 +189,10 @@ class TextReading(TeamReading):
 
     def name_omissions(self, impact_rows: int, events: int, others: Mapping[str, int] | None = None) -> str:
         """Return what a text with lists of these lengths leaves to the report, or nothing. `others` adds nouns."""
+        listed = len(self._select_rows(events))
         counts = {
             "more impact row" if impact_rows else "impact row": len(self.rows[impact_rows:]),
-            "more event" if events else "event": len(self.sequence[events:]),
+            "more event" if listed else "event": len(self.sequence) - listed,
             "other outage": len(self.other_downtime.shown[impact_rows:])
             + sum(not entry.first.planned for entry in self.other_downtime.older),
             "requested stop": len(self.other_downtime.requested),

@@ -3,9 +3,9 @@
 from __future__ import annotations
 
 import functools
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from msgspec.structs import replace
 
@@ -29,13 +29,10 @@ from pveforensics.rulepack.parsed_form import ParsedForm, PathChange, change_ent
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.shadowing import mark_shadowed
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.rulepack.stories import StoryTemplate
 from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
 
 FOLDERS = ("events", "findings", "questions", "benign")
 """A pack must have at least one of these directories."""
-
-_Template = TypeVar("_Template", bound=Procedure | StoryTemplate)
 
 
 class UnknownName(NamedTuple):
@@ -71,7 +68,6 @@ class RulePack(NamedTuple):
     folders: tuple[str, ...] = ()
     """The directories of the pack, from which the routine messages are read when a line needs them."""
     procedures: tuple[Procedure, ...] = ()
-    stories: tuple[StoryTemplate, ...] = ()
 
     @property
     def entries(self) -> tuple[Rule | Question | BenignRule, ...]:
@@ -93,7 +89,7 @@ class RulePack(NamedTuple):
             return self
         roots = [Path(folder).resolve() for folder in folders]
 
-        def is_chosen(entry: Signature | Rule | Question | BenignRule | Procedure | StoryTemplate) -> bool:
+        def is_chosen(entry: Signature | Rule | Question | BenignRule | Procedure) -> bool:
             return any(map(Path(entry.path).resolve().is_relative_to, roots))
 
         return self._replace(
@@ -102,7 +98,6 @@ class RulePack(NamedTuple):
             questions=tuple(filter(is_chosen, self.questions)),
             benign=tuple(filter(is_chosen, self.benign)),
             procedures=tuple(filter(is_chosen, self.procedures)),
-            stories=tuple(filter(is_chosen, self.stories)),
         )
 
 
@@ -119,7 +114,7 @@ def load_pack(extra: Sequence[str] = (), *, examples: bool = True) -> RulePack:
 
 def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     """Read a pack from its files, without the cache. Raises RulePackError with file and line."""
-    from pveforensics.rulepack import load, procedure_files, single_files, story_files, verdicts  # noqa: PLC0415 - YAML is slow.
+    from pveforensics.rulepack import load, single_files, verdicts  # noqa: PLC0415 - YAML is slow.
 
     signatures = load.load_signatures(folders)
     findings, questions, benign = (load.load_folder(folders, name) for name in ("findings", "questions", "benign"))
@@ -144,8 +139,7 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
         taken=taken,
         error_structure=single_files.load_error_structure(folders[0]),
         folders=tuple(map(str, folders)),
-        procedures=_load_with_shipped(procedure_files.load_procedures, folders[0]),
-        stories=_load_with_shipped(story_files.load_stories, folders[0]),
+        procedures=_load_procedures(folders[0]),
     )
     # The first directory is the shipped pack. Only the entries of other packs need the remaining steps.
     added = [each for each in pack.entries if not Path(each.path).is_relative_to(folders[0])]
@@ -161,15 +155,18 @@ def read_rule_files(folders: tuple[Path, ...], sha256: str) -> RulePack:
     )
 
 
-def _load_with_shipped(load: Callable[[Path], tuple[_Template, ...]], folder: Path) -> tuple[_Template, ...]:
-    """Return the repairs or stories of the shipped pack or of its copy.
+def _load_procedures(folder: Path) -> tuple[Procedure, ...]:
+    """Return the repairs of the shipped pack or of its copy.
 
     An older copy gets the shipped ones. Its own may have steps that were withdrawn, or expect other facts.
     """
-    own = load(folder)
+    from pveforensics.rulepack import procedure_files  # noqa: PLC0415 - YAML is slow.
+
+    own = procedure_files.load_procedures(folder)
     if not count_missing_files(folder):
         return own
-    return tuple({template.id: template for template in (*own, *load(rules_folder()))}.values())
+    shipped = procedure_files.load_procedures(rules_folder())
+    return tuple({procedure.id: procedure for procedure in (*own, *shipped)}.values())
 
 
 def _search_for_named_kinds(entries: Sequence[Rule | Question | BenignRule], pack: RulePack) -> tuple[Signature, ...]:
@@ -197,7 +194,6 @@ def _read_without_examples(folders: tuple[Path, ...], sha256: str) -> RulePack:
         rules=tuple(replace(rule, examples=()) for rule in pack.rules),
         benign=tuple(replace(rule, examples=()) for rule in pack.benign),
         procedures=tuple(replace(procedure, examples=()) for procedure in pack.procedures),
-        stories=tuple(replace(story, examples=()) for story in pack.stories),
     )
 
 
@@ -209,7 +205,6 @@ def _change_paths(pack: RulePack, change: PathChange) -> RulePack:
         questions=change_entry_paths(pack.questions, change),
         benign=change_entry_paths(pack.benign, change),
         procedures=change_entry_paths(pack.procedures, change),
-        stories=change_entry_paths(pack.stories, change),
         folders=tuple(map(change, pack.folders)),
     )
 
@@ -261,7 +256,5 @@ def _names_of_rule_files(folder: Path) -> tuple[Path, ...]:
 
 
 def find_unused_files(added: Sequence[Path]) -> list[Path]:
-    """Return the repairs and stories of additional packs, which are not loaded."""
-    return [
-        path for folder in added for name in ("repairs", "stories") for path in sorted(folder.glob(f"{name}/**/*.yaml"))
-    ]
+    """Return the repairs of additional packs, which are not loaded."""
+    return [path for folder in added for path in sorted(folder.glob("repairs/**/*.yaml"))]

@@ -335,7 +335,7 @@ def _error_source(value: Any, origin: YamlPlace) -> ErrorSource:
 _HEADLINE: Table = {
     **dict.fromkeys(("subject", "says", "many", "since", "since_many", "now", "now_many"), fields.parse_sentence),
     **dict.fromkeys(("because", "because_many", "reason"), fields.parse_sentence),
-    **dict.fromkeys(("recovered", "consequence", "detail", "lead"), fields.parse_sentence),
+    **dict.fromkeys(("recovered", "consequence", "detail", "lead", "mechanism", "question"), fields.parse_sentence),
     "logged": fields.parse_flag,
     "inferred": fields.parse_flag,
     "nodes_after": fields.parse_sentence,

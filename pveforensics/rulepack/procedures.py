@@ -16,9 +16,9 @@ FACT_NAME = r"[a-z][a-z0-9_]*(?:\.(?:node|end|(?:fields|words)\.\w+))?"
 FACT = LazyPattern(
     r"\{\{|\}\}|"
     rf"\{{(?P<name>{FACT_NAME})"
-    r"(?:\.(?P<form>at|since|time)|:(?P<singular>[^{}|]*)\|(?P<plural>[^{}|]*))?\}"
+    r"(?::(?P<singular>[^{}|]*)\|(?P<plural>[^{}|]*))?\}"
 )
-"""A placeholder for a fact, its time or a word that agrees with it in number. A doubled brace is a literal one."""
+"""A placeholder for a fact, or for a word that agrees with it in number. A doubled brace is a literal one."""
 
 NEXT_STEP = "next_step"
 """The placeholder for the step at which a reader continues after a skip."""
@@ -62,7 +62,7 @@ class RepairTrial(Struct, frozen=True):
 
 
 class Conditional(Struct, frozen=True, kw_only=True, omit_defaults=True):
-    """A part of a story or repair that applies if all of `when` and none of `unless` hold."""
+    """A part of a repair that applies if all of `when` and none of `unless` hold."""
 
     when: tuple[str, ...] = ()
     unless: tuple[str, ...] = ()

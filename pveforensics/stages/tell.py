@@ -21,7 +21,6 @@ from pveforensics.summary.ambiguous_hours import warn_about_times
 from pveforensics.summary.assemble import write_summary
 from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.pages import as_page, choose_paged, find_selecting_times, on_every_page
-from pveforensics.summary.stories.teller import Storyteller
 
 
 def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack) -> Case:
@@ -33,11 +32,11 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     case = replace(case, availability=tuple(totals))
     planner = RepairPlanner(pack.procedures, observed.view)
     errors = ErrorMessages(given.alarms, case, pack)
-    teller = Storyteller(pack.stories, CircumstanceFinder(observed.view), errors)
+    finder = CircumstanceFinder(observed.view, errors)
     if case.options.guest is not None:
-        case = _add_lead_ups(_tell_of_guest(case, assessment, case.options.guest, planner, teller))
+        case = _add_lead_ups(_tell_of_guest(case, assessment, case.options.guest, planner, finder))
     else:
-        case = write_summary(case, assessment, planner, teller)
+        case = write_summary(case, assessment, planner, finder)
         case = _add_next_failure(_add_lead_ups(case), observed)
 
     def finish(led: Case) -> Case:
@@ -47,15 +46,17 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     return on_every_page(case, finish)
 
 
-def _tell_of_guest(case: Case, assessment: Assessment, guest: str, planner: RepairPlanner, teller: Storyteller) -> Case:
+def _tell_of_guest(
+    case: Case, assessment: Assessment, guest: str, planner: RepairPlanner, finder: CircumstanceFinder
+) -> Case:
     """Return the case about one guest, with the pages that `--at` gives for its other incidents."""
     from pveforensics.summary.one_guest.restrict import restrict_to_guest  # noqa: PLC0415 - Few runs need it.
 
     def tell_at(at: str) -> Case:
         asked = replace(case, options=replace(case.options, at=at, day_end=None))
-        return restrict_to_guest(asked, assessment, guest, planner, teller)
+        return restrict_to_guest(asked, assessment, guest, planner, finder)
 
-    led = restrict_to_guest(case, assessment, guest, planner, teller)
+    led = restrict_to_guest(case, assessment, guest, planner, finder)
     own = {entry.incident for entry in led.summary.incidents}
     incidents = [incident for incident in assessment.incidents if incident.id in own]
     times = find_selecting_times(incidents)

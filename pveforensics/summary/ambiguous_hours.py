@@ -4,21 +4,18 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.model import Case, IncidentSummary, NarrativeSentence, Status
+from pveforensics.model import Case, ExplanationSentence, IncidentSummary, Status
 from pveforensics.model.evidence import GUESSED_DATES
-from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.statements import Statement
+from pveforensics.summary.explanation.questions import ask
 from pveforensics.timebase import FOREVER_US
 
-_DOUBT_OF_HOUR = Statement(
-    kinds.QUESTION,
+_DOUBT_OF_HOUR = ask(
     "The clocks may have changed for daylight saving time, so the order and the durations are ambiguous by one hour "
-    "unless `--timezone` is set.",
-).finish()
-_DOUBT_OF_DATE = Statement(
-    kinds.QUESTION,
-    "The day and the month may be swapped, because nothing in the bundle shows in which order a file writes them.",
-).finish()
+    "unless `--timezone` is set."
+)
+_DOUBT_OF_DATE = ask(
+    "The day and the month may be swapped, because nothing in the bundle shows in which order a file writes them."
+)
 
 
 def warn_about_times(case: Case, hours: Sequence[tuple[int, int]]) -> Case:
@@ -28,21 +25,16 @@ def warn_about_times(case: Case, hours: Sequence[tuple[int, int]]) -> Case:
     return _add_doubt(_add_doubt(case, hours, _DOUBT_OF_HOUR), guessed, _DOUBT_OF_DATE)
 
 
-def _add_doubt(case: Case, periods: Sequence[tuple[int, int]], doubt: NarrativeSentence) -> Case:
-    summary = case.summary
-    doubted = {
-        incident.incident for incident in summary.incidents if any(_touches(incident, *each) for each in periods)
-    }
-    incidents = tuple(
-        replace(incident, narrative=(*incident.narrative, doubt)) if incident.incident in doubted else incident
-        for incident in summary.incidents
-    )
-    narrative = (*summary.narrative, doubt) if summary.incident in doubted else summary.narrative
-    return replace(case, summary=replace(summary, incidents=incidents, narrative=narrative))
+def _add_doubt(case: Case, periods: Sequence[tuple[int, int]], doubt: ExplanationSentence) -> Case:
+    def with_doubt(incident: IncidentSummary) -> IncidentSummary:
+        is_doubted = any(_touches(incident, *period) for period in periods)
+        return replace(incident, explanation=(*incident.explanation, doubt)) if is_doubted else incident
+
+    return replace(case, summary=replace(case.summary, incidents=tuple(map(with_doubt, case.summary.incidents))))
 
 
 def _touches(incident: IncidentSummary, start_us: int, end_us: int) -> bool:
-    if incident.start is None or incident.long_standing or not incident.narrative:
+    if incident.start is None or incident.long_standing:
         return False
     last = max(filter(None, (incident.start, incident.end, incident.milestones.restored)))
     last_us = FOREVER_US if incident.status is Status.ONGOING else last.us

@@ -2,7 +2,6 @@
 
 import math
 from collections.abc import Iterable, Sequence
-from functools import partial
 from itertools import zip_longest
 
 from msgspec.structs import replace
@@ -23,6 +22,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.certainty import settle_causes
 from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.circumstances.extent import find_time_of_collection
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.circumstances.listed_changes import mark_relevant_changes
 from pveforensics.incidents.displayed_status import select_displayed_status
 from pveforensics.incidents.failures import failure_time, is_failure
@@ -51,7 +51,8 @@ from pveforensics.summary.accepted_findings import (
     without_accepted,
 )
 from pveforensics.summary.all_clear import open_without_failure
-from pveforensics.summary.gaps import add_gaps
+from pveforensics.summary.explanation.assemble import explain_incident
+from pveforensics.summary.gaps import list_gaps
 from pveforensics.summary.headline import Headlines
 from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_lines import add_lines_of_state
@@ -64,7 +65,6 @@ from pveforensics.summary.selection import describe_selection, state_age
 from pveforensics.summary.sentences import Sentence, cite_sentences, join_sentences
 from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
 from pveforensics.summary.status_line import write_status
-from pveforensics.summary.stories.teller import Storyteller
 from pveforensics.timebase import DAY, Instant
 
 MOST_PAST_WARNINGS = 120
@@ -82,7 +82,7 @@ def settle_case(case: Case) -> Case:
 
 
 def write_summary(
-    case: Case, assessment: Assessment, planner: RepairPlanner | None = None, teller: Storyteller | None = None
+    case: Case, assessment: Assessment, planner: RepairPlanner | None = None, finder: CircumstanceFinder | None = None
 ) -> Case:
     """Return a case whose causes are settled with its summary."""
     index, incidents, table = assessment
@@ -91,7 +91,7 @@ def write_summary(
     headlines = Headlines(index, table.rows)
     opening = choose_opening(index, incidents, headlines, has_accepted=bool(accepted_failures(case)))
     case = describe_incidents(
-        mark_relevant_changes(case, index, incidents), index, incidents, opening, headlines, teller
+        mark_relevant_changes(case, index, incidents), index, incidents, opening, headlines, finder
     )
     led = write_top(case, index, incidents, opening, headlines)
     notes = list(led.notes)
@@ -133,26 +133,26 @@ def describe_incidents(
     incidents: Sequence[AssessedIncident],
     opening: Opening,
     headlines: Headlines,
-    teller: Storyteller | None,
+    finder: CircumstanceFinder | None,
 ) -> Case:
     """Return the case with the summary, the impact and the timeline of each of these incidents."""
-    teller = teller or Storyteller()
+    finder = finder or CircumstanceFinder()
     paged = {incident.id for incident in choose_paged(case, incidents)}
-    narrated = choose_narrated(incidents, opening.incident) | paged
+    in_full = choose_in_full(incidents, opening.incident) | paged
+    accounts = {each.id: explain_incident(index, each, finder) for each in incidents if each.id in in_full}
     summaries = []
     for incident in incidents:
-        narrate = partial(teller.write_narrative, index, incident) if incident.id in narrated else None
-        summary = summarize_incident(index, incident, headlines.of(incident), narrate)
+        explanation = accounts[incident.id].explanation if incident.id in accounts else ()
+        summary = replace(summarize_incident(index, incident, headlines.of(incident)), explanation=explanation)
         summaries.append(add_lines_of_state(index, incident, summary))
     known = {incident.id for incident in incidents if incident.long_standing}
-    narratives = {summary.incident: summary.narrative for summary in summaries if summary.incident in narrated}
-    sources = SequenceSources(narratives, teller.errors, case.guest_story.guest if case.guest_story else "", paged)
+    measured = {key: account.measured for key, account in accounts.items()}
+    sources = SequenceSources(measured, finder, case.guest_story.guest if case.guest_story else "", paged)
     sequences, timeline, leads = write_sequences(index, incidents, opening, sources)
     return replace(
         case,
         incidents=tuple(replace(each, long_standing=each.id in known) for each in case.incidents),
         summary=Summary(incidents=tuple(replace(each, leads=leads.get(each.incident, ())) for each in summaries)),
-        notes=(*case.notes, *dict.fromkeys(teller.notes)),
         impact=tuple(row for incident in incidents for row in incident.impact),
         story=timeline,
         sequences=sequences,
@@ -253,7 +253,7 @@ def _summarize(
     )
     if lead is None:
         return summary
-    summary = replace(summary, incident=lead.id, narrative=add_gaps(index, lead, by_id[lead.id].narrative))
+    summary = replace(summary, incident=lead.id, gaps=list_gaps(index, lead, by_id[lead.id].explanation))
     if lead.status is Status.NO_FAILURE:
         return summary
     impact = " ".join(describe_impact(lead.impact)) or summary.impact_reason
@@ -282,10 +282,10 @@ def _time_of_report(index: CaseIndex, opening: Opening) -> Instant | None:
     return min(filter(None, moments), default=index.end or find_time_of_collection(index))
 
 
-def choose_narrated(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:
+def choose_in_full(incidents: Sequence[AssessedIncident], lead: AssessedIncident | None) -> set[str]:
     """Return the IDs of all incidents except the older of many warnings. Their kinds take turns.
 
-    These get a narrative. A long log has thousands of warnings that no output shows in full.
+    These get a list and an explanation. A long log has thousands of warnings that no output shows in full.
     """
     warnings = [incident for incident in incidents if incident is not lead and _is_past_warning(incident)]
     warnings.sort(key=lambda incident: incident.at.us if incident.at else 0, reverse=True)

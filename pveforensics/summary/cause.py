@@ -18,7 +18,16 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import CONFIRMED, LIKELY, CauseBasis, Finding, IncidentCause, SentenceBasis
+from pveforensics.model import (
+    CONFIRMED,
+    LIKELY,
+    CauseBasis,
+    ExplanationKind,
+    ExplanationSentence,
+    Finding,
+    IncidentCause,
+    SentenceBasis,
+)
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -27,9 +36,6 @@ from pveforensics.model.wording import repeats_error, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, title_of
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
-from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.plot import with_equals
-from pveforensics.summary.stories.statements import Statement
 from pveforensics.summary.times import opening_time
 from pveforensics.summary.triggers import (
     deed_as_reason,
@@ -39,11 +45,6 @@ from pveforensics.summary.triggers import (
 )
 
 _UNDETERMINED_REASON = "The underlying reason was not determined."
-_KINDS_OF_COMMON_PARTS = {
-    CommonPart.POWER: kinds.SHARED_POWER,
-    CommonPart.NETWORK: kinds.SHARED_SWITCH,
-    CommonPart.STORAGE_SERVER: kinds.SHARED_SERVER,
-}
 _COMMON_PARTS = {
     CommonPart.POWER: "The nodes stopped at the same time, which points to something that they share, such as power.",
     CommonPart.NETWORK: (
@@ -76,23 +77,17 @@ def summarize_cause(logs: LogContext, incident: AssessedIncident) -> IncidentCau
     return IncidentCause(text, wording.brief, cause.basis, cause.confidence, cause.finding.id, origin, change)
 
 
-def tell_cause(logs: LogContext, incident: AssessedIncident, *, is_reason_said: bool) -> Iterator[Statement]:
-    """Yield what the events leave out: a reason for which the headline had no room, and where the fault began."""
-    cause = incident.cause
-    if is_risk(incident.view.head) or is_orderly_shutdown(incident.view.head):
+def tell_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[ExplanationSentence]:
+    """Yield where the fault began, unless the top of the story has that."""
+    if is_risk(incident.view.head) or is_orderly_shutdown(incident.view.head) or told_trigger(incident):
         return
-    lines = lines_of([cause.finding])
-    is_likely = cause.basis is CauseBasis.WEIGHED and (cause.confidence or 0) >= LIKELY
-    if (cause.basis is CauseBasis.STATED or is_likely) and not is_reason_said:
-        yield Statement(kinds.CAUSE, _own_reason(incident).brief, lines).resting_on(basis_at(cause.confidence or 0))
-    if told_trigger(incident):
-        return
+    lines = tuple(lines_of([incident.cause.finding]))
     change = name_revealed_cause(logs, incident)
     # The top of the story has the change, unless it begins with a failure that people were repairing.
     if change and incident.view.failures_under_repair:
-        yield Statement(kinds.CAUSE, change, lines).resting_on(SentenceBasis.DERIVED)
+        yield ExplanationSentence(ExplanationKind.CAUSE, change, lines)
     elif incident.common_part and not change:
-        yield Statement(_KINDS_OF_COMMON_PARTS[incident.common_part], _name_origin(logs, incident), lines)
+        yield ExplanationSentence(ExplanationKind.CAUSE, _name_origin(logs, incident), lines, SentenceBasis.LIKELY)
 
 
 def name_change(logs: LogContext, incident: AssessedIncident) -> str:
@@ -153,7 +148,7 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
     """Word the finding that led to the main failure. A logged event is stated as a fact, and only its role is hedged."""
     root = incident.cause.finding
     certainty = incident.cause.confidence or 0
-    group = with_equals(incident.view, root)
+    group = incident.view.with_equals(root)
     clause = describe(group, logs)
     at = min(filter(None, map(failure_time, group)), default=None)
     statement = f"{clause} at {at.utc_words()}" if at and logs.is_from_logs(root) else title_of(root)
@@ -170,7 +165,7 @@ def _earlier_fault(logs: LogContext, incident: AssessedIncident) -> CauseWords:
 def _name_earlier_fault(logs: LogContext, incident: AssessedIncident) -> str:
     """Return the finding that led to the main failure, or the reason that it states, as a clause."""
     root = incident.cause.finding
-    clause = describe(with_equals(incident.view, root), logs)
+    clause = describe(incident.view.with_equals(root), logs)
     # A hedge is in parentheses too, and two such remarks in a row are hard to read.
     has_two_remarks = (incident.cause.confidence or 0) < CONFIRMED and root.class_ == "unclean_boot"
     return _brief_reason(root, incident.view.head) or (without_parentheses(clause) if has_two_remarks else clause)

@@ -18,17 +18,15 @@ from pveforensics.model import (
     NO_SPACE_TO_COLLECT,
     NOT_COLLECTED,
     CauseBasis,
+    ExplanationSentence,
     Finding,
-    NarrativeRole,
-    NarrativeSentence,
     NotRead,
     Status,
     join_names,
 )
 from pveforensics.model.evidence import is_unfinished_query
+from pveforensics.model.summary import QUESTIONS
 from pveforensics.model.wording import count_words, list_nodes
-from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.statements import Statement
 
 _STORAGE_COMMANDS = ("storage", "pvesm", "df", "zpool", "zfs", "lvs", "pvs", "lsblk", "ceph", "iscsi", "multipath")
 _CLUSTER_COMMANDS = ("pvecm", "corosync", "ip-")
@@ -171,13 +169,10 @@ def _deciding_evidence(finding: Finding) -> str:
     return next((each.decided_by for each in finding.causes if each.decided_by), "")
 
 
-def add_gaps(
-    index: CaseIndex, lead: AssessedIncident, narrative: Sequence[NarrativeSentence]
-) -> tuple[NarrativeSentence, ...]:
-    """Return the narrative of the leading incident with the gaps that concern the whole bundle."""
+def list_gaps(index: CaseIndex, lead: AssessedIncident, explanation: Sequence[ExplanationSentence]) -> tuple[str, ...]:
+    """Return the gaps of the whole bundle as sentences that continue the open questions of the leading incident."""
     gaps = describe_gaps(index, lead)
-    names_an_unknown = any(sentence.role is NarrativeRole.UNKNOWN for sentence in narrative)
-    if not names_an_unknown and _missing_logs(index):
+    if _missing_logs(index) and not any(sentence.kind in QUESTIONS for sentence in explanation):
         has_failed = any(map(is_failure, index.case.findings))
         gaps.insert(0, "Whether anything else failed at that time." if has_failed else "Whether anything has failed.")
-    return (*narrative, *(Statement(kinds.QUESTION, gap).finish() for gap in gaps))
+    return tuple(gaps)

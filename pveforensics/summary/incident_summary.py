@@ -1,6 +1,6 @@
 """One incident in brief: its record in the words and keys of the JSON report."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 
 from msgspec.structs import replace
 
@@ -16,7 +16,6 @@ from pveforensics.model import (
     Finding,
     IncidentCause,
     IncidentSummary,
-    NarrativeSentence,
 )
 from pveforensics.model.summary import IncidentLines
 from pveforensics.model.wording import sort_names
@@ -30,20 +29,14 @@ from pveforensics.summary.recent_changes import lines_of_change
 from pveforensics.summary.response import add_response
 from pveforensics.summary.sentences import Sentence, cite_sentences, join_sentences
 
-Narrate = Callable[[], tuple[NarrativeSentence, ...]]
-"""Returns the narrative that goes with the headline of an incident."""
-
 NO_DOWNTIME = "No guest was down in that time."
 
 
-def summarize_incident(
-    logs: LogContext, incident: AssessedIncident, headline: Sequence[Sentence], narrate: Narrate | None
-) -> IncidentSummary:
-    """Return the summary of one incident, which is the same whether or not it leads. `narrate` adds its story."""
+def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: Sequence[Sentence]) -> IncidentSummary:
+    """Return the summary of one incident, which is the same whether or not it leads."""
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
-    narrative = narrate() if narrate else ()
     onset = write_onset(logs, incident)
     summary = IncidentSummary(
         incident=incident.id,
@@ -59,7 +52,6 @@ def summarize_incident(
         roles=incident.roles,
         impact_level=incident.rating.level,
         impact_reason=_justify_rating(incident),
-        narrative=narrative,
         headline=join_sentences(headline),
         without_cause=headline[0].without_cause,
         without_status=onset.text,

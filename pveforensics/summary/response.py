@@ -11,7 +11,7 @@ from pveforensics.incidents.sequence.logged_events import find_comeback_entries
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US, entry_of_step, group_into_steps
 from pveforensics.incidents.totals import Totals
 from pveforensics.model import IncidentSummary
-from pveforensics.model.actions import HA, START_AT_BOOT, Action, Delivery, Notification, Verb
+from pveforensics.model.actions import HA, START_AT_BOOT, Action, Delivery, Verb
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult, ResponseStep
 from pveforensics.model.sequence import SequenceRow
@@ -65,7 +65,7 @@ def _write_steps(logs: LogContext, response: IncidentResponse) -> tuple[Response
 
 
 def _as_step(entry: Entry, row: SequenceRow) -> ResponseStep:
-    step = ResponseStep(row.at, row.node, row.actor, row.text, row.result, row.basis, row.evidence)
+    step = ResponseStep(row.at, row.node, row.actor, row.text, row.result, row.basis, row.evidence, bound=row.bound)
     if isinstance(entry.source, Comebacks):
         return replace(step, automatic=True, routine=entry.source.returns[-1].kind is ComebackKind.NODE)
     first = entry.actions[0]
@@ -81,13 +81,8 @@ def _is_routine(action: Action) -> bool:
 def _describe_detection(response: IncidentResponse) -> str:
     """Return whether anybody was notified."""
     if (alert := response.notification) and alert.delivery in _DELIVERIES:
-        return describe_delivery(alert)
+        return _DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words())
     return "No notification is logged."
-
-
-def describe_delivery(alert: Notification) -> str:
-    """Return what became of a logged notification."""
-    return _DELIVERIES[alert.delivery].format(node=alert.node, at=alert.at.utc_words())
 
 
 def _end_of_failover(response: IncidentResponse, restored: Instant | None) -> Instant | None:

@@ -2,7 +2,6 @@
 
 import heapq
 from collections.abc import Sequence
-from functools import partial
 
 from msgspec.structs import replace
 
@@ -14,6 +13,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.errors import UsageError
 from pveforensics.incidents.assess import Assessment, assess_incident
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.impact.downtime_rows import list_stored_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import ImpactRating
@@ -30,13 +30,12 @@ from pveforensics.model.response import ResponseStep
 from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import choose_opening, write_pages, write_top
+from pveforensics.summary.explanation.assemble import explain_incident
 from pveforensics.summary.headline import Headlines
-from pveforensics.summary.incident_summary import summarize_incident
 from pveforensics.summary.missing_logs import doubt_all_clear
 from pveforensics.summary.opening import Opening
 from pveforensics.summary.pages import as_page, on_every_page
 from pveforensics.summary.sequence.assemble import SequenceSources, write_sequences
-from pveforensics.summary.stories.teller import Storyteller
 
 
 def lead_with_time(document: schema.Document, at: str, day_end: str | None = None) -> schema.Document:
@@ -50,7 +49,7 @@ def lead_with_time(document: schema.Document, at: str, day_end: str | None = Non
     opening = choose_opening(index, incidents, headlines)
     pages = (as_page(case), *case.pages) if case.summary.incident else case.pages
     if opening.incident is not None:
-        case = _with_narrative(case, index, opening.incident, opening)
+        case = _with_list(case, index, opening.incident, opening)
     led = _doubt_all_clear(write_top(case, index, incidents, opening, headlines))
     options = {name: value for name, value in document.generator.options.items() if name != "day_end"}
     generator = replace(document.generator, options=options | {"at": at} | ({"day_end": day_end} if day_end else {}))
@@ -95,16 +94,16 @@ def _assess_again(document: schema.Document, at: str | None, day_end: str | None
     return case, Assessment(index, incidents, OutageTable(case.downtimes, case.outages))
 
 
-def _with_narrative(case: Case, index: CaseIndex, lead: AssessedIncident, opening: Opening) -> Case:
-    """Return the case with a narrative and a list for its new subject. Many past warnings are stored without them."""
+def _with_list(case: Case, index: CaseIndex, lead: AssessedIncident, opening: Opening) -> Case:
+    """Return the case with a list and an explanation for its new subject. Many past warnings are stored without them."""
     stored = next(entry for entry in case.summary.incidents if entry.incident == lead.id)
-    if stored.narrative:
+    if any(sequence.incident == lead.id and sequence.rows for sequence in case.sequences):
         return case
-    narrative = summarize_incident(
-        index, lead, opening.headline, partial(Storyteller().write_narrative, index, lead)
-    ).narrative
-    entries = (replace(entry, narrative=narrative) if entry is stored else entry for entry in case.summary.incidents)
-    written = write_sequences(index, [lead], opening, SequenceSources({lead.id: narrative})).sequences
+    finder = CircumstanceFinder()
+    explanation, measured = explain_incident(index, lead, finder)
+    explained = replace(stored, explanation=stored.explanation or explanation)
+    entries = (explained if entry is stored else entry for entry in case.summary.incidents)
+    written = write_sequences(index, [lead], opening, SequenceSources({lead.id: measured}, finder)).sequences
     own = (_with_steps(sequence, stored.response) for sequence in written if sequence.incident == lead.id)
     sequences = (*(sequence for sequence in case.sequences if sequence.incident != lead.id), *own)
     return replace(case, summary=replace(case.summary, incidents=tuple(entries)), sequences=sequences)
@@ -124,6 +123,7 @@ def _with_steps(sequence: EventSequence, response: Sequence[ResponseStep]) -> Ev
             basis=step.basis,
             result=step.result,
             evidence=step.evidence,
+            bound=step.bound,
         )
         for step in response
         if listed.isdisjoint(step.evidence[:1])

@@ -14,11 +14,6 @@ def timeline_time(moment: Instant) -> str:
     return f" {moment.meaning.preposition} this time"
 
 
-def row_opening(at: Instant) -> str:
-    """Return the words that open a row whose time is not exact, such as `By this time`, or else nothing."""
-    return opening_time(at).replace(at.utc_words(), "this time") if timeline_time(at) else ""
-
-
 def opening_time(moment: Instant) -> str:
     """Return the words that open a sentence with its time, such as `At 2026-03-14 01:15:03 UTC`."""
     phrase = sentence_time(moment)

@@ -6,7 +6,7 @@ from pveforensics.model.actions import Action, ActionTrace
 
 
 def told_trigger(incident: AssessedIncident) -> Action | None:
-    """Return the trigger if the narrative states it. A setting or a file time has only its row."""
+    """Return the trigger if the top of the story states it. A setting or a file time has only its row."""
     action = incident.trigger.action if incident.trigger else None
     if action is None:
         return None

@@ -184,8 +184,8 @@ LINES_OF_NAME = """(part, name) => {
 @pytest.mark.parametrize("name", ["erp-db-01", "accountingserver", "mail-gateway-berlin-02"])
 def test_a_name_stays_on_one_line(open_report, name):
     report = document.make_document(shared_case(demo_bundle()))
-    story = [schema.NarrativeSentence(role="contributing", text=f"Then {name} stopped. " * 12)]
-    incidents = [replace(incident, narrative=story) for incident in report.summary.incidents]
+    story = [schema.ExplanationSentence(kind="contributing", text=f"Then {name} stopped. " * 12)]
+    incidents = [replace(incident, explanation=story) for incident in report.summary.incidents]
     outages = [replace(row, name=name) if row.name else row for row in report.outages]
     page = open_report(replace(report, outages=outages, summary=replace(report.summary, incidents=incidents)))
     for width in (1280, 390):

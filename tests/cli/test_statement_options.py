@@ -68,7 +68,7 @@ def test_the_cause_is_in_every_output_as_a_statement(stated):
 def test_the_cause_replaces_the_questions_and_the_search(plain, stated):
     def open_points(case):
         report = ToldReport(case.document)
-        questions = [sentence.text for sentence in report.summary.narrative if sentence.role == "unknown"]
+        questions = [each.text for each in report.story.statements if each.kind == "question"]
         return questions, [step.text for step in report.immediate if step.purpose == "diagnose"]
 
     questions, steps = open_points(plain)

@@ -1,12 +1,20 @@
 """Messy outages are told as they were measured."""
 
 import pytest
-from support.checks.case_facts import fields_of, leading_incident, leading_rows, likeliest_cause, rules_of, time_of_day
+from support.checks.case_facts import (
+    explanation_of,
+    fields_of,
+    leading_incident,
+    leading_rows,
+    likeliest_cause,
+    rules_of,
+    time_of_day,
+)
 from support.checks.invariants import find_contradictions
 from support.recordings.index import names_with_check, recording_bundles
 from support.shared_cases import recording_case
 
-from pveforensics.model import NarrativeRole, Options, Status
+from pveforensics.model import Options, Status
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.incident_summary import NO_DOWNTIME
@@ -118,7 +126,7 @@ def test_the_guests_that_a_renamed_node_did_not_start_were_not_down_as_planned()
 def test_a_fence_after_a_stop_of_corosync_has_no_open_question():
     case = recording_case("corosync-stopped-under-ha")
     assert likeliest_cause(case) == "operator"
-    assert NarrativeRole.UNKNOWN not in {sentence.role for sentence in leading_incident(case).narrative}
+    assert not explanation_of(case, "question")
 
 
 def test_a_share_from_which_a_guest_has_started_has_recovered():

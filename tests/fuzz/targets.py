@@ -189,7 +189,7 @@ def analysis(data: bytes) -> None:
 
 
 def incident(data: bytes) -> None:
-    """The files of a cluster with an outage, which reach the narrative, the overview and the log excerpts."""
+    """The files of a cluster with an outage, which reach the list, the overview and the log excerpts."""
     _analyze(_split_files(data))
 
 

@@ -16,7 +16,6 @@ from support.variations import sample
 from pveforensics.authoring.run_examples import (
     _with_plain_outcomes,
     case_of_example,
-    compare_narrative,
     compare_repairs,
     compare_with_example,
     example_files,
@@ -29,7 +28,7 @@ from pveforensics.model import Case
 from pveforensics.rulepack.clauses import Example, Rule
 
 UNFILLED = re.compile(r"\[\[|\{\w+[.}]|<[A-Za-z][^<>|]*>|\bunknown time\b")
-NOTHING = PACK._replace(signatures=(), rules=(), benign=(), procedures=(), stories=())
+NOTHING = PACK._replace(signatures=(), rules=(), benign=(), procedures=())
 
 
 class Analyzed(NamedTuple):
@@ -129,15 +128,6 @@ def test_a_guest_of_a_standalone_node_starts_after_its_node_without_waiting_for_
     repairs = case_of_example(example, PACK).repairs
     commands = [step.command for repair in repairs for step in repair.steps if step.command]
     assert commands == ["systemctl is-active pve-cluster pvedaemon pvestatd", "qm start 103", "qm status 103"]
-
-
-@pytest.mark.parametrize("story", PACK.stories, ids=lambda story: story.id)
-def test_each_example_of_a_story_gives_the_expected_narrative_in_a_sound_report(story):
-    for example in story.examples:
-        case = case_of_example(example, PACK)
-        assert compare_narrative(example, case) == "", example.name
-        find_faults = find_contradictions if example in sample(story.examples) else find_false_statements
-        assert find_faults(case, is_excerpt=True) == [], example.name
 
 
 @pytest.mark.parametrize("benign", PACK.benign, ids=lambda benign: benign.id)

@@ -1,4 +1,4 @@
-"""Turns obstacles into the state `need.unmet`, from which a rule, a story and the repairs take their facts."""
+"""Turns obstacles into the state `need.unmet`, from which a rule and the repairs take their facts."""
 
 from collections.abc import Mapping
 

@@ -227,7 +227,7 @@ def _as_one_action(chain: Sequence[Action]) -> Action:
             continue
         if action.verb is Verb.CHANGE or trace.verb in (Verb.REBOOT, Verb.HIBERNATE):
             action = replace(action, verb=trace.verb, part=trace.part, detail=trace.detail, options=trace.options)
-            action = replace(action, phrase=trace.phrase)
+            action = replace(action, phrase=trace.phrase, logged_options=trace.logged_options)
         if trace.trace is ActionTrace.TASK:
             action = replace(action, node=trace.node, detail=trace.detail or action.detail)
         action = replace(action, end=trace.end or trace.at, has_succeeded=trace.has_succeeded)

@@ -7,11 +7,11 @@ from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.storage.thin_provisioning import PromisedCapacity
 from pveforensics.index.by_node import boot_end_after
-from pveforensics.index.evidence import distinct_lines, line_of_field, whole_number
+from pveforensics.index.evidence import whole_number
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
-from pveforensics.model import Evidence, Interval, cite_sample
+from pveforensics.model import Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Guest
 from pveforensics.setup.references import parse_properties
@@ -36,8 +36,8 @@ def find_memory_limits(view: TimelineIndex, intervals: Sequence[Interval]) -> It
         elif (kill.fields["scope"], kill.fields["victim"]) == ("host", "guest") and not kill.fields["numa"]:
             of_vms.append((position, kill.node, kill.start))
     for position, node, at in of_vms[-_LATEST_KILLS:]:
-        if overcommitment_of_memory(view, node, at):
-            yield position, {"overcommitted": "yes"}
+        if memory := overcommitment_of_memory(view, node, at):
+            yield position, memory.as_fields()
 
 
 def _describe_limit(view: TimelineIndex, kill: Interval, at: Instant) -> dict[str, str]:
@@ -54,31 +54,30 @@ def _describe_limit(view: TimelineIndex, kill: Interval, at: Instant) -> dict[st
 
 def overcommitment_of_memory(view: TimelineIndex, node: str, at: Instant) -> PromisedCapacity | None:
     """Return the memory of a node and that of the guests that are shown to have been running, if they had more."""
-    size, lines = _memory_of_node(view, node, at)
+    size = _memory_of_node(view, node, at)
     setup = setup_of(view)
     guests = filter(None, (setup.guest(sid, at).value for sid in setup.guest_ids if size))
     local = (guest for guest in guests if moves_of(view, guest.sid).node_at(at, guest.node) == node)
-    running = sorted((guest for guest in local if _was_running(view, guest, node, at)), key=_memory_of, reverse=True)
+    running = (guest for guest in local if _was_running(view, guest, node, at))
     promised = sum(map(_memory_of, running))
     if promised <= size:
         return None
-    lines = distinct_lines(*lines, *(guest.lines.get("memory") for guest in running[:5]))
-    return PromisedCapacity(size_words(size), size_words(promised), len(running), lines)
+    return PromisedCapacity(size_words(size), size_words(promised))
 
 
 def _memory_of(guest: Guest) -> int:
     return whole_number(parse_properties(guest.options.get("memory", ""), "current").get("current")) * MIB
 
 
-def _memory_of_node(view: TimelineIndex, node: str, at: Instant) -> tuple[int, tuple[Evidence, ...]]:
-    """Return the bytes of memory with their line, or 0. Adding memory is a usual repair, and it takes a boot."""
+def _memory_of_node(view: TimelineIndex, node: str, at: Instant) -> int:
+    """Return the bytes of memory, or 0. Adding memory is a usual repair, and it takes a boot."""
     listings = view.snapshots_of(node, "meminfo")
     if listings and boot_end_after(view, node, at) is None:
-        return whole_number(listings[-1].fields.get("total_kib")) * KIB, line_of_field(listings[-1], "total_kib")
+        return whole_number(listings[-1].fields.get("total_kib")) * KIB
     for sample in reversed(view.timeline.metric_store.samples(MetricSubject("node", node), at.plus(-_SAMPLED_S), at)):
         if total := sample.values.get(Quantity.MEMORY_TOTAL):
-            return round(total), (cite_sample(sample, Quantity.MEMORY_TOTAL),)
-    return 0, ()
+            return round(total)
+    return 0
 
 
 def _was_running(view: TimelineIndex, guest: Guest, node: str, at: Instant) -> bool:

@@ -10,7 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Case, Finding, Interval
 from pveforensics.model.wording import list_nodes
 from pveforensics.resources import read_table
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import SECOND
 
 _MECHANISMS: dict[str, dict[str, str]] = read_table(__file__, "fences.toml")
 WITHOUT_QUORUM = ("no_quorum", "stalled_then_no_quorum")
@@ -195,8 +195,3 @@ def _fill(template: str, minutes: Sequence[Interval]) -> str:
 
 def _was(nodes: Sequence[str]) -> str:
     return "was" if len(nodes) == 1 else "were"
-
-
-def was_ha_disarmed(index: CaseIndex, at: Instant) -> bool:
-    """Return whether HA was disarmed at a time, so that a loss of quorum could not reset a node."""
-    return bool(index.series("ha:cluster", "disarmed").spans.around(at, 0))

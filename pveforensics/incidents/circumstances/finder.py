@@ -1,40 +1,23 @@
 """Finds the circumstances that need the settings, command output and metrics of a bundle, and not only its case."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
-from functools import cached_property
+from collections.abc import Sequence
 
 from msgspec import Struct
 
+from pveforensics.findings.errors.error_messages import ErrorMessages
+from pveforensics.findings.matched_facts import agreed_fields, matches_of
+from pveforensics.history.guests.erased_guests import find_erasing_restore
+from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.start_settings import (
-    find_removals_from_ha,
-)
-from pveforensics.incidents.circumstances.storage_clues import (
-    FullStorage,
-    UnaffectedClients,
-    find_full_storages,
-    find_unaffected_clients,
-)
-from pveforensics.incidents.circumstances.story_context import StoryContext
+from pveforensics.incidents.circumstances.storage_clues import FullStorage, find_full_storages
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets import signs
 from pveforensics.incidents.tickets.matching import TicketMatch
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Finding, Interval
+from pveforensics.model import Event, Evidence, Finding, GuestOutage
 from pveforensics.model.guest_logs import GuestLog
-from pveforensics.setup.collected.build import configuration_of_view
-from pveforensics.setup.dated import Setup
-from pveforensics.timebase import Instant
-
-
-class Circumstances(Struct, frozen=True):
-    """What the story of an incident tells besides its record."""
-
-    managed_guests: Collection[str] = ()
-    removals_from_ha: Mapping[str, Event] = {}
-    full_storages: Sequence[FullStorage] = ()
-    unaffected_clients: UnaffectedClients | None = None
-    current_replicas: Sequence[Interval] = ()
+from pveforensics.setup.dated import setup_of
+from pveforensics.timebase import FOREVER_US, Instant
 
 
 class SignsFromInside(Struct, frozen=True):
@@ -48,23 +31,32 @@ class SignsFromInside(Struct, frozen=True):
 
 
 class CircumstanceFinder:
-    """Searches the timeline of one bundle. A stored report has none, so nothing is found for it."""
+    """Searches the timeline and the messages of one bundle. A stored report has neither, so nothing is found for it."""
 
-    def __init__(self, view: TimelineIndex | None = None) -> None:
+    def __init__(self, view: TimelineIndex | None = None, errors: ErrorMessages | None = None) -> None:
         self._view = view
+        self.errors = errors
 
-    def circumstances_of(self, index: CaseIndex, incident: AssessedIncident) -> Circumstances:
-        """Return the circumstances of an incident."""
-        if self._view is None:
-            return Circumstances()
-        setup = Setup(self._view)
-        return Circumstances(
-            managed_guests=self._managed_guests,
-            removals_from_ha=find_removals_from_ha(setup, incident),
-            full_storages=list(find_full_storages(index, incident, self._view)),
-            unaffected_clients=find_unaffected_clients(incident, self._view),
-            current_replicas=list(_find_current_replicas(index, incident)),
-        )
+    def full_storages_of(self, index: CaseIndex, incident: AssessedIncident) -> list[FullStorage]:
+        """Return the storages of a guest that had filled up when the guest failed without an error of its own."""
+        return [] if self._view is None else list(find_full_storages(index, incident, self._view))
+
+    def removal_from_ha(self, down: GuestOutage) -> Event | None:
+        """Return the line of the removal, if HA no longer managed a guest when its node failed."""
+        if self._view is None or down.state != "node" or down.planned:
+            return None
+        return setup_of(self._view).removal_from_ha(down.guest, down.down_from)
+
+    def lines_of_erasure(self, failure: Finding) -> Sequence[Evidence]:
+        """Return what shows that a failed restore had deleted the disks of its guest, if a later one succeeded."""
+        is_restore = agreed_fields(matches_of([failure], "task")).get("how") == "restore"
+        if self._view is None or not is_restore or len(failure.guests) != 1 or failure.start is None:
+            return ()
+        guest = failure.guests[0]
+        later = requests_between(self._view, guest, failure.start.us, FOREVER_US)
+        success = next((task for task in later if task.definition.purpose == "restore" and task.has_succeeded), None)
+        erasing = find_erasing_restore(self._view, guest, success.at.us - 1) if success else None
+        return erasing.evidence if erasing else ()
 
     def signs_from_inside(self, index: CaseIndex, match: TicketMatch) -> SignsFromInside:
         """Return the signs for a ticket about a guest."""
@@ -76,21 +68,3 @@ class CircumstanceFinder:
             logs=[log for log in self._view.timeline.guest_logs if log.guest == match.ticket.guest],
             is_logged=signs.has_own_log(index, self._view, match),
         )
-
-    def context_of(self, index: CaseIndex, incident: AssessedIncident, group: Sequence[Finding]) -> StoryContext | None:
-        """Return what the facts of a story are found in, or None if the findings are not from this bundle."""
-        if self._view is None or group[0].earlier:
-            return None
-        return StoryContext(index, incident, group, self._view)
-
-    @cached_property
-    def _managed_guests(self) -> set[str]:
-        resources = None if self._view is None else configuration_of_view(self._view).resources
-        return {resource.sid for resource in resources or ()}
-
-
-def _find_current_replicas(index: CaseIndex, incident: AssessedIncident) -> Iterator[Interval]:
-    """Yield the starts on a replica that ended a downtime without a loss of data."""
-    for down in incident.guests:
-        starts = index.series(f"guest:{down.guest}@{down.node_after}", "on_current_replica")
-        yield from starts.starting_at(down.interval.end)

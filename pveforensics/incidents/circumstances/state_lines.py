@@ -4,14 +4,14 @@ The evidence of a record has all that it rests on. These functions select what a
 """
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
-from pveforensics.model import Evidence, Finding, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
+from pveforensics.model import Evidence, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.wording import sort_names
@@ -181,15 +181,6 @@ def lines_of_result(index: CaseIndex, task: Action) -> list[Evidence]:
     # The log of a task ends with a bare `TASK OK`.
     naming = select_naming(task.guest, task.result_lines)
     return [*(naming or _lines_of_launch(index, task) or task.result_lines), *task.evidence]
-
-
-def lines_of_expiry(index: CaseIndex, fences: Iterable[Finding], within_us: int) -> Iterator[Evidence]:
-    """Yield the lines in which the watchdogs of fenced nodes expired."""
-    for fence in fences:
-        for node in fence.nodes:
-            expiries = index.event_series(node, "watchdog_expired").by_time
-            for expiry in expiries.around(fence.start, within_us) if fence.start else ():
-                yield from expiry.evidence[:1]
 
 
 def _lines_of_launch(index: CaseIndex, task: Action) -> list[Evidence]:

@@ -12,7 +12,7 @@ from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
-from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects
+from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects, is_lasting_change
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -38,6 +38,18 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, apart)]
     changes = (_entry_of_change(known) for known in decisive if edits[known.change] is None)
     return [*entries, *changes]
+
+
+def has_suspected_change(index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry], onset_us: int) -> bool:
+    """Return whether one of the rows is a change that can explain the first fault, or whose reversal ended it."""
+    if incident.trigger or incident.correction or any(row.mark is RowMark.TRIGGER for row in rows):
+        return True
+    if incident.rests_on_tickets:
+        # Only the work on the subject of a ticket is listed, and people state the time of an outage late.
+        earlier = (action for row in rows if row.at.us <= onset_us + MINUTE for action in row.actions)
+        return any(map(is_lasting_change, earlier))
+    listed = {_identify(action) for row in rows for action in row.actions}
+    return any(_identify(edit) in listed for edit in _find_untried_edits(index, incident, onset_us))
 
 
 def _gather(
@@ -177,4 +189,5 @@ def _finish(
     is_decisive = is_decisive or (bool(stopped) and actions[0].verb is Verb.SHUT_DOWN)
     is_incidental = _is_incidental(step[0], entry.guests, incident)
     weight = Weight.ESSENTIAL if is_decisive else Weight.SUPPORTING if is_incidental else entry.weight
-    return replace(entry, source=Deeds(step, stopped, aggravation=aggravation), mark=mark, weight=weight)
+    is_key = bool(stopped or aggravation)
+    return replace(entry, source=Deeds(step, stopped, aggravation=aggravation), mark=mark, weight=weight, is_key=is_key)

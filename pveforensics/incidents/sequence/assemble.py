@@ -4,31 +4,35 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.span_index import Span
-from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.failures import is_orderly_shutdown
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import NEAR_US
-from pveforensics.incidents.sequence.action_entries import find_action_entries
+from pveforensics.incidents.sequence.action_entries import find_action_entries, has_suspected_change
 from pveforensics.incidents.sequence.activity import find_activity
+from pveforensics.incidents.sequence.boots import add_delays, join_boots
 from pveforensics.incidents.sequence.change_entries import find_boot_entries, find_upgrade_entries
+from pveforensics.incidents.sequence.context_entries import find_context_entries, find_unrequested_stops
 from pveforensics.incidents.sequence.effects import join_with_actions, without_effects, without_listed
 from pveforensics.incidents.sequence.entries import Deeds, Entry, Upgrade, Weight
 from pveforensics.incidents.sequence.equal_states import condense_restarts, join_neighbors, join_returns
+from pveforensics.incidents.sequence.listed_failures import choose_failures
 from pveforensics.incidents.sequence.listed_states import choose_states
 from pveforensics.incidents.sequence.logged_events import (
     LOGGED_EVENTS,
+    add_incident_events,
     find_comeback_entries,
     find_logged_events,
     find_restored_links,
 )
-from pveforensics.incidents.sequence.logins import add_logins
-from pveforensics.incidents.sequence.narrated import add_sentences
-from pveforensics.incidents.sequence.order import USUAL_ROWS, in_order, shorten
+from pveforensics.incidents.sequence.logins import add_logins, name_logins_once
+from pveforensics.incidents.sequence.order import USUAL_ROWS, in_order, mark_key_rows, shorten
 from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects, is_only_file_time
 from pveforensics.incidents.sequence.task_errors import add_error
-from pveforensics.model import Change, Event, Evidence, NarrativeSentence
+from pveforensics.incidents.sequence.waits import find_waits
+from pveforensics.model import Change, Event, Evidence
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import DAY, FOREVER_US, SECOND, parse_moment
 
@@ -44,48 +48,64 @@ class Listing(NamedTuple):
     activity: Sequence[Entry]
     period: Span
     omitted: int
+    has_suspected_change: bool = False
 
 
 class SequenceBuilder:
     """Builds the lists of one case. With a `guest`, they leave out what is only about other guests."""
 
-    def __init__(self, index: CaseIndex, errors: ErrorMessages | None, guest: str, states: Sequence[Entry]) -> None:
+    def __init__(self, index: CaseIndex, finder: CircumstanceFinder, guest: str, states: Sequence[Entry]) -> None:
         """`states` are the changes of state in all incidents."""
         self._index = index
-        self._errors = errors
+        self._finder = finder
+        self._errors = finder.errors
         self._guest = guest
         self._states = states
         self._logs_end_us = index.end.us if index.end else FOREVER_US
         self._requested_us = parse_moment(index.case.options.at).us if index.case.options.at else None
 
     def list_incident(
-        self,
-        incident: AssessedIncident,
-        states: Sequence[Entry],
-        narrative: Sequence[NarrativeSentence],
-        *,
-        has_page: bool,
+        self, incident: AssessedIncident, states: Sequence[Entry], measured: Sequence[Entry], *, has_page: bool
     ) -> Listing:
-        """Return the list of an incident. Without a page, its activity is only what that list has no room for."""
+        """Return the list of an incident, with the rows for what was `measured` at the time of its tickets.
+
+        Without a page, its activity is only what that list has no room for.
+        """
         subjects = IncidentSubjects(self._index, incident)
-        chosen = list(choose_states(incident, add_sentences(states, narrative, incident)))
+        chosen = list(choose_states(incident, states, choose_failures(self._index, incident)))
         chosen += self._find_other_states(incident, subjects)
-        deeds = find_action_entries(self._index, incident, subjects)
-        entries = join_with_actions(chosen, [add_error(self._index, incident, self._errors, deed) for deed in deeds])
-        entries = [*entries, *self._find_upgrades(incident, subjects, entries)]
-        entries = in_order(join_returns(condense_restarts(entries)))
-        entries = add_logins(self._index, incident, list(join_neighbors(entries)))
-        entries = [entry for entry in entries if entry.evidence and self._concerns_reader(entry)]
+        entries = self._join_entries(incident, subjects, chosen, measured)
         rows = shorten(entries)
         surplus = [entry for entry in entries if entry not in rows]
+        rows = name_logins_once(mark_key_rows(rows))
         focus = subjects.onset_us, subjects.end_us
-        if not has_page:
-            return _limit(rows, surplus, focus, _MOST_ACTIVITY_OF_OTHERS)
-        requested_us = self._requested_us or FOREVER_US
-        is_asked_earlier = requested_us < min(subjects.onset_us, incident.start_us - SECOND)
-        period = (requested_us if is_asked_earlier else subjects.onset_us) - LOOK_BACK_US, FOREVER_US
-        others = [*surplus, *self._find_others(period, (*entries, *chosen))]
-        return _limit(rows, others, (period[0], subjects.end_us), MOST_ACTIVITY)._replace(period=period)
+        if has_page:
+            requested_us = self._requested_us or FOREVER_US
+            is_asked_earlier = requested_us < min(subjects.onset_us, incident.start_us - SECOND)
+            period = (requested_us if is_asked_earlier else subjects.onset_us) - LOOK_BACK_US, FOREVER_US
+            others = [*surplus, *self._find_others(period, (*_with_parts(entries), *chosen))]
+            listing = _limit(rows, others, (period[0], subjects.end_us), MOST_ACTIVITY)._replace(period=period)
+        else:
+            listing = _limit(rows, surplus, focus, _MOST_ACTIVITY_OF_OTHERS)
+        return listing._replace(has_suspected_change=has_suspected_change(self._index, incident, rows, focus[0]))
+
+    def _join_entries(
+        self, incident: AssessedIncident, subjects: IncidentSubjects, states: Sequence[Entry], measured: Sequence[Entry]
+    ) -> list[Entry]:
+        """Return all that belongs to the list in order, with one row for each action and what it brought about."""
+        index = self._index
+        deeds = find_action_entries(index, incident, subjects)
+        entries = join_with_actions(states, [add_error(index, incident, self._errors, deed) for deed in deeds])
+        entries += self._find_upgrades(incident, subjects, entries)
+        listed = {entry.evidence[0] for entry in entries if entry.evidence}
+        context = find_context_entries(index, incident, self._finder)
+        entries += (*measured, *(entry for entry in context if entry.evidence and entry.evidence[0] not in listed))
+        entries = add_incident_events(index, incident, (subjects.onset_us, subjects.end_us), entries)
+        entries = in_order(join_returns(condense_restarts(entries)))
+        entries = add_logins(index, incident, list(join_neighbors(entries)))
+        entries = [entry for entry in entries if entry.evidence and self._concerns_reader(entry)]
+        waits = (wait for wait in find_waits(index, incident, self._finder) if self._guest in ("", wait.guest))
+        return join_boots(add_delays(entries, waits))
 
     def list_latest(self, stated: Sequence[Entry]) -> Listing:
         """Return what the headline rests on, and the latest work of the last day or around `--at`, if nothing failed."""
@@ -97,6 +117,7 @@ class SequenceBuilder:
         work = _select_work(others, stated)
         rows = in_order((*own, *work[max(0, len(work) + len(own) - USUAL_ROWS) :]))
         rest = [entry for entry in others if entry not in rows]
+        rows = name_logins_once(rows)
         return _limit(rows, rest, (self._logs_end_us, FOREVER_US), MOST_ACTIVITY)._replace(period=period)
 
     def _find_others(self, period: Span, rows: Sequence[Entry]) -> Iterator[Entry]:
@@ -123,8 +144,9 @@ class SequenceBuilder:
             yield from (entry for entry in (*upgrades, *boots) if node in entry.nodes)
 
     def _find_other_states(self, incident: AssessedIncident, subjects: IncidentSubjects) -> Iterator[Entry]:
-        """Yield the returns that no finding has, and the lines about a service that a ticket names."""
+        """Yield the stops and returns that no finding has, and the lines about a service that a ticket names."""
         yield from find_comeback_entries(incident.response.comebacks if incident.response else ())
+        yield from find_unrequested_stops(incident)
         yield from find_restored_links(self._index, incident.faults, subjects.end_us + SECOND)
         for match in incident.tickets if incident.rests_on_tickets else ():
             ticket = match.ticket
@@ -174,6 +196,10 @@ def _limit(rows: Sequence[Entry], others: Sequence[Entry], focus: Span, most: in
 
     activity = sorted(others, key=rank)[:most]
     return Listing(rows, in_order(activity), focus, len(others) - len(activity))
+
+
+def _with_parts(rows: Iterable[Entry]) -> list[Entry]:
+    return [part for row in rows for part in (row, *row.after_boot)]
 
 
 def _lines_in(rows: Iterable[Entry]) -> Iterator[Evidence]:

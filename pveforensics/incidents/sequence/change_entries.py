@@ -45,16 +45,17 @@ def find_change_entries(index: CaseIndex, period: Span, listed: Collection[Evide
             change.is_of_packages or change.kind == "login" or change.old_source is ValueSource.PREVIOUS_BOOT
         )
         if not (is_shown or has_other_row or change.subject in REWRITTEN_FILES):
-            yield _entry_of(at, change)
+            yield entry_of_change(at, change)
 
 
 def find_boot_entries(index: CaseIndex, period: Span) -> Iterator[Entry]:
     """Yield what differed from the previous boot, such as the kernel. The row of the boot can cite the same line."""
     dated = _changes_in(index, period, ())
-    yield from (_entry_of(at, change) for at, change in dated if change.old_source is ValueSource.PREVIOUS_BOOT)
+    yield from (entry_of_change(at, change) for at, change in dated if change.old_source is ValueSource.PREVIOUS_BOOT)
 
 
-def _entry_of(at: Instant, change: Change) -> Entry:
+def entry_of_change(at: Instant, change: Change) -> Entry:
+    """Return the row of a change that no action shows."""
     has_content = bool(change.subject) and change.topic != "routine" and not change.has_unknown_content
     return Entry(
         at=at,

@@ -16,13 +16,10 @@ from pveforensics.incidents.sequence.entries import (
     Milestones,
 )
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
-from pveforensics.incidents.sequence.subjects import is_only_file_time
-from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Finding
 from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.sequence import RowKind
-from pveforensics.timebase import SECOND
 
 _STOPS = frozenset((*INTERRUPTIONS, Verb.HIBERNATE, Verb.MIGRATE, Verb.RESTART, Verb.ROLL_BACK))
 _RETURNS = frozenset((Verb.START, Verb.REBOOT, Verb.RESET, Verb.RESTART, Verb.RESUME, Verb.MIGRATE, Verb.UNLOCK))
@@ -34,10 +31,7 @@ def join_with_actions(states: Sequence[Entry], deeds: Sequence[Entry]) -> list[E
     own = list(_without_boots(deeds, states))
     work = _WorkByObject(deeds)
     failed = {each.id: deed for deed in deeds if isinstance(deed.source, Deeds) for each in deed.source.failures}
-    carriers = {
-        state: _find_failed_task(state, failed) or work.carrier_of(state) or _find_same_line(state, own)
-        for state in states
-    }
+    carriers = {state: _find_failed_task(state, failed) or work.carrier_of(state) for state in states}
     carried = group_by_key((carrier, state) for state, carrier in carriers.items() if carrier)
     return [*(_with_effects(deed, carried[deed]) for deed in own), *(each for each in states if not carriers[each])]
 
@@ -55,26 +49,15 @@ def _find_failed_task(state: Entry, by_finding: Mapping[str, Entry]) -> Entry | 
     return by_finding.get(state.findings[0].id) if is_start else None
 
 
-def _find_same_line(state: Entry, deeds: Sequence[Entry]) -> Entry | None:
-    """Return the row of the action that the sentence of a story is about: by its line, its file or its error."""
-    for deed in deeds if state.sentences else ():
-        times_us = (us for action in deed.actions for us in _times_in_common(action, state))
-        if any(abs(us - state.at.us) <= SECOND for us in times_us):
-            return deed
-    return None
-
-
 def without_listed(activity: Sequence[Entry], rows: Sequence[Entry]) -> Iterator[Entry]:
-    """Yield the activity without the actions that the `rows` report from another line: as a story, an effect or a boot."""
+    """Yield the activity without the actions that the `rows` report from another line: as an effect or a boot."""
     causes = _find_anonymous_causes(activity, rows)
-    narrated = [row for row in rows if row.source is None]
     boots_us = group_by_key(boot for row in rows for boot in _boots_in(row))
     for entry in activity:
-        is_narrated = entry.count == 1 and any(_find_same_line(row, [entry]) for row in narrated)
         are_listed = [
             any(abs(us - boot_us) <= STEP_PAUSE_US for us in boots_us[node]) for node, boot_us in _boots_in(entry)
         ]
-        if not (is_narrated or entry in causes or (are_listed and all(are_listed))):
+        if not (entry in causes or (are_listed and all(are_listed))):
             yield entry
 
 
@@ -90,27 +73,6 @@ def _boots_in(entry: Entry) -> Iterator[tuple[str, int]]:
     yield from ((action.node, action.at.us) for action in entry.actions if action.verb is Verb.BOOT)
     if isinstance(entry.source, Milestones):
         yield from ((each.node, each.at.us) for each in entry.source.reached if each.is_boot)
-
-
-def _times_in_common(action: Action, state: Entry) -> Iterator[int]:
-    """Yield the start of an action whose line or file a row cites, and the end of a task that failed on its guest."""
-    if _cites_object(state, action) or not set(action.evidence).isdisjoint(state.evidence):
-        yield action.at.us
-    finding = state.finding
-    if action.error and finding and (action.guest in finding.guests or finding.class_ == "task_failure"):
-        yield action.last_us
-
-
-def _cites_object(state: Entry, action: Action) -> bool:
-    """Return whether a row cites the file whose time shows an action, or opens another line about its service."""
-    if action.resource is None:
-        return False
-    name = action.resource.name
-    if action.resource.kind is ResourceKind.SERVICE and state.source is None:
-        return any(line.node == action.node and f" {name}.service" in line.text for line in state.evidence[:1])
-    # A file of /etc/pve can be cited from the database of pmxcfs.
-    path = name.removeprefix("/etc/pve")
-    return is_only_file_time(action) and any(line.path.endswith(path) for line in state.evidence)
 
 
 class _WorkByObject:
@@ -149,10 +111,10 @@ def _objects_of(state: Entry) -> list[Sequence[str]]:
         return [state.guests or of_tasks]
     if any(finding.class_ == "planned_shutdown" for finding in state.findings):
         return [state.nodes, ["corosync"]]
-    return [_services_of(state.findings)]
+    return [services_of(state.findings)]
 
 
-def _services_of(findings: Sequence[Finding]) -> list[str]:
+def services_of(findings: Sequence[Finding]) -> list[str]:
     """Return the services that were seen to fail, or else the units that the facts name."""
     seen = (observation.resource for finding in findings for observation in finding.observations)
     services = {resource.name for resource in seen if resource.kind is ResourceKind.SERVICE}
@@ -187,15 +149,13 @@ def _is_plain_stop(finding: Finding) -> bool:
 
 
 def _with_effects(deed: Entry, states: Sequence[Entry]) -> Entry:
-    """Return the row of an action with the weight of its effects, and with what their stories add."""
-    weight = min((deed.weight, *(state.weight for state in states)))
-    # A story knows the content of a file or the kernel of a boot, of which the action has only the time.
-    has_content = not any(is_only_file_time(action) or action.verb is Verb.BOOT for action in deed.actions)
-    sentences = (sentence for state in states for sentence in state.sentences)
-    remarks = [sentence for sentence in sentences if not (sentence.row_text and has_content)]
-    # A sentence that words the row also has the lines for it.
-    of_words = remarks[0].evidence if remarks and remarks[0].row_text else ()
-    return replace(deed, weight=weight, sentences=remarks, evidence=distinct_lines(*of_words, *deed.evidence))
+    """Return the row of an action with the weight of its effects, and with what their rules add."""
+    return replace(
+        deed,
+        weight=min(entry.weight for entry in (deed, *states)),
+        is_key=any(entry.is_key for entry in (deed, *states)),
+        details=[details for state in states for details in state.details],
+    )
 
 
 def _without_boots(deeds: Sequence[Entry], states: Sequence[Entry]) -> Iterator[Entry]:

@@ -11,8 +11,8 @@ from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.milestones import Milestone
-from pveforensics.model import Event, Evidence, Finding, NarrativeSentence, StoryRow
-from pveforensics.model.actions import Action, Login
+from pveforensics.model import Event, Evidence, Finding, StoryRow
+from pveforensics.model.actions import Action, Login, Notification, Verb
 from pveforensics.model.changes import Change
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import RowKind, RowMark
@@ -81,7 +81,9 @@ class Deeds(NamedTuple):
     @property
     def result(self) -> ActionResult:
         """What came of it. A task that failed halfway was not without effect."""
-        return ActionResult.UNKNOWN if self.has_left_guest_down else self.steps[0].result
+        if self.has_left_guest_down:
+            return ActionResult.UNKNOWN
+        return next((step.result for step in self.steps if step.result.is_credited), self.steps[0].result)
 
 
 class Upgrade(NamedTuple):
@@ -96,10 +98,36 @@ class Comebacks(NamedTuple):
     returns: Sequence[Comeback]
 
 
-EntrySource = (
-    FailureEdge | Milestones | Deeds | Upgrade | Comebacks | Event | Change | Login | ErrorMessage | StoryRow | None
-)
-"""A `StoryRow` is the event that heads a report without an incident. With None, the `sentences` are all there is."""
+class FailureDetails(NamedTuple):
+    """The first occurrence of equal findings, whose row adds what their rule says about them."""
+
+    findings: Sequence[Finding]
+    is_first_fault: bool
+    is_main: bool
+
+
+class DelayReason(Enum):
+    """Why a guest did not return as soon as it could have."""
+
+    OBSTACLE = auto()
+    NO_QUORUM = auto()
+    NO_QDEVICE = auto()
+    NO_AUTOSTART = auto()
+    NOT_IN_HA = auto()
+    REMOVED_FROM_HA = auto()
+
+
+class GuestDelay(NamedTuple):
+    """Guests that stayed down after a boot, or that HA did not recover after the loss of their node."""
+
+    reason: DelayReason
+    guests: Sequence[str]
+    obstacle: Finding | None = None
+
+
+_Record = Event | Change | Login | Notification | ErrorMessage
+EntrySource = FailureEdge | Milestones | Deeds | Upgrade | Comebacks | _Record | StoryRow
+"""A `StoryRow` has its words already. It is about a ticket, or heads a report without an incident."""
 
 
 class Entry(Struct, frozen=True, kw_only=True, eq=False):
@@ -122,8 +150,14 @@ class Entry(Struct, frozen=True, kw_only=True, eq=False):
     mark: RowMark = RowMark.NONE
     login: Login | None = None
     """The login that came just before a change without an actor."""
-    sentences: Sequence[NarrativeSentence] = ()
-    """What the rule or its story says about it. Only the first can have a time."""
+    repeats_login: bool = False
+    """Whether another row names the login of its actions."""
+    is_key: bool = False
+    """Whether it is the trigger, an onset or the fix."""
+    details: Sequence[FailureDetails] = ()
+    delays: Sequence[GuestDelay] = ()
+    after_boot: Sequence["Entry"] = ()
+    """The rows for what a boot brought at once: the return to the cluster, and the starts of guests."""
 
     @property
     def edge(self) -> Edge | None:
@@ -137,8 +171,10 @@ class Entry(Struct, frozen=True, kw_only=True, eq=False):
 
     @property
     def is_boot(self) -> bool:
-        """Whether it is the milestone at which nodes booted."""
-        return isinstance(self.source, Milestones) and self.source.reached[0].is_boot
+        """Whether nodes booted, as a milestone or an action shows."""
+        if isinstance(self.source, Milestones):
+            return self.source.reached[0].is_boot
+        return isinstance(self.source, Deeds) and self.source.steps[0].action.verb is Verb.BOOT
 
     @property
     def actions(self) -> list[Action]:

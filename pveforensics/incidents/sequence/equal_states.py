@@ -18,12 +18,12 @@ from pveforensics.incidents.sequence.entries import (
 )
 from pveforensics.incidents.sequence.state_entries import join_milestones
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
-from pveforensics.index.by_node import group_neighbours
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import MINUTE, Meaning
 
 _CLASSES_OF_CONNECTIONS = ("network_failure", "node_lost", "quorum_loss")
 _MOST_SINGLE_RESTARTS = 3
+_MOST_ROWS_BETWEEN = 10
 _TOLD_BY_NO_OTHER_ROW = (ComebackKind.ONE_INSTANCE, ComebackKind.QDEVICE)
 
 
@@ -76,7 +76,7 @@ def _stage_of_return(end: Entry) -> int:
 
 def join_neighbors(entries: Sequence[Entry]) -> Iterator[Entry]:
     """Yield the rows, which are in order, with one for the same change on several nodes within a minute."""
-    for first, *others in group_neighbours(entries, _is_same_change):
+    for first, *others in _group_same_changes(entries):
         if not (others and first.edge):
             yield first
             continue
@@ -91,12 +91,27 @@ def join_neighbors(entries: Sequence[Entry]) -> Iterator[Entry]:
             nodes=tuple(node for entry in alike for node in entry.nodes),
             evidence=tuple(line for entry in alike for line in entry.evidence[:1]),
             weight=min(entry.weight for entry in alike),
+            is_key=any(entry.is_key for entry in alike),
+            details=[details._replace(findings=findings) for entry in alike for details in entry.details],
         )
+
+
+def _group_same_changes(entries: Sequence[Entry]) -> list[list[Entry]]:
+    """Group the equal changes that follow one another. The ends of nodes can also have other rows between them."""
+    groups: list[list[Entry]] = []
+    for entry in entries:
+        is_node_end = entry.kind is RowKind.FAILURE and entry.findings[0].is_node_end
+        recent = groups[-_MOST_ROWS_BETWEEN:] if is_node_end else groups[-1:]
+        if same := next((group for group in recent if _is_same_change(group, entry)), None):
+            same.append(entry)
+        else:
+            groups.append([entry])
+    return groups
 
 
 def _is_same_change(group: Sequence[Entry], entry: Entry) -> bool:
     first = group[0]
-    if not (first.findings and entry.findings) or first.edge is not entry.edge or first.sentences or entry.sentences:
+    if not (first.findings and entry.findings) or first.edge is not entry.edge:
         return False
     is_elsewhere = all(set(entry.nodes).isdisjoint(other.nodes) for other in group)
     is_soon = entry.at.us - first.at.us < MINUTE

@@ -68,6 +68,11 @@ def _entry(edge: Edge, at: Instant, group: _Group, lines: Sequence[Evidence], we
     )
 
 
+def has_row(index: CaseIndex, finding: Finding) -> bool:
+    """Return whether the start of a finding can be listed."""
+    return _has_own_time(index, finding) and first_seen(index, finding) is not None
+
+
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
     """Return whether a finding happened at a time, as opposed to a setting or a gap in the evidence."""
     is_setting = is_risk(finding) and (finding.criticality is Criticality.INFO or not index.is_from_logs(finding))

@@ -1,31 +1,54 @@
 """Chooses the changes of state that the list has. The other findings of an incident are symptoms."""
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterator, Sequence
 from itertools import zip_longest
 
 from msgspec.structs import replace
 
+from pveforensics.incidents.incident_view import failure_key
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
+from pveforensics.incidents.sequence.entries import Edge, Entry, FailureDetails, Weight
 from pveforensics.incidents.sequence.state_entries import lacks_own_words
+from pveforensics.model import Finding
 from pveforensics.model.sequence import RowKind
 
 
-def choose_states(incident: AssessedIncident, states: Sequence[Entry]) -> Iterator[Entry]:
-    """Yield the failures that matter with their returns, and the milestones."""
+def choose_states(incident: AssessedIncident, states: Sequence[Entry], failures: Sequence[Finding]) -> Iterator[Entry]:
+    """Yield the starts and the returns of the kinds of `failures`, and the milestones."""
     head = incident.view.head
     has_recovery = any(state.kind is RowKind.RECOVERY and head in state.findings for state in states)
+    kinds = set(map(failure_key, failures))
     listed: set[str] = set()
-    for state in _without_interim_stages(states):
+    for state in _with_details(incident, _without_interim_stages(states)):
         if state.kind is RowKind.FAILURE:
-            weight = _weigh_failure(incident, state)
+            weight = _weigh_failure(incident, state, kinds)
             listed.update(finding.id for finding in state.findings if weight is not None)
         elif state.edge is Edge.LAST_MESSAGE:
             weight = state.weight if head in state.findings and not (incident.ongoing or has_recovery) else None
         else:
             weight = _weigh_return(state, listed) if state.findings else state.weight
         if weight is not None and not state.is_repeat:
-            yield replace(state, weight=weight)
+            yield replace(state, weight=weight, is_key=_is_onset(state, weight))
+
+
+def _is_onset(state: Entry, weight: Weight) -> bool:
+    """Return whether a row begins a failure of the chain, or the downtime of a guest that was stopped."""
+    if state.kind is RowKind.FAILURE:
+        return weight is Weight.ESSENTIAL
+    return state.kind is RowKind.STATE and bool(state.guests) and not state.findings
+
+
+def _with_details(incident: AssessedIncident, states: Iterator[Entry]) -> Iterator[Entry]:
+    """Yield the entries, of which the first start of each kind gets the reason and the remarks of its rule."""
+    seen: set[Hashable] = set()
+    for state in states:
+        kind = failure_key(state.findings[0]) if state.findings else None
+        if state.kind is not RowKind.FAILURE or state.weight is Weight.ROUTINE or kind in seen:
+            yield state
+            continue
+        seen.add(kind)
+        is_first_fault, is_main = (kind == failure_key(each) for each in (incident.cause.finding, incident.view.head))
+        yield replace(state, details=[FailureDetails(state.findings, is_first_fault, is_main)])
 
 
 def _weigh_return(state: Entry, listed: Container[str]) -> Weight | None:
@@ -42,15 +65,15 @@ def _without_interim_stages(states: Sequence[Entry]) -> Iterator[Entry]:
             yield state
 
 
-def _weigh_failure(incident: AssessedIncident, state: Entry) -> Weight | None:
+def _weigh_failure(incident: AssessedIncident, state: Entry, kinds: Container[Hashable]) -> Weight | None:
     """Return the weight of a failure in the list, or None if it is not listed.
 
-    Apart from those of the story, the list has shutdowns, losses of quorum and failed tasks of the guests that were out.
+    Apart from these `kinds`, the list has shutdowns, losses of quorum and failed tasks of the guests that were out.
     """
     finding = state.findings[0]
-    if state.weight is Weight.ESSENTIAL or any(each in incident.view.group for each in state.findings):
+    main = (*incident.view.group, *incident.graver_effects)
+    if state.weight is Weight.ESSENTIAL or any(each in main for each in state.findings):
         return Weight.ESSENTIAL
     is_of_guest = finding.class_ == "task_failure" and any(row.subject in finding.guests for row in incident.rows)
-    is_loss = finding.class_ == "quorum_loss" and state.weight is Weight.IMPORTANT
-    is_listed = bool(state.sentences) or is_of_guest or is_loss or finding.class_ == "planned_shutdown"
-    return Weight.IMPORTANT if is_listed else None
+    is_chosen = state.weight is Weight.IMPORTANT and (failure_key(finding) in kinds or finding.class_ == "quorum_loss")
+    return Weight.IMPORTANT if is_chosen or is_of_guest or finding.class_ == "planned_shutdown" else None

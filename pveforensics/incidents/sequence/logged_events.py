@@ -1,9 +1,18 @@
 """The rows for returns and other lines that are neither actions nor the edges of findings."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from fnmatch import fnmatch
+from typing import Any
 
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import Span
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.move_lines import list_ha_events
 from pveforensics.incidents.comebacks import Comeback, ComebackKind
+from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Comebacks, Entry, Weight, group_simultaneous
 from pveforensics.model import Event, Finding
 from pveforensics.model.sequence import RowKind
@@ -60,7 +69,52 @@ def find_logged_events(index: CaseIndex, first_us: int, last_us: int) -> Iterato
             )
 
 
+def add_incident_events(
+    index: CaseIndex, incident: AssessedIncident, period: Span, entries: Sequence[Entry]
+) -> list[Entry]:
+    """Return the rows with the events of an incident. One that says more than the start of a finding replaces that."""
+    rows = list(entries)
+    for event, rule in _find_incident_events(index, incident, period):
+        starts = (row for row in rows if row.kind is RowKind.FAILURE and row.findings[0].rule == rule)
+        same = [row for row in starts if row.guests == event.guests and abs(row.at.us - event.at.us) <= MINUTE]
+        weight = min(row.weight for row in (event, *same))
+        rows = [row for row in rows if row not in same]
+        rows.append(replace(event, weight=weight, is_key=any(row.is_key for row in same)))
+    return rows
+
+
+def _find_incident_events(index: CaseIndex, incident: AssessedIncident, period: Span) -> Iterator[tuple[Entry, str]]:
+    """Yield the rows that `logged_events.toml` assigns to an incident, each with the rule that it replaces."""
+    findings = incident.view.findings
+    stuck = {
+        guest for each in findings if each.class_ == "ha_failure" or is_failed_start(each) for guest in each.guests
+    }
+    cited = group_by_key((event.kind, event) for finding in findings for event in index.events_cited_by(finding))
+    for kind, entry in LOGGED_EVENTS.items():
+        if entry.get("listed") == "cited":
+            events = sorted(_select_dated(cited[kind], entry), key=_time)[:1]
+        elif entry.get("listed") == "stuck_guest":
+            logged = (event for guest in sorted(stuck) for event in list_ha_events(index, kind, guest, *period))
+            events = _select_dated(logged, entry)
+        else:
+            continue
+        for at, group in group_simultaneous(events, _have_same_words):
+            yield _entry_of_events(at, group, RowKind.STATE, Weight.IMPORTANT), entry.get("replaces", "")
+
+
+def _select_dated(events: Iterable[Event], entry: Mapping[str, Any]) -> list[tuple[Instant, Event]]:
+    """Return the dated events whose fields match the patterns of an entry of the table."""
+    wanted = entry.get("where", {}).items()
+    fitting = (each for each in events if all(fnmatch(each.fields.get(key, ""), value) for key, value in wanted))
+    return [(event.at, event) for event in fitting if event.at]
+
+
+def _have_same_words(one: Event, other: Event) -> bool:
+    return all(one.fields.get(key) == other.fields.get(key) for key in ("from", "to"))
+
+
 def _entry_of_events(at: Instant, events: Sequence[Event], kind: RowKind, weight: Weight) -> Entry:
     lines = tuple(line for event in events for line in event.evidence[:1])
     nodes = tuple(dict.fromkeys(event.node for event in events))
-    return Entry(at=at, kind=kind, source=events[0], evidence=lines, nodes=nodes, weight=weight)
+    guests = tuple(dict.fromkeys(event.fields["sid"] for event in events if "sid" in event.fields))
+    return Entry(at=at, kind=kind, source=events[0], evidence=lines, nodes=nodes, guests=guests, weight=weight)

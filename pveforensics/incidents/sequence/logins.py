@@ -1,10 +1,11 @@
-"""Finds the login that came just before a change for which no line names an actor."""
+"""Chooses the rows that name a login, as the only sign of who made a change."""
 
 from bisect import bisect_left, bisect_right
 from collections.abc import Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import TOGETHER_US, Entry
@@ -35,6 +36,14 @@ def add_logins(index: CaseIndex, incident: AssessedIncident, entries: Sequence[E
     ends = (entry for entry in entries if entry.kind is RowKind.RECOVERY and root.end and entry.at.us == root.end.us)
     edges = (start, next(ends, None))
     return [replace(entry, login=_find_login(index, entry)) if entry in edges else entry for entry in entries]
+
+
+def name_logins_once(rows: Sequence[Entry]) -> list[Entry]:
+    """Return the rows, of which one names each account and address: the first that is marked, or else a key row."""
+    logins = {row: login for row in rows if row.actions and (login := row.actions[0].live_login)}
+    by_origin = group_by_key(((login.user, login.address), row) for row, login in logins.items())
+    naming = {min(alike, key=lambda row: (not row.mark, not row.is_key)) for alike in by_origin.values()}
+    return [replace(row, repeats_login=True) if row in logins and row not in naming else row for row in rows]
 
 
 def _find_login(index: CaseIndex, entry: Entry) -> Login | None:

@@ -3,11 +3,13 @@
 from collections.abc import Iterable, Sequence
 from enum import IntEnum, auto
 
-from pveforensics.incidents.sequence.entries import Comebacks, Entry, Weight
+from msgspec.structs import replace
+
+from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry, Weight
 from pveforensics.incidents.sequence.state_entries import order_of
 from pveforensics.model import Event
 from pveforensics.model.actions import HA, SYSTEMD, Verb
-from pveforensics.model.sequence import RowKind
+from pveforensics.model.sequence import RowKind, RowMark
 from pveforensics.timebase import SECOND
 
 MOST_ROWS = 15
@@ -40,7 +42,8 @@ def _turn_of(entry: Entry) -> _Turn:
         return _turn_of_actions(entry)
     is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
     is_implied_return = isinstance(entry.source, Comebacks) and entry.at.meaning.is_latest
-    is_precondition = entry.is_boot or isinstance(entry.source, Event) or is_stage_of_node or is_implied_return
+    is_link = isinstance(entry.source, Event) and entry.kind is RowKind.RECOVERY
+    is_precondition = entry.is_boot or is_link or is_stage_of_node or is_implied_return
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
 
 
@@ -48,6 +51,16 @@ def _turn_of_actions(entry: Entry) -> _Turn:
     is_retry = any(action.actor == SYSTEMD and not action.guest for action in entry.actions)
     is_ha_start = any(action.actor == HA and action.verb is Verb.START for action in entry.actions)
     return _Turn.REACTION if is_retry or is_ha_start else _Turn.ACTION
+
+
+def mark_key_rows(rows: Sequence[Entry]) -> list[Entry]:
+    """Return the rows with the trigger and the fix marked like the onsets. Without a fix, the last return stands for it."""
+    key = {row for row in rows if row.is_key or row.mark}
+    if all(row.mark in (RowMark.NONE, RowMark.TRIGGER) for row in rows):
+        repairs = [row for row in rows if isinstance(row.source, Deeds) and row.source.result.is_credited]
+        returns = [row for row in rows if row.kind is RowKind.RECOVERY or row.after_boot]
+        key.update((repairs or returns)[-1:])
+    return [replace(row, is_key=True) if row in key else row for row in rows]
 
 
 def shorten(entries: Sequence[Entry]) -> list[Entry]:

@@ -53,6 +53,11 @@ def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
     return onset_us, max((end.us for end in ends if end), default=onset_us)
 
 
+def is_lasting_change(action: Action) -> bool:
+    """Return whether an action left something changed, unlike a start or a backup."""
+    return action.verb not in _WORK and action.has_succeeded is not False
+
+
 def is_only_file_time(action: Action) -> bool:
     """Return whether nothing but the time of a file shows an action. Programs and boots write such files too."""
     has_content = action.change is not None and bool(action.change.key or action.change.kind == "package")
@@ -93,7 +98,7 @@ class IncidentSubjects:
 
     def find_reversal(self, change: Action) -> Iterator[Action]:
         """Yield the next change of the same thing, which can follow the recovery."""
-        if change.resource is None or change.verb in _WORK or change.has_succeeded is False:
+        if change.resource is None or not is_lasting_change(change):
             return
         later = self._index.actions.on_resource(change.resource, change.at.us + 1, self.end_us + LOOK_BACK_US)
         alike = (action for action in later if _setting_of(action) == _setting_of(change) and action.verb not in _WORK)

@@ -2,7 +2,6 @@
 
 from collections.abc import Iterator
 
-from pveforensics.model import NarrativeTopic
 from pveforensics.report.details import Fold, Row
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
@@ -14,14 +13,11 @@ _TOLD_BY_STORY = ("missing_evidence", "missing_logs")
 
 
 def describe_background(report: ToldReport) -> Iterator[Row]:
-    """Yield the rating, the details, the key facts that the story leaves out, and the prevention that is done."""
+    """Yield the rating, the key facts that the story leaves out, and the prevention that is done."""
     incident, summary = report.lead_id, report.lead
     near = time_us(summary.start) if summary else None
     if summary and report.is_failure(incident):
         yield Row("Impact level:", f"{capitalize(summary.impact_level)}. {summary.impact_reason}", near=near)
-    narrative = summary.narrative if summary else ()
-    for detail in (sentence for sentence in narrative if sentence.topic == NarrativeTopic.DETAIL):
-        yield Row("Detail:", detail.text, lines=detail.evidence, near=near)
     in_story = select_facts(Viewpoint(report, summary, report.focus))
     for fact in report.summary.facts:
         if fact not in in_story and fact.topic not in _TOLD_BY_STORY:

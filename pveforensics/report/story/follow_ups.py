@@ -8,12 +8,12 @@ from msgspec.structs import replace
 from pveforensics.advice.log_collection import is_log_collection
 from pveforensics.advice.states.guests_down import GUEST_STOPPED
 from pveforensics.case import schema
-from pveforensics.model import CauseBasis, NarrativeTopic, Purpose, RepairStage, Status
+from pveforensics.model import CauseBasis, ExplanationKind, Purpose, RepairStage, Status
+from pveforensics.model.summary import QUESTIONS
 from pveforensics.model.wording import list_guests
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import lower_first
 from pveforensics.report.phrases import as_sentence
-from pveforensics.report.story.narration import select_questions
 from pveforensics.report.story.repair import StoryRepair, command_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
@@ -146,7 +146,11 @@ def _find_candidates(
     repairs = _find_repairs(report, findings | related)
     measures = report.doc.prevention_done if incident.status != Status.ONGOING else ()
     done = [measure.text for measure in measures if measure.incident == incident.incident]
-    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _tests(incident, own, is_open=is_open)
+    tests = _tests(incident, own, is_open=is_open)
+    if report.sequences.get(incident.incident, schema.EventSequence()).has_suspected_change:
+        # Without a command, a test is general advice, such as to check the switch.
+        tests = (test for test in tests if test.action and test.action.command)
+    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), tests
 
 
 def _find_repairs(report: ReportContent, findings: set[str]) -> list[schema.Repair]:
@@ -187,7 +191,7 @@ def _left_to_do(
         for goal in (*_goals_of(report, repair), *_final_starts(repair)):
             yield FollowUp(goal, is_change=True, is_repair=True, protects_data=protects_data, repair=repair)
     for action in actions:
-        if action.purpose == Purpose.NOW and _stands_alone(action):
+        if action.purpose == Purpose.NOW:
             yield FollowUp(action.text_with_caution, is_change=not action.is_check, is_repair=True, action=action)
     yield from (FollowUp(as_sentence(leftover.goal), is_change=True, repair=leftover) for leftover in leftovers)
 
@@ -200,12 +204,6 @@ def _without_implied_starts(repairs: Iterable[schema.Repair]) -> Iterator[schema
             on_repaired_storage.update(repair.guests)
         if repair.procedure != GUEST_STOPPED or not on_repaired_storage.issuperset(repair.guests):
             yield repair
-
-
-def _stands_alone(action: AdvisedAction) -> bool:
-    """Return False for a check or a risky change that quotes a command. Code of one word is only a name."""
-    has_command = any(" " in code for code in action.text_with_caution.split("`")[1::2])
-    return not (has_command and (action.is_check or action.caution))
 
 
 def _goals_of(report: ReportContent, repair: schema.Repair) -> list[str]:
@@ -230,11 +228,11 @@ def _start_command(guest: str) -> str:
 
 
 def _describe_fixes(failure: schema.Finding, repair: schema.Repair) -> str:
-    """Return all fixes of a failure with their cautions, or an empty string, because a part of them could do harm."""
+    """Return all fixes of a failure with their cautions, because a part of them could do harm."""
     own = (remedy for remedy in failure.remedies if remedy.step == "press" and not remedy.repair)
     fixes = [action_of(remedy, None, is_immediate=True) for remedy in own]
     guests = [guest for guest in failure.guests if guest in repair.guests]
-    if not (fixes and guests and all(map(_stands_alone, fixes))):
+    if not (fixes and guests):
         return ""
     text = " ".join(fix.text_with_caution for fix in fixes)
     return f"For {list_guests(guests, _MOST_NAMED_GUESTS)}, {lower_first(text)}"
@@ -250,7 +248,7 @@ def _prevention(actions: Iterable[AdvisedAction], done: Iterable[str]) -> Iterat
 
 def _tests(incident: schema.IncidentSummary, actions: Sequence[AdvisedAction], *, is_open: bool) -> Iterator[FollowUp]:
     """Yield the evidence that would decide between the causes, and then the checks of the first fault."""
-    deciding = [sentence.text for sentence in incident.narrative if sentence.topic == NarrativeTopic.NEXT_TEST]
+    deciding = [sentence.text for sentence in incident.explanation if sentence.kind == ExplanationKind.NEXT_TEST]
     checks = (action for action in actions if action.purpose == Purpose.DIAGNOSE and action.is_check)
     useful = [check for check in checks if _can_tell_more(incident, check, is_open=is_open)]
     ordered = sorted(useful, key=lambda check: incident.cause.finding not in check.finding_ids)
@@ -268,5 +266,5 @@ def _can_tell_more(incident: schema.IncidentSummary, check: AdvisedAction, *, is
         is_of_first_link = incident.cause.basis == CauseBasis.LINKED and incident.cause.finding in check.finding_ids
         return is_open or is_of_first_link
     # Otherwise, a command would show the present state of what is over, or the log of an error that the page quotes.
-    is_unsettled = incident.status == Status.ONGOING or bool(select_questions(incident.narrative))
+    is_unsettled = incident.status == Status.ONGOING or any(each.kind in QUESTIONS for each in incident.explanation)
     return is_open and is_unsettled

@@ -1,26 +1,24 @@
 """Divides the sentences of an incident between the top of its story and "What happened"."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 
 from pveforensics.case import schema
 from pveforensics.incidents.causes.certainty import basis_of_failure
-from pveforensics.model import IncidentCategory, NarrativeRole, NarrativeTopic
+from pveforensics.model import ExplanationKind, IncidentCategory
 from pveforensics.model.case import FIX
+from pveforensics.model.summary import QUESTIONS
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_with_lines, state
 from pveforensics.report.story.viewpoint import Viewpoint
-from pveforensics.summary.stories import kinds
 
 _BASES = {basis.value: basis for basis in StoryBasis}
 
 
 def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
-    """Return the title, the lead, the events and the open questions. The topic of a sentence says where it belongs."""
+    """Return the title, the lead, the sentences after the list, and the open questions."""
     incident = view.incident
-    narrative = _select_narrative(view)
     headline, (of_title, *of_remarks) = _split_headline(view)
     title, *remarks = headline
     change = _select_change(view)
-    questions = filter(view.concerns_reader, select_questions(narrative) if view.is_failure else ())
 
     cited_remarks = zip(remarks, of_remarks, strict=True)
     change_kind = StatementKind.CAUSE if _is_change_concluded(incident) else StatementKind.TRIGGER
@@ -33,8 +31,7 @@ def narrate(view: Viewpoint) -> list[schema.StoryStatement]:
         ),
         *(state(StoryPart.LEAD, change_kind, StoryBasis.DERIVED, text, incident.lines.change) for text in change),
         *(_tell_fix(view) if view.is_failure and FIX not in view.report.quote_statements(view.id) else ()),
-        *_tell_events(view, narrative, headline[1:]),
-        *(state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, text) for text in questions),
+        *_tell_explanation(view),
     ]
 
 
@@ -52,41 +49,20 @@ def _select_headline(story: schema.Story) -> list[schema.StoryStatement]:
     return [each for each in story.statements if each.part == StoryPart.TITLE or each.kind == StatementKind.REMARK]
 
 
-def _tell_events(
-    view: Viewpoint, narrative: Sequence[schema.NarrativeSentence], remarks: Sequence[str]
-) -> Iterator[schema.StoryStatement]:
-    # The story of a rule does not know whether the headline had room for the same quotation or consequence.
-    news = (sentence for sentence in narrative if sentence.text not in remarks)
-    yield from (_state_event(each) for each in news if _is_event(view, each))
-
-
-def _is_event(view: Viewpoint, sentence: schema.NarrativeSentence) -> bool:
-    """Return whether a sentence adds to the top and the table."""
-    is_elsewhere = sentence.in_list or sentence.topic in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST)
-    if sentence.role == NarrativeRole.UNKNOWN or is_elsewhere:
-        return False
-    if sentence.topic in (NarrativeTopic.FAILURE, NarrativeTopic.HEADLINE):
-        return view.is_led_by_guest
-    if sentence.kind in kinds.CAUSES:
-        return view.is_failure and view.id not in view.report.stated_causes
-    return sentence.topic == NarrativeTopic.EXPLANATION or sentence.role != NarrativeRole.RECOVERY
-
-
-def _state_event(sentence: schema.NarrativeSentence) -> schema.StoryStatement:
-    kind = StatementKind.CAUSE if sentence.kind in kinds.CAUSES else StatementKind.EVENT
-    basis = _BASES.get(sentence.basis, StoryBasis.DERIVED)
-    # A later stop is no event of the outage, but those who read its downtimes have noticed that one too.
-    part = StoryPart.IMPACT if sentence.kind == kinds.LATER_STOP.name else StoryPart.EVENTS
-    lines = [] if sentence.kind == kinds.GENERAL_KNOWLEDGE else sentence.evidence
-    return state(part, kind, basis, sentence.text, lines)
-
-
-def _select_narrative(view: Viewpoint) -> list[schema.NarrativeSentence]:
-    """Return the sentences for this reader. The trigger stays even if it is about another guest."""
-    if view.incident.category == IncidentCategory.RISK or view.is_old_news:
-        return []
-    first, rest = view.incident.narrative[:1], view.incident.narrative[1:]
-    return [*first, *(sentence for sentence in rest if view.concerns_reader(sentence.text, sentence.evidence))]
+def _tell_explanation(view: Viewpoint) -> Iterator[schema.StoryStatement]:
+    """Yield the sentences for this reader. The tests that would settle a question are follow-ups."""
+    incident = view.incident
+    has_explanation = incident.category != IncidentCategory.RISK and not view.is_old_news
+    for sentence in incident.explanation if has_explanation else ():
+        if sentence.kind == ExplanationKind.NEXT_TEST or not view.concerns_reader(sentence.text, sentence.evidence):
+            continue
+        basis = _BASES.get(sentence.basis, StoryBasis.DERIVED)
+        if sentence.kind not in (ExplanationKind.CAUSE, *QUESTIONS):
+            yield state(StoryPart.EVENTS, StatementKind.EVENT, basis, sentence.text, sentence.evidence)
+        elif view.is_failure and sentence.kind in QUESTIONS:
+            yield state(StoryPart.QUESTIONS, StatementKind.QUESTION, StoryBasis.UNKNOWN, sentence.text)
+        elif view.is_failure and view.id not in view.report.stated_causes:
+            yield state(StoryPart.EVENTS, StatementKind.CAUSE, basis, sentence.text, sentence.evidence)
 
 
 def _split_headline(view: Viewpoint) -> tuple[list[str], list[list[str]]]:
@@ -114,9 +90,3 @@ def _tell_fix(view: Viewpoint) -> list[schema.StoryStatement]:
     if not (fix and view.concerns_reader(fix)):
         return []
     return [state(StoryPart.LEAD, StatementKind.FIX, StoryBasis.DERIVED, fix, view.incident.lines.fix)]
-
-
-def select_questions(narrative: Sequence[schema.NarrativeSentence]) -> list[str]:
-    """Return what is unknown, without the test that would settle it."""
-    unknown = (sentence for sentence in narrative if sentence.role == NarrativeRole.UNKNOWN)
-    return [each.text for each in unknown if each.topic not in (NarrativeTopic.DETAIL, NarrativeTopic.NEXT_TEST)]

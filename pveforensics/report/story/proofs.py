@@ -5,8 +5,8 @@ from enum import StrEnum
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import LIKELY, NarrativeTopic, Status
-from pveforensics.model.sequence import RowMark
+from pveforensics.model import LIKELY, Status
+from pveforensics.model.sequence import RowKind, RowMark
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.viewpoint import Viewpoint
@@ -108,7 +108,8 @@ def _find_origin(report: ReportContent, incident: schema.IncidentSummary) -> tup
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     shown = _select_logged(report, of_failure)[:1]
-    events = [sentence for sentence in incident.narrative if sentence.topic != NarrativeTopic.DETAIL]
+    rows = report.sequences.get(incident.incident, schema.EventSequence()).rows
+    events = [row for row in rows if row.kind == RowKind.FAILURE]
     triggers = _find_triggers(report, incident)
     # A task can end with OK although one of its steps failed.
     of_event = [line for line in _lines_of(report, events[:1]) if not _SUCCESS.search(line.text)]
@@ -120,7 +121,7 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
         reasons = _find_reasons(report, incident, shown[0])
     else:
         reasons = _find_other_errors(report, incident, _lines_of(report, events))
-    if not of_opening or (not triggers and events[0].topic == NarrativeTopic.FAILURE):
+    if not of_opening or not (triggers or origins):
         return [[*reasons, *of_opening, *of_origin] if shown else [*of_opening, *of_origin, *reasons]]
     is_origin = of_opening[0] in _select_logged(report, _lines_of(report, origins))
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
@@ -163,7 +164,7 @@ def _find_reasons(report: ReportContent, incident: schema.IncidentSummary, shown
 
 def _lines_of(
     report: ReportContent,
-    claims: Iterable[schema.NarrativeSentence | _Step | schema.OutageRow | schema.Finding | schema.Reason],
+    claims: Iterable[_Step | schema.OutageRow | schema.Finding | schema.Reason],
 ) -> _Lines:
     return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
 

@@ -6,7 +6,6 @@ from msgspec.structs import replace
 
 from pveforensics.advice.log_collection import SAVE_JOURNAL
 from pveforensics.case import schema
-from pveforensics.model import NarrativeRole
 from pveforensics.report.completeness import has_no_system_logs
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
@@ -60,7 +59,6 @@ def _tell_selection(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 
 def _tell_gaps(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield the gaps of the whole bundle, which the summary adds to the open questions of its incident."""
-    for sentence in view.report.summary.narrative if view.is_failure else ():
-        if sentence.role == NarrativeRole.UNKNOWN and sentence not in view.incident.narrative:
-            yield state(StoryPart.QUESTIONS, StatementKind.GAP, StoryBasis.UNKNOWN, sentence.text, sentence.evidence)
+    """Yield the gaps of the whole bundle, which continue the open questions of its incident."""
+    for gap in view.report.summary.gaps if view.is_failure else ():
+        yield state(StoryPart.QUESTIONS, StatementKind.GAP, StoryBasis.UNKNOWN, gap)

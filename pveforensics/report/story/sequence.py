@@ -62,6 +62,8 @@ def _state_row(view: Viewpoint, row: schema.SequenceRow) -> schema.StoryStatemen
         node=row.node,
         guests=row.guests,
         count=row.count,
+        bound=row.bound,
+        is_key=row.is_key,
         result=result if is_step else "",
         is_internal=row.kind in (RowKind.LOGIN, RowKind.ERROR),
     )

@@ -8,7 +8,6 @@ from pveforensics.case import schema
 from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.model import SentenceBasis
 from pveforensics.model.hedges import limit_basis, lowest_basis
-from pveforensics.summary.stories import kinds
 
 _MOST_LINES = 3
 
@@ -67,6 +66,17 @@ class StatementKind(StrEnum):
 
 
 StoryBasis = SentenceBasis
+_HIGHEST_BASES = {
+    **dict.fromkeys((StatementKind.FAILURE, StatementKind.TRIGGER, StatementKind.CAUSE), StoryBasis.LOGGED),
+    **dict.fromkeys((StatementKind.EVENT, StatementKind.OCCURRENCE, StatementKind.STEP), StoryBasis.LOGGED),
+    **dict.fromkeys((StatementKind.STATED_CAUSE, StatementKind.STATED_FIX, StatementKind.NOTE), StoryBasis.STATED),
+    **dict.fromkeys((StatementKind.QUESTION, StatementKind.UNREAD), StoryBasis.UNKNOWN),
+}
+
+
+def highest_basis(kind: StatementKind) -> StoryBasis:
+    """Return the highest basis on which a kind of statement is ever stored."""
+    return _HIGHEST_BASES.get(kind, StoryBasis.DERIVED)
 
 
 def state(
@@ -74,7 +84,7 @@ def state(
 ) -> schema.StoryStatement:
     """Return a statement with its first few lines. Its basis is no higher than its kind and its hedge allow."""
     lines = list(dict.fromkeys(evidence))[:_MOST_LINES]
-    basis = limit_basis(lowest_basis(basis, kinds.OF_PAGES[kind]), text)
+    basis = limit_basis(lowest_basis(basis, highest_basis(kind)), text)
     return schema.StoryStatement(part=part.value, kind=kind.value, basis=basis.value, text=text, evidence=lines)
 
 

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.advice.repairs import RepairPlanner
 from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.impact.downtime import row_of_outages
 from pveforensics.incidents.impact.downtime_rows import (
@@ -40,7 +41,6 @@ from pveforensics.summary.assemble import describe_incidents, write_top
 from pveforensics.summary.headline import Headlines
 from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.one_guest.opening import open_for_guest
-from pveforensics.summary.stories.teller import Storyteller
 
 _NOT_CHECKED = "The inside of {} and the network beyond its node were not checked."
 
@@ -50,7 +50,7 @@ def restrict_to_guest(
     assessment: Assessment,
     given: str,
     planner: RepairPlanner | None = None,
-    teller: Storyteller | None = None,
+    finder: CircumstanceFinder | None = None,
 ) -> Case:
     """Return the case `advised`, whose causes are settled, with the summary of one guest.
 
@@ -72,7 +72,7 @@ def restrict_to_guest(
     case = replace(case, steps=_steps_of_guest(case))
     if planner is not None:
         case = planner.add_repairs(case, counted, assessed)
-    case = describe_incidents(case, counted, incidents, opening, headlines, teller)
+    case = describe_incidents(case, counted, incidents, opening, headlines, finder)
     case = _with_impact_on_guest(write_top(case, scope, incidents, opening, headlines), index, focus, table)
     brief = case.at_end.brief
     if (case.summary.news_status or case.summary.status) is Status.NO_FAILURE or opening.incident is None:

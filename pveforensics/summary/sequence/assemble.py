@@ -5,8 +5,8 @@ from typing import NamedTuple
 
 from msgspec.structs import replace
 
-from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.incident_view import view_alone
@@ -15,10 +15,11 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.activity import count_unread
 from pveforensics.incidents.sequence.assemble import Listing, SequenceBuilder
 from pveforensics.incidents.sequence.chart_labels import choose_key_entries, choose_labeled
+from pveforensics.incidents.sequence.context_entries import entry_of_row
 from pveforensics.incidents.sequence.entries import Edge, Entry, Weight
 from pveforensics.incidents.sequence.leads import choose_leads
 from pveforensics.incidents.sequence.state_entries import find_state_entries
-from pveforensics.model import IncidentCategory, NarrativeSentence, StoryRow
+from pveforensics.model import IncidentCategory, StoryRow
 from pveforensics.model.sequence import EventSequence, RowKind, SequenceRow
 from pveforensics.model.summary import Lead
 from pveforensics.model.wording import without_parentheses
@@ -39,10 +40,11 @@ class WrittenSequences(NamedTuple):
 
 
 class SequenceSources(NamedTuple):
-    """What the lists need apart from the incidents: their narratives, the messages, and the guest of `--guest`."""
+    """What the lists need apart from the incidents. `guest` is that of `--guest`."""
 
-    narratives: Mapping[str, Sequence[NarrativeSentence]]
-    errors: ErrorMessages | None = None
+    measured: Mapping[str, Sequence[StoryRow]]
+    """For each incident that gets a list, what was measured at the time of its tickets."""
+    finder: CircumstanceFinder
     guest: str = ""
     paged: Collection[str] = ()
     """The IDs of the incidents that have a page, whether or not they lead."""
@@ -51,20 +53,20 @@ class SequenceSources(NamedTuple):
 def write_sequences(
     index: CaseIndex, incidents: Sequence[AssessedIncident], opening: Opening, sources: SequenceSources
 ) -> WrittenSequences:
-    """Return a list for each incident that has a narrative, and one for the bundle unless a failure leads."""
+    """Return a list for each incident that `sources` has, and one for the bundle unless a failure leads."""
     states = {each.id: find_state_entries(index, each.view, each.cause.finding, each.milestones) for each in incidents}
     loose = _find_loose_states(index, opening, incidents)
     every_state = [state for own in states.values() for state in own]
-    builder = SequenceBuilder(index, sources.errors, sources.guest, every_state)
+    builder = SequenceBuilder(index, sources.finder, sources.guest, every_state)
     lead = opening.incident
     sequences = []
     leads = {}
     lead_up: list[StoryRow] = []
     for incident in incidents:
-        if incident.id in sources.narratives and incident.category is not IncidentCategory.RISK:
-            narrative = sources.narratives[incident.id]
+        if incident.id in sources.measured and incident.category is not IncidentCategory.RISK:
+            measured = _entries_of_rows(sources.measured[incident.id])
             has_page = incident is lead or incident.id in sources.paged
-            listing = builder.list_incident(incident, states[incident.id], narrative, has_page=has_page)
+            listing = builder.list_incident(incident, states[incident.id], measured, has_page=has_page)
             fix = incident.response.fix if incident.response else IncidentFix()
             sequences.append(_write_sequence(index, incident.id, listing, fix))
             leads[incident.id] = _select_leads(index, incident, listing, sequences[-1])
@@ -76,6 +78,10 @@ def write_sequences(
     timeline += (row for incident, own in states.items() for row in _write_timeline(index, incident, own))
     timeline.sort(key=lambda row: row.at.us if row.at else 0)
     return WrittenSequences(tuple(sequences), tuple(timeline), leads)
+
+
+def _entries_of_rows(rows: Sequence[StoryRow]) -> list[Entry]:
+    return [entry_of_row(row, row.at) for row in rows if row.at]
 
 
 def _select_leads(
@@ -112,17 +118,7 @@ def _find_loose_states(index: CaseIndex, opening: Opening, incidents: Collection
 
 def _entries_of_headline(rows: Sequence[StoryRow], loose: Sequence[Entry]) -> Iterator[Entry]:
     yield from (state for state in loose if state.weight < Weight.REPEATED)
-    for row in rows:
-        if row.at and row.evidence and row.text:
-            yield Entry(
-                at=row.at,
-                kind=RowKind.STATE,
-                source=row,
-                evidence=row.evidence,
-                nodes=row.nodes,
-                guests=row.guests,
-                why=row.why,
-            )
+    yield from (entry_of_row(row, row.at) for row in rows if row.at and row.evidence and row.text)
 
 
 def _write_sequence(index: CaseIndex, incident: str, listing: Listing, fix: IncidentFix) -> EventSequence:
@@ -136,6 +132,7 @@ def _write_sequence(index: CaseIndex, incident: str, listing: Listing, fix: Inci
         end=index.end if last_us >= FOREVER_US else Instant(last_us),
         omitted=listing.omitted,
         unread=count_unread(index, listing.period),
+        has_suspected_change=listing.has_suspected_change,
     )
 
 

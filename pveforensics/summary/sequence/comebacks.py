@@ -27,7 +27,7 @@ def word_comebacks(group: Sequence[Comeback], comebacks: Sequence[Comeback]) -> 
     last = group[-1]
     clause = _describe(group) + _name_nodes(group, comebacks)
     sentence = clause if _CLAUSES[last.kind].startswith("{") else clause[0].upper() + clause[1:]
-    return f"{sentence} by this time." if last.at.meaning.is_latest else f"{sentence}."
+    return f"{sentence}."
 
 
 def _name_nodes(group: Sequence[Comeback], comebacks: Sequence[Comeback]) -> str:

@@ -4,40 +4,41 @@ from collections.abc import Sequence
 
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.causes.certainty import basis_of_failure
+from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry, Upgrade
+from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Edge, Entry, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
 from pveforensics.model import Event, SentenceBasis, StoryRow, join_names
-from pveforensics.model.actions import ActionTrace, Login
+from pveforensics.model.actions import ActionTrace, Delivery, Login, Notification
 from pveforensics.model.changes import Change
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import SequenceRow
-from pveforensics.model.wording import count_words, list_nodes, with_actor
+from pveforensics.model.wording import count_words, list_guests, list_nodes, with_actor
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.quotes import quote_message
 from pveforensics.summary.sequence.comebacks import word_comebacks
-from pveforensics.summary.sequence.state_words import word_recurrence, word_state
+from pveforensics.summary.sequence.remarks import word_remarks
+from pveforensics.summary.sequence.state_words import word_boot, word_state_row
 from pveforensics.summary.sequence.step_words import RowWords, word_repeats, word_step
-from pveforensics.summary.stories import kinds
 from pveforensics.timebase import SECOND
 
 _MOST_PACKAGES = 3
+_LOST_ALERTS = {
+    Delivery.FAILED: "{node} could not send a notification.",
+    Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced, so the alert may have reached nobody.",
+}
 
 
 def write_rows(logs: LogContext, entries: Sequence[Entry], fix: IncidentFix = IncidentFix()) -> tuple[SequenceRow, ...]:
     """Return the rows of one list. `fix` is what is known about the end of its fault."""
-    return tuple(_write_row(entry, _word_entry(logs, entry, entries, fix)) for entry in entries)
+    return tuple(_write_row(each, _word_entry(logs, each, entries, fix), word_remarks(logs, each)) for each in entries)
 
 
-def _write_row(entry: Entry, wording: RowWords) -> SequenceRow:
-    # The row of a failed task quotes its error itself.
-    own = (each for each in entry.sentences if not (each.row_text or (entry.actions and each.kind == kinds.QUOTE.name)))
-    remarks = "".join(f" {text}" for text in dict.fromkeys(sentence.text for sentence in own))
+def _write_row(entry: Entry, wording: RowWords, remarks: str) -> SequenceRow:
     text = wording.text + remarks + _word_earlier_login(entry)
     short = wording.short + remarks
-    source = entry.source
-    result = source.result if isinstance(source, Deeds) else ActionResult.UNKNOWN
     return SequenceRow(
         at=entry.at,
         kind=entry.kind,
@@ -48,16 +49,33 @@ def _write_row(entry: Entry, wording: RowWords) -> SequenceRow:
         guests=entry.guests,
         count=entry.count,
         basis="inferred" if _is_inferred(entry) else "logged",
-        result=ActionResult.ENDED if isinstance(source, Comebacks) else result,
+        result=_result_of(entry),
         mark=entry.mark,
         evidence=entry.evidence,
+        bound=_bound_of_row(entry),
+        is_key=entry.is_key,
     )
+
+
+def _result_of(entry: Entry) -> ActionResult:
+    if isinstance(entry.source, Comebacks):
+        return ActionResult.ENDED
+    results = [part.source.result for part in (entry, *entry.after_boot) if isinstance(part.source, Deeds)]
+    return next((result for result in results if result.is_credited), next(iter(results), ActionResult.UNKNOWN))
+
+
+def _bound_of_row(entry: Entry) -> str:
+    """Return how the time of a row is to be read. Its sentence leaves that to the column of the times."""
+    if isinstance(entry.source, Change) and not entry.source.is_time_exact:
+        return "latest"
+    bound = bound_of(entry.at.meaning)
+    return "about" if bound == "detected" or (bound == "exact" and entry.at.is_approximate) else bound
 
 
 def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWords:
     source = entry.source
-    if entry.sentences and entry.sentences[0].row_text:
-        text = entry.sentences[0].row_text + word_recurrence(entry)
+    if entry.after_boot:
+        text = word_boot(logs, entry)
     elif isinstance(source, Deeds):
         return word_step(entry, others, fix)
     elif isinstance(source, Upgrade):
@@ -75,7 +93,10 @@ def _word_for_all_readers(logs: LogContext, entry: Entry, others: Sequence[Entry
         return word_comebacks(source.returns, returns)
     if isinstance(source, Event):
         template: str = LOGGED_EVENTS[source.kind]["text"]
-        return template.format_map({**source.fields, "nodes": list_nodes(entry.nodes)}) + "."
+        names = {"nodes": list_nodes(entry.nodes), "guests": list_guests(entry.guests)}
+        return template.format_map({**source.fields, **names}) + "."
+    if isinstance(source, Notification):
+        return _LOST_ALERTS[source.delivery].format(node=source.node)
     if isinstance(source, Change):
         return _word_change(source)
     if isinstance(source, Login):
@@ -83,7 +104,7 @@ def _word_for_all_readers(logs: LogContext, entry: Entry, others: Sequence[Entry
     if isinstance(source, ErrorMessage):
         repeats = f" Similar lines followed until {entry.last.utc_words()}." if entry.last else ""
         return f"{name_writer(source, opens_sentence=True)} logged {quote_message(source.text)}.{repeats}"
-    return source.text if isinstance(source, StoryRow) else word_state(logs, entry)
+    return source.text if isinstance(source, StoryRow) else word_state_row(logs, entry)
 
 
 def _word_upgrade(changes: Sequence[Change]) -> RowWords:
@@ -98,9 +119,7 @@ def _word_upgrade(changes: Sequence[Change]) -> RowWords:
 def _word_change(change: Change) -> str:
     # The file of a guest is shared by the cluster, and the HA master logs the mode of every node.
     where = "" if change.guest or change.subject == "ha:mode" else on_node(change.node)
-    return as_sentence(
-        with_actor(change.what, change.actor) + where + ("" if change.is_time_exact else " by this time")
-    )
+    return as_sentence(with_actor(change.what, change.actor) + where)
 
 
 def on_node(node: str) -> str:
@@ -130,7 +149,7 @@ def _name_actor(entry: Entry) -> str:
 
 
 def _is_inferred(entry: Entry) -> bool:
-    if any(sentence.basis is not SentenceBasis.LOGGED for sentence in entry.sentences if sentence.row_text):
+    if entry.edge is Edge.START and basis_of_failure(entry.findings[0]) is not SentenceBasis.LOGGED:
         return True
     if first := next(iter(entry.actions), None):
         return first.is_inferred or first.login is not None or first.trace is ActionTrace.FILE_TIME

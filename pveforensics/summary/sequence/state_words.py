@@ -1,15 +1,18 @@
-"""Words the rows for changes of state. A clause has no time, and a row adds the words that qualify its own."""
+"""Words the rows for changes of state. A clause has no time."""
 
 from collections.abc import Iterable
 
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.sequence.entries import Edge, Entry, Milestones
+from pveforensics.model import join_names
 from pveforensics.model.wording import list_guests, list_nodes, start_with_nodes
 from pveforensics.summary.clauses import describe, describe_working_again, write_clause
+from pveforensics.summary.sequence.remarks import describe_with_doubt, word_reason
 from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
+_MOST_NAMES = 4
 _LOSSES = {Edge.DROPOUT: "dropped out of the cluster", Edge.LOSS: "lost contact with the HA manager"}
 
 
@@ -29,11 +32,33 @@ def word_state_clause(logs: LogContext, entry: Entry) -> str:
 
 
 def word_state(logs: LogContext, entry: Entry) -> str:
-    """Return the clause with whatever qualifies its time, and with its repeats."""
-    return f"{word_state_clause(logs, entry)}{_qualify_time(entry)}.{word_recurrence(entry)}"
+    """Return the sentence for the timeline of the chart, which has no column for the bound of a time."""
+    is_plain = isinstance(entry.source, Milestones) or entry.edge in (Edge.LAST_MESSAGE, *_LOSSES)
+    bound = "" if is_plain or _is_collected_state(entry) else timeline_time(entry.at)
+    return f"{word_state_clause(logs, entry)}{bound or _qualify_time(entry)}.{_word_recurrence(entry)}"
 
 
-def word_recurrence(entry: Entry) -> str:
+def word_state_row(logs: LogContext, entry: Entry) -> str:
+    """Return the sentence for the list, in which the first occurrence of a failure has its reason."""
+    clause = describe_with_doubt(entry.findings, logs) if entry.edge is Edge.START else word_state_clause(logs, entry)
+    reason = word_reason(entry.findings) if entry.details else ""
+    return f"{clause}{_qualify_time(entry)}{reason}.{_word_recurrence(entry)}"
+
+
+def word_boot(logs: LogContext, boot: Entry) -> str:
+    """Return the sentence on a boot and what it brought, such as `pve1 booted and started 5 guests within 31 s`."""
+    verbs = ["booted"]
+    if any(not part.guests for part in boot.after_boot):
+        verbs.append("rejoined the cluster")
+    if boot.guests:
+        verbs.append(f"started {list_guests(set(boot.guests), _MOST_NAMES)}")
+    times = (at for part in boot.after_boot for at in (part.at, *(action.at for action in part.actions)))
+    seconds = max(times).us // SECOND - boot.at.us // SECOND
+    nodes = list_nodes(boot.nodes, logs.count_nodes(boot.at))
+    return start_with_nodes(f"{nodes} {join_names(verbs, None)} within {max(seconds, 1)} s.")
+
+
+def _word_recurrence(entry: Entry) -> str:
     """Return the sentence on the repeats that a row counts, after a space, or nothing."""
     if entry.last is None:
         return ""
@@ -45,20 +70,17 @@ def _is_collected_state(entry: Entry) -> bool:
 
 
 def _qualify_time(entry: Entry) -> str:
+    """Return the words for a time that holds only for the first of the things in a row, or for its last message."""
     if isinstance(entry.source, Milestones):
         return _word_spread(each.at for each in entry.source.reached)
-    group, qualifier = entry.findings, timeline_time(entry.at)
     if entry.edge is Edge.LAST_MESSAGE:
         return " (last logged occurrence)"
-    if _is_collected_state(entry):
+    if entry.edge is Edge.START and entry.findings[0].staggered and not _is_collected_state(entry):
+        return " (not all at once)"
+    if entry.edge is Edge.SHOWN_WORKING or entry.at.meaning is not Meaning.ITSELF:
         return ""
-    if entry.edge is Edge.START and group[0].staggered:
-        return f", the first of them{qualifier or ' at about this time'}"
-    if entry.edge in _LOSSES:
-        qualifier = ""
-    is_end = entry.edge in (Edge.RECOVERY, Edge.SHOWN_WORKING)
-    times = (each.end if is_end else failure_time(each) for each in group)
-    return qualifier or ("" if entry.edge is Edge.SHOWN_WORKING else _word_spread(filter(None, times)))
+    times = (each.end if entry.edge is Edge.RECOVERY else failure_time(each) for each in entry.findings)
+    return _word_spread(filter(None, times))
 
 
 def _word_spread(times: Iterable[Instant]) -> str:
@@ -66,5 +88,5 @@ def _word_spread(times: Iterable[Instant]) -> str:
     ordered = sorted(times)
     spread = ordered[-1].us // SECOND - ordered[0].us // SECOND if ordered else 0
     if spread * SECOND >= MINUTE:
-        return f", the last at {ordered[-1].utc_words()}"
+        return f" (the last at {ordered[-1].utc_words()})"
     return f" (within {spread + 1} s)" if spread else ""

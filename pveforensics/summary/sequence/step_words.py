@@ -17,15 +17,16 @@ from pveforensics.incidents.sequence.entries import Deeds, Entry
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.model import join_names
 from pveforensics.model.action_wording import describe_actions, name_command, name_resource
-from pveforensics.model.actions import Action, ActionTrace, Verb
+from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.outages import Aspect
 from pveforensics.model.response import ActionResult
-from pveforensics.model.wording import guest_label, list_guests, list_nodes, name_guests, sort_names
+from pveforensics.model.wording import guest_label, list_guests, list_nodes, sort_names
 from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.quotes import quote_error, quote_message
-from pveforensics.timebase import HOUR, MINUTE, Instant, Meaning
+from pveforensics.summary.sequence.remarks import word_reason
+from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _MOST_NAMES = 3
 _LONGEST_OPTIONS = 160
@@ -54,7 +55,10 @@ def word_step(entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWor
     """Return the sentences of a step among the `others` of its list."""
     deeds = entry.source
     assert isinstance(deeds, Deeds)
-    actions = entry.actions
+    if _is_failed_autostart(deeds):
+        text = _word_failed_autostart(entry, deeds)
+        return RowWords(text, text)
+    actions = list(map(_without_login, entry.actions)) if entry.repeats_login else entry.actions
     sequel = "".join(f" {sentence}" for sentence in filter(None, _word_sequel(deeds, others, fix)))
     repeats = word_repeats(entry) or _word_last_of_series(actions)
     had_effect = bool(entry.mark)
@@ -63,13 +67,26 @@ def word_step(entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWor
     return RowWords(f"{for_team}{repeats}.{sequel}", f"{for_others}{repeats}.{sequel}")
 
 
+def _is_failed_autostart(deeds: Deeds) -> bool:
+    task = deeds.steps[0].action
+    has_one_error = all(step.action.error == task.error for step in deeds.steps)
+    is_plain = has_one_error and task.error != _STATUS_WITHOUT_RESULT and not deeds.output
+    return task.actor == START_AT_BOOT and task.verb is Verb.START and task.has_succeeded is False and is_plain
+
+
+def _word_failed_autostart(entry: Entry, deeds: Deeds) -> str:
+    failure = f"{list_guests(entry.guests, _MOST_NAMES)} failed to start on {list_nodes(entry.nodes)} at boot"
+    return f"{failure}{word_repeats(entry)}{_word_reason(deeds)}. {_describe_dropped_disk(deeds)}".rstrip()
+
+
 def _quote_options(edit: Action) -> str:
     """Return the logged content of an edit that its sentence does not give, such as that of several options."""
     # A phrase is about the one option whose change is known. Another one can have been removed or be withheld.
     is_fully_worded = edit.phrase is not None and len(edit.options) <= 1
     if edit.verb is not Verb.CHANGE or is_fully_worded or edit.is_routine:
         return ""
-    keys = "" if edit.detail else " ".join(f"-{key}" for key in edit.options)
+    # With its dash, the name of an option would read as its removal.
+    keys = "" if edit.detail else ", ".join(edit.options)
     readable = (text for text in (edit.logged_options, keys) if 0 < len(text) <= _LONGEST_OPTIONS and "`" not in text)
     return next((f" (`{text}`)" for text in readable), "")
 
@@ -135,8 +152,7 @@ def _describe_dropped_disk(deeds: Deeds) -> str:
 def _describe_deed(actions: Sequence[Action], *, had_effect: bool) -> str:
     if actions[0].verb is Verb.BOOT and not actions[0].actor:
         return f"{list_nodes(action.node for action in actions)} booted"
-    is_implied = actions[0].is_inferred and actions[0].at.meaning is Meaning.DETECTED
-    return describe_actions(actions, had_effect=had_effect) + (" by this time" if is_implied else "")
+    return describe_actions(actions, had_effect=had_effect)
 
 
 def _has_restored_part(step: JudgedAction, kind: FixKind) -> bool:
@@ -198,8 +214,7 @@ def _word_reason(deeds: Deeds) -> str:
     """Return why a task failed, or else its error. The command of a timeout says nothing about its reason."""
     task = deeds.steps[0].action
     if stated := next((each for each in deeds.failures if each.headline.because), None):
-        doubt = hedge(likely_if(stated.headline.inferred), ", {adverb}")
-        return f"{doubt} because {name_guests(stated.headline.because)}"
+        return word_reason([stated])
     has_detail = any(failure.headline.detail for failure in deeds.failures)
     error = next(filter(None, map(quoted_reason, deeds.failures)), "" if has_detail else mask_secrets(task.error))
     if not error:
@@ -241,5 +256,8 @@ def in_brief(judged: JudgedAction) -> Action:
     if action.is_automatic:
         return action
     is_state_of_file = action.trace is ActionTrace.FILE_TIME and not action.change and action.verb is not Verb.MOVE
-    detail = "" if is_state_of_file else action.detail
-    return replace(action, actor=action.author, login=None, detail=detail)
+    return replace(_without_login(action), detail="" if is_state_of_file else action.detail)
+
+
+def _without_login(action: Action) -> Action:
+    return replace(action, actor=action.author, login=None)

@@ -16,7 +16,9 @@ from pveforensics.metrics.rates import rate_words
 from pveforensics.metrics.samples import Quantity
 from pveforensics.model import (
     Evidence,
-    NarrativeSentence,
+    ExplanationKind,
+    ExplanationSentence,
+    StoryRow,
     cite_sample,
 )
 from pveforensics.model.guest_logs import GuestLog
@@ -24,9 +26,7 @@ from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import guest_label
 from pveforensics.summary.clauses import as_sentence
-from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.background import ask_about_link
-from pveforensics.summary.stories.statements import Statement, state_event
+from pveforensics.summary.explanation.questions import ask, ask_about_link
 from pveforensics.summary.tickets.headline import label_ticket
 from pveforensics.timebase import MINUTE, Instant
 
@@ -36,10 +36,11 @@ _MOST_STOPS = 3
 _ON_NETWORK = ("vm", "ct", "node", "web")
 
 
-def tell_report(
-    index: CaseIndex, incident: AssessedIncident, finder: CircumstanceFinder
-) -> tuple[NarrativeSentence, ...]:
-    """Return the narrative of an incident that has only tickets. Only a defect of that time is stated as a cause."""
+_Part = ExplanationSentence | StoryRow
+
+
+def tell_report(index: CaseIndex, incident: AssessedIncident, finder: CircumstanceFinder) -> tuple[_Part, ...]:
+    """Return the rows and sentences of an incident that has only tickets. Only a defect of that time is stated as a cause."""
     matches = incident.tickets[:_MOST_TICKETS]
     if is_outside_logs(index, matches[0]):
         return (*_tell_last_outage(index, matches[0]), *_tell_extent_of_logs(index, matches[0]))
@@ -55,19 +56,19 @@ def tell_report(
     return tuple(dict.fromkeys(sentences))
 
 
-def _fact(text: str, evidence: Sequence[Evidence]) -> NarrativeSentence:
-    return Statement(kinds.OBSERVATION, text, evidence[:1]).finish()
+def _fact(text: str, evidence: Sequence[Evidence]) -> _Part:
+    return ExplanationSentence(ExplanationKind.STATE, text, tuple(evidence[:1]))
 
 
-def _row(index: CaseIndex, at: Instant, clause: str, evidence: Sequence[Evidence]) -> NarrativeSentence:
-    return state_event(kinds.OBSERVATION, at, as_sentence(clause), evidence[:1], index.nodes).finish()
+def _row(at: Instant, clause: str, evidence: Sequence[Evidence]) -> _Part:
+    return StoryRow(at, "", "", as_sentence(clause), evidence=tuple(evidence[:1]))
 
 
-def _unknown(text: str, evidence: Sequence[Evidence] = ()) -> NarrativeSentence:
-    return Statement(kinds.QUESTION, text, evidence[:1]).finish()
+def _unknown(text: str, evidence: Sequence[Evidence] = ()) -> _Part:
+    return ask(text, lines=evidence[:1])
 
 
-def _tell_extent_of_logs(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _tell_extent_of_logs(index: CaseIndex, match: TicketMatch) -> Iterator[_Part]:
     if index.start is None or index.end is None:
         yield _unknown("What happened at that time.")
         return
@@ -76,7 +77,7 @@ def _tell_extent_of_logs(index: CaseIndex, match: TicketMatch) -> Iterator[Narra
     yield _unknown(f"What happened at that time. {extent}{', with a gap at that time' if is_within else ''}.")
 
 
-def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[_Part]:
     """Yield the failure of the subject before a ticket that is not about it. A requested stop leaves nothing behind."""
     failures = [row for row in match.earlier if not row.planned]
     if failures and (start := failures[0].start) and (end := failures[-1].end):
@@ -88,23 +89,23 @@ def _tell_last_outage(index: CaseIndex, match: TicketMatch) -> Iterator[Narrativ
         yield _fact(f"{label} had {outage} {period}.", failures[0].evidence)
 
 
-def _list_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _list_planned_losses(index: CaseIndex, match: TicketMatch) -> Iterator[_Part]:
     """Yield what a stop took away from the subject. Its row shows that it was requested, but not that it was planned."""
     for row in find_planned_losses(index, match)[-_MOST_STOPS:]:
         if row.start and (length := describe_length([sum_periods([row])])):
             clause = (
                 f"{label_subject(row.subject, row.name)} became unavailable for {length} because of a requested stop"
             )
-            yield _row(index, row.start, clause, row.evidence)
+            yield _row(row.start, clause, row.evidence)
 
 
-def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _tell_unlogged_link(index: CaseIndex, match: TicketMatch) -> Iterator[_Part]:
     loss = index.case.history.scope.link_loss
     if loss and match.ticket.kind in _ON_NETWORK and nodes_of_subject(index, match) == [loss.node]:
         yield _unknown(ask_about_link(loss))
 
 
-def _list_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
+def _list_fall(ticket: Ticket) -> Iterator[_Part]:
     """Yield the fall of a guest's traffic and its return."""
     fall = ticket.fall
     if fall is None:
@@ -113,13 +114,12 @@ def _list_fall(ticket: Ticket) -> Iterator[NarrativeSentence]:
     change = f"fell from about {rate_words(fall.usual_rate)} to a fraction of that"
     for at, deed, lines in ((fall.start, change, fall.evidence[:1]), (fall.end, "rose again", fall.evidence[-1:])):
         if at:
-            text, row = (f"At about {time}, {traffic} {deed}." for time in (at.utc_words(), "this time"))
-            yield Statement(kinds.OBSERVATION, text, lines, at=at, row_text=row).finish()
+            yield _row(replace(at, error_us=MINUTE), f"{traffic} {deed}", lines)
     if not ticket.defect:
         yield _fact("A fault at the clients would cause the same fall of traffic.", fall.evidence)
 
 
-def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -> Iterator[NarrativeSentence]:
+def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -> Iterator[_Part]:
     guest = guest_label(match.ticket.guest)
     activity = signs.find_guest_activity(index, match)
     start, end = signs.searched_period(index, match)
@@ -130,7 +130,7 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -
     if inside.unanswered_command:
         # The metrics also count a process that hangs as running.
         at, timeout = inside.unanswered_command
-        yield _row(index, at, f"the QEMU process of {guest} did not respond to a command", timeout.evidence)
+        yield _row(at, f"the QEMU process of {guest} did not respond to a command", timeout.evidence)
         yield _unknown(f"Whether {guest} was hung or only busy.")
     elif activity and activity.kept_running and not stops:
         receiving = " and receiving traffic" if activity.kept_receiving else ""
@@ -147,10 +147,10 @@ def _tell_guest(index: CaseIndex, match: TicketMatch, inside: SignsFromInside) -
         )
     yield from _list_own_log(index, match)
     for process in inside.started_processes[-_MOST_PROCESSES:]:
-        yield _row(index, process.at, f"the process {process.name} in {guest} was started", process.evidence)
+        yield _row(process.at, f"the process {process.name} in {guest} was started", process.evidence)
 
 
-def _describe_backup(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _describe_backup(index: CaseIndex, match: TicketMatch) -> Iterator[_Part]:
     """Yield the backup that was running at the time of a ticket. It can have begun long before the list."""
     backup = signs.find_running_backup(index, match)
     if backup and backup.end:
@@ -160,22 +160,20 @@ def _describe_backup(index: CaseIndex, match: TicketMatch) -> Iterator[Narrative
             yield _fact("Without fleecing, a slow backup target can stall the writes of a VM.", backup.evidence)
 
 
-def _list_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[NarrativeSentence]:
+def _list_own_log(index: CaseIndex, match: TicketMatch) -> Iterator[_Part]:
     """Yield what the guest logged in that time, but what is no outage by itself."""
     guest = guest_label(match.ticket.guest)
     for at, state in signs.find_own_signs(index, match)[-_MOST_PROCESSES:]:
         deed = f"the unit {state.fields['unit']} in {guest} failed" if "unit" in state.fields else f"{guest} rebooted"
         error = f" with the error “{state.fields['error']}”" if state.fields.get("error") else ""
-        yield _row(index, at, deed + error, state.evidence)
+        yield _row(at, deed + error, state.evidence)
     for row in signs.find_older_services(index, match)[-_MOST_PROCESSES:]:
         service = label_subject(row.subject)
         since = f" since {row.start.utc_words()}" if row.start else ""
         yield _fact(f"The service {service} had already been down{since}.", row.evidence)
 
 
-def _tell_inside(
-    index: CaseIndex, of_guests: Sequence[tuple[TicketMatch, SignsFromInside]]
-) -> Iterator[NarrativeSentence]:
+def _tell_inside(index: CaseIndex, of_guests: Sequence[tuple[TicketMatch, SignsFromInside]]) -> Iterator[_Part]:
     """Yield what is unknown inside the guests. A log shows failed units, but not an application that misbehaves."""
     first, _ = of_guests[0]
     inside = guest_label(first.ticket.guest) if len(of_guests) == 1 else "the guests"
@@ -204,7 +202,7 @@ def _limit_of(index: CaseIndex, match: TicketMatch, log: GuestLog) -> str:
     return ""
 
 
-def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[NarrativeSentence]:
+def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[_Part]:
     """Yield what was measured at the time of the tickets whose incident is of another subject or another time."""
     for match in incident.tickets[:_MOST_TICKETS]:
         if match.verdict in (TicketVerdict.RELATED_FAILURE, TicketVerdict.EARLIER_OUTAGE):

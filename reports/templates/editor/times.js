@@ -58,6 +58,8 @@ const dateRows = (clock, rows) => {
   };
   const local = writeAll(clock, times), utc = writeAll(utcClock(clock), times.map(inUtc));
   dated.forEach((row, position) => {
-    first(row, ".when").replaceChildren(inBothZones(local[position], utc[position]));
+    // A time that the administrator stated is no bound.
+    const bound = "added" in row.dataset ? [] : all(row, ".bound").flatMap(word => [word, " "]);
+    first(row, ".when").replaceChildren(...bound, inBothZones(local[position], utc[position]));
   });
 };

@@ -7,6 +7,7 @@ headline:
   many: "dropped out and were fenced"
   logged: true
   reason: "the node[[ {elsewhere}]] dropped out of the cluster"
+  mechanism: "HA has to wait for the lock of a lost node before it can recover its guests."
 course: event
 criticality: catastrophic
 severity_reason: "HA declared a node dead, which interrupts every guest on it"

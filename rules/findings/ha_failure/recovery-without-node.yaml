@@ -7,6 +7,8 @@ headline:
   says: "could not be recovered by HA"
   because: "no eligible node was available[[ under {excluded.fields.is_group} {excluded.fields.rule}]]"
   reason: "HA found no recovery node"
+  lead: "[[No node was left because {excluded.fields.why}.]]"
+  mechanism: "HA keeps retrying until a node that its groups or rules allow is online."
 phrases:
   excluded.fields.is_group: {"yes": group, "": rule}
 check: "HA recoveries without a target node"

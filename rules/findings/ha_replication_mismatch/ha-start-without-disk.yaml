@@ -9,7 +9,11 @@ headline:
   because: "{start.fields.lacks}"
   reason: "a disk of {guests} was not found"
   weight: 50
+  mechanism: "[[{start.fields.left_why}]]"
 phrases:
+  start.fields.left_why:
+    local: "Storage {start.fields.left_storage} is local to each node, and the disk was still on {start.fields.left_on}."
+    marked_shared: "Storage {start.fields.left_storage} is marked as shared, so a migration does not copy its disks."
   start.fields.lacks:
     disk: "volume {start.fields.volume} was not found"
     left_disk: "the migration from {start.fields.left_on} had not moved its disk on storage {start.fields.left_storage}"

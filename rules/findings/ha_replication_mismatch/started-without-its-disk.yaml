@@ -8,6 +8,7 @@ headline:
   because: "{start.fields.unreplicated_disk}"
   reason: "HA moved {guests} to a node without the disk"
   weight: 60
+  mechanism: "HA does not consider disks when it chooses a node, and a recovery moves only the configuration."
 phrases:
   start.fields.unreplicated_disk:
     "": "HA moved the configuration there without the disk"

@@ -6,6 +6,8 @@ headline:
   says: "had a kernel oops[[ in {oops.fields.module}]]"
   many: "had a kernel oops"
   reason: "the kernel[[ of {elsewhere}]] had an oops[[ in {oops.fields.module}]]"
+  lead: "[[The fault occurred in the function {oops.fields.function}.]]"
+  mechanism: "An oops aborts the affected task and can leave the node unstable until it is rebooted."
 course: event
 criticality: high
 severity_reason: "a kernel oops can leave the node unstable until it is rebooted"

@@ -8,6 +8,8 @@ headline:
   reason: "the kernel[[ of {elsewhere}]] panicked[[ in {place.fields.module}]]"
   detail: "{panic.fields.reason}"
   weight: 15
+  lead: "[[The fault occurred in the function {place.fields.function}.]]"
+  mechanism: "A panic halts the node at once, without shutting down its guests."
 course: event
 criticality: high
 severity_reason: "a kernel panic stops the node and every guest on it"

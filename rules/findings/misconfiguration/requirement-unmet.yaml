@@ -3,6 +3,7 @@ class: misconfiguration
 title: "{need.fields.user_kind} {need.fields.effect} because {need.fields.thing} {need.fields.problem}"
 summary: "{need.fields.basis} {need.fields.thing} {need.fields.problem}.[[ It is needed for `{need.fields.option}` in line {need.fields.file_line} of {need.fields.file}.]]"
 phrases:
+  need.fields.unapplied: {"*": "The bridge is only in the pending network configuration (/etc/network/interfaces.new), which has not been applied."}
   need.fields.basis:
     shown: "The collected state[[ of {need.fields.host}]] shows that"
     stated: The error of a failed task states that
@@ -115,6 +116,7 @@ headline:
   now: "{need.fields.effect}[[ on {need.fields.host}]]"
   because: "{need.fields.thing} {need.fields.problem}"
   reason: "{need.fields.thing} {need.fields.problem}"
+  lead: "[[{need.fields.unapplied}]][[{need.fields.emptied_at_boot} is emptied at every boot.]][[ The closest match on the node is {need.fields.similar}.]]"
 check: {name: "Requirements of guests, storages and jobs", fallback: true}
 course: fault
 kind: state

@@ -17,6 +17,7 @@ headline:
   now_many: "are not reliably reachable"
   because: "{use.fields.owner} the same {use.fields.family} address, {use.fields.address}, on {use.fields.bridge}"
   reason: "{use.fields.users} use the same {use.fields.family} address"
+  mechanism: "Traffic for an address that two running systems share can reach the wrong one."
 impact: {effect: unreachable, text: "Running with a duplicate address"}
 criticality: high
 severity_reason: "traffic for the address can reach either of its users"

@@ -12,6 +12,7 @@ headline:
   now: "has no link"
   recovered: "had a link again"
   reason: "bond {bond.fields.bond}[[ on {elsewhere}]] lost all of its links[[ and {bond.fields.other_nics} went down at the same time]]"
+  lead: "[[Its member {first.fields.nic} had already been down since {first.start}.]][[ It is the only uplink of {bond.fields.bridges}.]][[ {bond.fields.other_nics} went down at the same time.]][[ {left.fields.nic} is still down, so the bond has less redundancy or none.]]"
 criticality: high
 severity_reason: "a bond without a working member carries no cluster, storage or guest traffic"
 confidence: 0.97

@@ -13,6 +13,7 @@ headline:
   now_many: "are cut off from the network"
   recovered: "had a connection again"
   because: "bridge {port.fields.bridge} was taken down[[ by a restart of {port.fields.restarted}]]"
+  mechanism: "The ports of running guests are not attached again automatically when their bridge returns."
 criticality: high
 severity_reason: "running guests could not reach the network"
 confidence: 0.9

@@ -14,6 +14,8 @@ headline:
   recovered: "was reachable again"
   because: "{cut.fields.how}"
   inferred: true
+  lead: "[[The address was {cut.fields.address}.]]"
+  consequence: "[[The {cut.fields.direction} traffic fell from {cut.fields.usual} to {cut.fields.remaining}, although nothing had stopped.]]"
 phrases:
   cut.fields.how:
     address: "{cut.fields.other} was running with the same {cut.fields.family} address"

@@ -14,6 +14,7 @@ headline:
   recovered: "was reachable again"
   because: "{cut.fields.changed} was changed"
   inferred: true
+  consequence: "Its {cut.fields.direction} traffic fell from {cut.fields.usual} to {cut.fields.remaining}, although it kept running."
 phrases:
   cut.fields.changed: {"": its configuration, firewall: its firewall, "*": "its network device"}
   cut.fields.remaining: {"": almost nothing}

@@ -34,6 +34,7 @@ headline:
   because: "[[{failed.fields.unit} failed]][[{loss.fields.awaited} had been added to the cluster but had not joined]]"
   node_state: no_quorum
   reason: "the node[[ {elsewhere}]] had no quorum"
+  mechanism: "Without quorum, /etc/pve is read-only, so guests cannot be started, changed or migrated."
 criticality: catastrophic
 severity_reason: "without quorum no guest can be started, and a node with active HA is fenced"
 confidence: 0.97

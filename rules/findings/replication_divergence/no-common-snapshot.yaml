@@ -8,6 +8,7 @@ headline:
   since: "has been failing"
   now: "is failing"
   because: "the job found no usable common snapshot on the source and the replica"
+  mechanism: "Without a common snapshot, replication cannot update the replica, so a failover would lose all changes since the last successful sync."
 phrases:
   guests: {"": "a guest[[ on {node}]]"}
 check: "Common replication snapshots"

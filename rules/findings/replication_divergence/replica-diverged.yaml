@@ -8,6 +8,7 @@ headline:
   since: "has been unusable for replication"
   now: "is unusable for replication"
   because: "the source and the replica have no snapshot in common"
+  mechanism: "Without a common snapshot, replication cannot update the replica, so a failover would lose all changes since the last successful sync."
 phrases:
   lost.fields.rule:
     a: "{lost.fields.source} and {lost.fields.target} have no common snapshot of {lost.fields.volume}, so incremental replication cannot succeed"

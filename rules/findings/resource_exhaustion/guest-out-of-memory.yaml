@@ -8,7 +8,12 @@ headline:
   says: "reached its memory limit"
   consequence: "[[The OOM killer terminated {kill.fields.victim}.]]"
   reason: "a memory limit[[ on {elsewhere}]] was reached"
+  lead: "[[The limit was {kill.fields.size}.]][[ It has since been raised to {kill.fields.raised_to}.]]"
+  question: "[[{kill.fields.has_log}]]"
 phrases:
+  kill.fields.has_log:
+    "": "[[Whether {kill.fields.comm} was started again automatically. Only the log of {kill.fields.guest} shows that.]]"
+    "*": "[[Why {kill.fields.guest} needed more memory.]]"
   kill.fields.victim:
     "*": "{kill.fields.comm}[[ of {kill.fields.guest_unit}]]"
   kill.fields.limit:

@@ -9,6 +9,7 @@ headline:
   lead: "[[The OOM killer terminated {kill.fields.victim}.]]"
   because: "[[{kill.fields.overcommitted}]]"
   reason: "the node[[ {elsewhere}]] ran out of memory"
+  mechanism: "[[{node} had {kill.fields.size} of memory, and its running guests were configured with {kill.fields.promised}.]]"
 phrases:
   kill.fields.overcommitted: {"yes": "the RAM was overcommitted"}
   kill.fields.numa: {"yes": "on a NUMA node"}

@@ -12,6 +12,8 @@ headline:
   now: "hangs"
   recovered: "was working again"
   consequence: "{hang.fields.unit}"
+  lead: "It did not respond to the request to stop, and had to be killed."
+  question: "Why {hang.fields.name} hung."
 phrases:
   hang.fields.unit:
     pvedaemon: "While it hangs, logins and tasks in the web interface time out."

@@ -4,9 +4,9 @@ title: "{guests} was deleted and restored[[ on {node}]]"
 summary: "{guests} was down[[ on {node}]] from {miss.start} to {miss.end} because {miss.fields.actor} deleted it. It was restored from a backup."
 phrases:
   miss.fields.restore:
-    "*": "Its changes since the restored backup are lost."
-    unproven: "It has only the data that the restored backup had."
-    lossless: "It was restored from a backup that had ended as it stopped."
+    "*": "The changes to {guests} since the restored backup are lost."
+    unproven: "{guests} has only the data that the restored backup had."
+    lossless: "{guests} was restored from a backup that had ended with the stop."
 headline:
   subject: "{guests}"
   says: "went down"
@@ -17,7 +17,7 @@ headline:
   recovered: "started again"
   because: "{miss.fields.actor} deleted it"
   because_many: "{miss.fields.actor} deleted them"
-  consequence: "{miss.fields.restore}"
+  mechanism: "{miss.fields.restore}"
 check: {name: "Deletions that were undone", fallback: true}
 course: outage
 impact: {effect: down, text: "Deleted, and restored from a backup", harm: overwrites_data}

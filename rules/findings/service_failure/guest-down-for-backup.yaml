@@ -13,6 +13,8 @@ headline:
   nodes_after: on
   because: "{stop.fields.crawls}"
   reason: "a backup in stop mode was running"
+  lead: "[[The log of the backup states a bandwidth limit of {stop.fields.limit}.]]"
+  mechanism: "A backup in stop mode starts a container again only when it ends."
 phrases:
   stop.fields.crawls:
     "yes": "its backup in stop mode was limited to {stop.fields.limit}"

@@ -3,6 +3,10 @@ class: service_failure
 title: "{guests} went down[[ on {node}]] without a stop or shutdown task"
 summary: "The {exit.fields.type} of {guests}[[ on {node}]] ended at {exit.start} without a stop or shutdown task. That happens when a guest powers itself off, crashes or is ended by another process."
 phrases:
+  exit.fields.signal: {"*": "QEMU logged that it had received signal {exit.fields.signal}[[ from the process `{exit.fields.sender}`]]."}
+  exit.fields.sender:
+    "": "Whether {guests} powered off, crashed or was ended by another process. The system log inside the guest would show a power-off."
+    "*": "Who sent the signal, and why."
   exit.fields.type: {vm: "QEMU process", ct: "container process"}
 headline:
   subject: "{guests}"
@@ -14,6 +18,8 @@ headline:
   recovered: "started again"
   because: "the {exit.fields.type}[[ on {node}]] ended without a stop or shutdown task"
   reason: "the {exit.fields.type} of {guests} ended"
+  lead: "[[{exit.fields.signal}]]"
+  question: "{exit.fields.sender}"
 check: "Guests that went down without a task"
 course: outage
 impact: {effect: down, text: "Process ended without a task"}

@@ -12,6 +12,8 @@ headline:
   now_many: "are paused"
   recovered: "resumed"
   nodes_after: on
+  lead: "[[Storage {pause.fields.storage} had filled up.]]"
+  mechanism: "When a write fails, QEMU pauses the VM without a log message, and a resume lasts only if there is free space again."
 check: {name: "Pauses that have ended", fallback: true}
 course: outage
 impact: {effect: hung, text: "Paused"}

@@ -19,6 +19,7 @@ headline:
   consequence: "[[It logged “{svc.fields.error}”.]]"
   detail: "[[{svc.fields.error}]]"
   reason: "{svc.fields.unit} failed"
+  mechanism: "Proxmox VE does not monitor the services inside a guest."
 check: {name: "Services in the logs of guests", fallback: true}
 course: outage
 breaks: "guest-service:{guest}/{unit}@{node}"

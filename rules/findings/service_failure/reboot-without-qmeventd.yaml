@@ -13,6 +13,7 @@ headline:
   because: "qmeventd was not running"
   inferred: true
   weight: 10
+  mechanism: "Without qmeventd, a VM that has powered off for a reboot is not started again."
 impact: {effect: hung, text: "Stuck in a reboot"}
 criticality: high
 severity_reason: "a VM was listed as running although it had likely powered off"

@@ -12,6 +12,7 @@ headline:
   now: "is likely unreachable"
   recovered: "was reachable again"
   because: "the firewall rule in line {block.fields.number} of {block.fields.file} blocked the connections"
+  consequence: "[[That rule also blocks {block.fields.also}.]]"
 impact: {interrupts: cluster, harm: none}
 criticality: medium
 severity_reason: "the node could not be managed through the web interface or the API"

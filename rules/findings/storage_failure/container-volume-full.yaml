@@ -11,6 +11,7 @@ headline:
   since: "has been full"
   now: "is full"
   lead: "{full.fields.option} of {guests} {full.fields.lacks}."
+  mechanism: "[[A subvolume shares the free space of storage {full.fields.storage}, so the container cannot write once that is full.]]"
 check: {name: "Free space and inodes of running containers", fallback: true}
 course: outage
 kind: state

@@ -12,6 +12,7 @@ headline:
   nodes_after: from
   consequence: "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
   reason: "storage {store.fields.storage} ({store.fields.kind}) was unreachable"
+  mechanism: "Without its iSCSI session, the node holds back I/O until a timeout and then fails it."
 phrases:
   store.fields.closed_by:
     back: "The recovery was logged at {store.end}."

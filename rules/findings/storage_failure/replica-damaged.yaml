@@ -12,6 +12,7 @@ headline:
   consequence: "The guest uses its own disk on {damage.fields.source}, but a failover or migration would start it with the damaged data."
   reason: "the replica of {guests}[[ on {elsewhere}]] was damaged"
   weight: 10
+  mechanism: "Replication sends only changed blocks, so it does not replace the damaged ones."
 impact: {effect: unknown, text: "Replica damaged", harm: copies_only}
 check: {name: "Permanent errors in ZFS replicas", fallback: true}
 component: zfs

@@ -12,6 +12,7 @@ headline:
   now: "does not respond"
   consequence: "[[The hang blocks {hang.fields.waiting}.]]"
   reason: "a storage[[ on {elsewhere}]] did not respond"
+  mechanism: "A process that accesses a hung storage waits without an error, so the logs may not show when the hang began."
 phrases:
   hang.fields.layer:
     fuse: "A FUSE mount"

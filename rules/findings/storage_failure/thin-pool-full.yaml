@@ -12,6 +12,8 @@ headline:
   consequence: "[[QEMU paused {store.fields.paused_names} after an I/O error.]]"
   because: "[[{store.fields.overcommitted}]]"
   reason: "thin pool {store.fields.storage}[[ on {elsewhere}]] filled up"
+  lead: "[[LVM had begun to warn at {store.fields.warned_at}.]][[ {store.fields.busiest} wrote nearly all of the data in the hour before.]]"
+  mechanism: "[[The pool had {store.fields.size} for guest disks with a total size of {store.fields.promised}.]]"
 phrases:
   store.fields.overcommitted: {"yes": "the pool was overcommitted"}
   store.fields.storage: {LVM: "(unnamed)"}

@@ -8,10 +8,10 @@ headline:
   subject: "{guests}"
   says: "was locked[[ ({lock.fields.lock})]]"
   many: "were locked"
-  consequence: "[[{refused.fields.how} was refused.]]"
+  mechanism: "[[{refused.fields.how} was refused because of the lock.]]"
   reason: "a guest lock[[ ({lock.fields.lock})]] was still set"
 phrases:
-  refused.fields.how: {start: Its start, "*": An action on it}
+  refused.fields.how: {start: "The start of {guests}", "*": "An action on {guests}"}
   guests: {"": "A guest"}
 impact: {effect: unknown, text: "Action refused by a lock"}
 check:

@@ -9,6 +9,7 @@ headline:
   now: "is not running"
   because: "[[{gap.fields.cause}]]"
   consequence: "[[The last good backup is {gap.fields.age} old.]]"
+  mechanism: "A job that does not start creates no task and sends no notification."
 phrases:
   gap.fields.cause:
     node_off: "{node} was off at the scheduled times"

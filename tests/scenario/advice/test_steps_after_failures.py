@@ -222,7 +222,7 @@ def test_loose_files_of_an_unreachable_peer_answer_only_what_they_show(tmp_path,
     report = shared_case(recording_path("nodes-readdressed"), peer)
     steps = (step for repair in report.repairs for step in repair.steps)
     assert any("10.51.1.12" in step.text for step in steps) == is_checked
-    assert any("no system logs from oslo2" in sentence.text for sentence in report.summary.narrative)
+    assert any("no system logs from oslo2" in gap for gap in report.summary.gaps)
     assert ("oslo2",) in [finding.nodes for finding in report.findings if finding.rule == "node-without-log"]
 
 

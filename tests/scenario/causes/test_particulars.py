@@ -4,6 +4,7 @@ import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, RepairLog
 from support.checks.case_facts import (
+    explanation_of,
     leading_incident,
     listed_row,
     listed_rows,
@@ -14,17 +15,15 @@ from support.checks.case_facts import (
 from support.shared_cases import recording_case
 from support.simulations.cluster_simulation import KERNEL, Simulation
 
-from pveforensics.model import NarrativeTopic
 from pveforensics.model.actions import CRON_JOB, LOCAL_COMMAND
 
 OLD_KERNEL, NEW_KERNEL = "6.8.12-4-pve", "6.14.8-2-pve"
 PVE = "alpha/etc/pve"
-PARTICULARS = ("server", "holdup", "stayed_down", "lost_alert", "silence")
 
 
 def explanations(report, *names):
     """Return the sentences and rows that have all of these names. Each must cite a line."""
-    sentences = (each for each in leading_incident(report).narrative if each.kind in PARTICULARS and not each.in_list)
+    sentences = (each for each in leading_incident(report).explanation if each.kind == "mechanism" and each.evidence)
     own = [*sentences, *listed_rows(report)]
     assert all(each.evidence for each in own)
     return [each for each in own if all(name in each.text for name in names)]
@@ -172,13 +171,13 @@ def test_a_crash_names_only_a_new_kernel_that_was_running(before, after, uptime_
     assert len(explanations(report, NEW_KERNEL)) == is_named
 
 
-@pytest.mark.parametrize(("gap_s", "is_told"), [(3600, True), (8 * 3600, True), (200, False)])
-def test_only_a_long_gap_before_a_boot_is_explained(gap_s, is_told):
+def test_the_last_line_before_a_long_gap_is_only_a_bound():
     node = Simulation("alpha")
     node.boot("alpha", 0)
     node.quiet(60, 1000)
-    node.boot("alpha", 960 + gap_s, dirty=True)
-    assert len(explanations(analyze(node), "01:16:00")) == is_told
+    node.boot("alpha", 960 + 8 * 3600, dirty=True)
+    crash = listed_row(analyze(node), "went down")
+    assert (time_of_day(crash.at), crash.bound) == ("01:16:00", "earliest")
 
 
 def lose_storage(nodes, definition):
@@ -198,7 +197,7 @@ SMB = "cifs: nas\n\tserver filer.example.org\n\tshare vm\n\tcontent images\n"
 
 
 def first_test(report):
-    return next(each.text for each in leading_incident(report).narrative if each.topic is NarrativeTopic.NEXT_TEST)
+    return explanation_of(report, "next_test")[0]
 
 
 @pytest.mark.parametrize(("definition", "server"), [(NFS, "192.0.2.9"), (SMB, "filer.example.org")])
@@ -266,8 +265,7 @@ def test_guests_outside_ha_waited_for_their_node(guests):
     names = [f"VM {vmid}" for vmid in guests]
     [sentence] = explanations(report, "HA", "gamma", *names)
     assert "VM 100" not in sentence.text
-    late_start, resources, *_ = sentence.evidence
-    assert (late_start.node, resources.path.rpartition("/")[2]) == ("gamma", "resources.cfg")
+    assert sentence.evidence[-1].path.endswith("resources.cfg")
     assert all(name in prevention(report)[0] for name in names)
 
 

@@ -2,7 +2,7 @@
 
 import json
 
-from support.checks.case_facts import headline_gives_cause
+from support.checks.case_facts import explanation_of, headline_gives_cause
 from support.simulations.edited_cluster import END, FAULT, EditedCluster
 
 
@@ -28,7 +28,7 @@ def test_the_only_corosync_link_is_not_blamed_for_a_pulled_guest_uplink():
 
     assert [(need.needs, need.defect) for need in case.requirements] == [("nic:nic0@gamma", "down")]
     assert headline_gives_cause(case)
-    assert "contributing" not in {sentence.role for sentence in case.summary.narrative}
+    assert not explanation_of(case, "contributing")
 
 
 def test_a_failing_job_is_dated_by_its_failure_and_not_by_its_last_success():

@@ -159,7 +159,7 @@ def test_a_state_from_command_output_is_dated_by_the_log_that_shows_it_first():
     (row,) = (row for row in case.story if row.incident == case.summary.incident and "web interface" in row.text)
     assert (time_of_day(case.summary.at), case.summary.status) == ("00:00:32", "ongoing")
     assert "01:00" in case.summary.headline
-    assert any(row.at.utc_words() in each.text and "web interface" in each.text for each in case.summary.narrative)
+    assert listed_row(case, "web interface").at == row.at
 
 
 @pytest.mark.parametrize("status", ["OK", "MAX 2 vcpus allowed per VM on this node"])

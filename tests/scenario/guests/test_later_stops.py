@@ -1,42 +1,12 @@
-"""The story of an outage cites a requested stop of its guest that came soon after the recovery."""
+"""The purpose of a stop, and the fix before a start by a timer."""
 
 import pytest
 from msgspec.structs import replace
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
-from support.checks.case_facts import cited_lines, leading_incident
-from support.shared_cases import recording_case
+from support.checks.case_facts import leading_incident
 
 from pveforensics.model.actions import HA, TIMER
 from pveforensics.model.response import ActionResult
-
-
-def _cites_stop_by_cy(log):
-    return any("cy@pve" in line.text for line in cited_lines(log.analyze()))
-
-
-@pytest.mark.parametrize(
-    ("second", "vmid", "is_told"),
-    [
-        pytest.param(1000, 100, True, id="soon after the recovery"),
-        pytest.param(9000, 100, False, id="hours later"),
-        pytest.param(1000, 101, False, id="another guest"),
-    ],
-)
-def test_only_an_early_stop_of_the_affected_guest_is_told(second, vmid, is_told):
-    log = failed_start()
-    log.task(second, "qmstop", vmid, "cy@pve")
-    log.task(second + 30, "qmstart", vmid)
-    assert _cites_stop_by_cy(log) is is_told
-
-
-def test_a_stop_is_not_told_if_the_guest_may_have_hung_until_then():
-    """The node was shut down while its storage was still offline."""
-    case = recording_case("flaky-nas-dies")
-    stops = {stop.interval.evidence[0] for stop in case.guest_outages if stop.kind_of_stop == "node_shutdown"}
-    (hang,) = (row for row in case.impact if row.guest == "vm:105" and row.end_bound == "earliest")
-    (incident,) = (each for each in case.summary.incidents if each.incident == hang.incident)
-    assert stops
-    assert stops.isdisjoint(line for sentence in incident.narrative for line in sentence.evidence)
 
 
 @pytest.mark.parametrize(
@@ -57,15 +27,8 @@ def test_a_later_migration_shows_the_purpose_only_of_a_stop_by_ha(purpose, actor
     assert replace(stop, interval=interval, actor=actor).is_for_migration is is_for_migration
 
 
-def test_a_stop_of_a_few_seconds_is_not_told():
-    log = failed_start()
-    log.task(1000, "qmstop", 100, "cy@pve")
-    log.task(1003, "qmstart", 100)
-    assert not _cites_stop_by_cy(log)
-
-
-@pytest.mark.parametrize(("mode", "is_told"), [("stop", False), (None, True)])
-def test_the_stop_for_a_backup_is_not_told(mode, is_told):
+@pytest.mark.parametrize(("mode", "kind"), [("stop", "backup"), (None, "stop")])
+def test_a_stop_is_for_a_backup_only_within_its_run(mode, kind):
     log = failed_start()
     if mode:
         log.say(995, f"pvescheduler[950]: INFO: starting new backup job: vzdump 100 --mode {mode}")
@@ -75,11 +38,7 @@ def test_the_stop_for_a_backup_is_not_told(mode, is_told):
     else:
         log.task(1030, "qmstart", 100)
     log.task(1000, "qmshutdown", 100, "root@pam", program="qm")
-    case = log.analyze()
-    stop = case.guest_outages[-1]
-    cited = cited_lines(case)
-    assert stop.kind_of_stop == ("stop" if is_told else "backup")
-    assert (stop.interval.evidence[0] in cited) is is_told
+    assert log.analyze().guest_outages[-1].kind_of_stop == kind
 
 
 @pytest.mark.parametrize(("options", "is_fix"), [("-cores 2", True), ("-description later", False)])

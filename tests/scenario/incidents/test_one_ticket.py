@@ -9,6 +9,7 @@ from support.checks.case_facts import (
     leading_impact,
     leading_incident,
     leading_rows,
+    listed_rows,
     main_failure,
     missing_from,
     time_of_day,
@@ -137,7 +138,7 @@ def test_a_repair_that_causes_a_fence_is_told_after_the_first_failure():
     assert [row.subject for row in leading_rows(case) if not row.during_repair] == ["web:prox02"]
     failed = [step for step in leading_incident(case).response if step.result == "no_effect"]
     assert [time_of_day(step.at) for step in failed] == ["23:47:27"]
-    assert "23:39:55" in case.summary.narrative[0].text
+    assert next(time_of_day(row.at) for row in listed_rows(case) if row.kind == "failure") == "23:39:55"
 
 
 def test_guests_that_lose_their_ports_during_the_repair_have_one_outage():

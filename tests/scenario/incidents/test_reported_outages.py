@@ -6,7 +6,7 @@ import pytest
 from support.bundles.pve import case_on_disk, excerpt, words_of
 from support.bundles.storage_logs import END, FILES, stamp, task, task_of_boot
 from support.checks.brief_text import brief_text
-from support.checks.case_facts import leading_incident, leading_rows, missing_from
+from support.checks.case_facts import explanation_of, leading_incident, leading_rows, missing_from
 from support.checks.invariants import find_contradictions, find_false_statements
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case
@@ -15,7 +15,7 @@ from support.variations import sample
 
 from pveforensics.case.document import make_document
 from pveforensics.errors import UsageError
-from pveforensics.model import ImpactLevel, NarrativeRole, Options, Status
+from pveforensics.model import ImpactLevel, Options, Status
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.story.compose import ToldReport
@@ -211,14 +211,14 @@ def test_a_report_on_one_guest_has_the_status_of_the_outage_on_its_ticket(tmp_pa
 def test_a_ticket_without_any_sign_of_its_subject_says_what_is_unknown(tmp_path):
     files = excerpt(*(f"02:{minute:02}:00 CRON[70]: routine message" for minute in range(60)))
     case = case_on_disk(tmp_path, files, outages=("web",), at="02:30")
-    assert [sentence.role for sentence in leading_incident(case).narrative] == [NarrativeRole.UNKNOWN]
+    assert [sentence.kind for sentence in leading_incident(case).explanation] == ["question"]
 
 
 def test_a_ticket_about_a_paste_without_a_date_or_a_node_makes_up_neither(tmp_path):
     files = {"pasted.txt": "TASK ERROR: VM 100 is locked (backup)\n"}
     case = case_on_disk(tmp_path, files, outages=("100",))
     assert "the end of the logs is used" not in words_of(case)
-    assert [sentence.text for sentence in leading_incident(case).narrative] == ["What happened at that time."]
+    assert explanation_of(case) == ["What happened at that time."]
     with pytest.raises(UsageError, match=r"for example, vm:100\.$"):
         case_on_disk(tmp_path, files, outages=("payroll",))
 

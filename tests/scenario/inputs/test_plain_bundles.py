@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.pve import case, job, tree, vm
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import found_status, leading_incident
+from support.checks.case_facts import explanation_of, found_status
 from support.checks.less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
 from support.recordings.index import recording_path
 from support.shared_cases import shared_case
@@ -162,7 +162,7 @@ def test_a_job_that_can_have_succeeded_gets_its_check_and_no_repair(history):
     report = failing_job(*history)
     assert (report.summary.status, report.repairs) == ("unknown", ())
     assert commands(report)[0] == "pvesr status --guest 100"
-    assert any("pve-replication-state.json" in sentence.text for sentence in leading_incident(report).narrative)
+    assert any("pve-replication-state.json" in text for text in explanation_of(report))
 
 
 @pytest.mark.parametrize("history", [(DIVERGED, [0, 300], 500), (TIMEOUT, [0, 300, 900, 1800], 2500)])

@@ -2,6 +2,7 @@
 
 import pytest
 from support.bundles.pve import case_of_paste, case_on_disk
+from support.checks.case_facts import what_happened
 
 FAILED_START = """lxc_init: 845 Failed to run lxc.hook.pre-start for container "517"
 TASK ERROR: startup for container '517' failed
@@ -21,7 +22,7 @@ def rules_of(result):
 
 def first_screen(result):
     summary = result.summary
-    return " ".join([summary.headline, *(part.text for part in (*summary.other_problems, *summary.narrative))])
+    return " ".join([summary.headline, *(part.text for part in summary.other_problems), what_happened(result)])
 
 
 @pytest.mark.parametrize(

@@ -3,7 +3,14 @@
 import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import START, RepairLog
-from support.checks.case_facts import headline_gives_cause, headline_rules, main_failure, time_of_day, what_happened
+from support.checks.case_facts import (
+    headline_gives_cause,
+    headline_rules,
+    listed_rows,
+    main_failure,
+    time_of_day,
+    what_happened,
+)
 
 LOCKED = "VM is locked (snapshot)"
 FULL = "vma_queue_write: write error - No space left on device"
@@ -123,7 +130,7 @@ def test_repeated_backups_are_dated_by_the_first_error_and_keep_its_reason():
     assert (time_of_day(incident.start), incident.cause.basis) == ("02:04:20", "stated")
     assert "nas" in incident.cause.brief
     assert headline_gives_cause(report)
-    assert "02:04:20" in incident.narrative[0].text
+    assert "nas" in listed_rows(report)[0].text
 
 
 @pytest.mark.parametrize(("path", "ending"), [("/mnt/data", [(897, "ended")]), ("/mnt/other", [])])

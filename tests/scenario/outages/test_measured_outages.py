@@ -80,12 +80,6 @@ def test_a_headline_gives_the_duration_once():
     assert recording_case("switch-reboots").summary.headline.count("86 s") == 1
 
 
-def test_the_story_ends_with_the_later_stop_of_a_guest():
-    case = recording_case("qdevice-dead-in-maintenance")
-    (later_stop,) = (sentence for sentence in case.summary.narrative if sentence.role == "recovery")
-    assert "CT 201" in later_stop.text
-
-
 def test_a_name_that_does_not_resolve_while_its_node_is_off_is_no_finding():
     case = recording_case("qdevice-dead-in-maintenance")
     assert "node-name-unresolved" not in {finding.rule for finding in case.findings}

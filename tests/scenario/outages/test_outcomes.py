@@ -96,23 +96,6 @@ def test_a_stop_after_a_locked_guest_ran_again_is_no_part_of_its_outage(guest, p
     assert downtimes(case, guest)[-1] == (at(1128), at(1143), True)
 
 
-@pytest.mark.parametrize("is_replaced", [False, True])
-def test_a_later_stop_is_mentioned_unless_another_guest_has_taken_the_id(is_replaced):
-    replacement = (*task(1110, "qmstop", 100), *task(1114, "qmdestroy", 100), *task(1118, "qmcreate", 100))
-    case = analyzed(
-        *task(-2500, "qmstart", 100),
-        *task(100, "qmstop", 100),
-        *failed_task(110, "qmstart", 100, "VM is locked (snapshot)"),
-        *failed_task(1010, "qmstart", 100, "VM is locked (snapshot)"),
-        *task(1100, "qmstart", 100),
-        *((*replacement, *task(1122, "qmstart", 100)) if is_replaced else ()),
-        *task(1200, "qmstop", 100),
-        *task(1300, "qmstart", 100),
-    )
-    mentions = [sentence for sentence in leading_incident(case).narrative if sentence.kind == "later_stop"]
-    assert any(at(1203).utc_words() in sentence.text for sentence in mentions) is not is_replaced
-
-
 def test_a_restart_of_corosync_is_not_charged_with_the_reboot_of_a_guest_before_it():
     case = analyzed(
         (-3001, BOOT),

@@ -18,7 +18,7 @@ from support.shared_cases import recording_case
 from pveforensics import pipeline
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.incident_view import view_incidents
-from pveforensics.model import Ending, NarrativeRole, Status
+from pveforensics.model import Ending, Status
 from pveforensics.recorder.logbook import Reading
 from pveforensics.rulepack import load_pack
 
@@ -218,7 +218,6 @@ def test_the_last_sign_of_a_downtime_is_not_taken_for_a_start(tmp_path):
     folder = bundle(tmp_path / "bundle", node.lines(BOOT, END, is_stopped=True))
     case = pipeline.analyze([str(folder)], load_pack([str(tmp_path / "rules")], examples=False))
     assert [(row.effect, row.end_bound) for row in case.impact] == [("down", "earliest")]
-    assert NarrativeRole.RECOVERY not in {sentence.role for sentence in leading_incident(case).narrative}
     assert not [row for row in listed_rows(case) if row.kind == "recovery" and "start" in row.text]
 
 

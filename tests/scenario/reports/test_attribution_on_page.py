@@ -15,7 +15,7 @@ def page_of(name):
 def test_two_firewall_requests_are_not_told_as_one_edit():
     page = page_of("firewall-rules-added")
     assert "enable and rules options" not in page
-    assert "firewall of guest 104 was set to 1 by this time" in page
+    assert "firewall of guest 104 was set to 1." in page
     assert "root@pam added the rule" in page
 
 

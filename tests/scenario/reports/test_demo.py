@@ -31,8 +31,8 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
         "VM 105 was started on alpha",
         "gamma was back in the cluster with quorum",
     ]
-    sentences = [sentence["text"] for sentence in report["summary"]["narrative"]]
-    assert sentences[0] == "At 2026-03-14 01:11:13 UTC, NIC eno1 on gamma lost its link."
+    sentences = [each["text"] for each in report["stories"][0]["statements"] if each["part"] in ("events", "questions")]
+    assert sentences[0].startswith("NIC eno1 on gamma lost its link.")
     assert "Why NIC eno1 on gamma lost its link." in sentences
     assert [row["text"] for row in report["story"]][:2] == ["NIC eno1 on gamma lost its link.", LOST_NETWORK]
     (second_link,) = [step["remedy"] for step in report["steps"] if "redundant" in step["remedy"]["text"]]

@@ -84,6 +84,6 @@ def test_a_sync_between_the_reset_and_the_failover_loses_no_data():
     row = leading_impact(case)["vm:2020"]
     assert not row.data_age_s
     assert not row.lost_by_failover
-    (told,) = (sentence for sentence in leading_incident(case).narrative if sentence.kind == "old_data")
+    (told,) = (sentence for sentence in leading_incident(case).explanation if sentence.kind == "data")
     assert "from its replica" in told.text
     assert "finalize-local-job 2020-0" in told.evidence[0].text

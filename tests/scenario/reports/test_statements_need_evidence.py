@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case
 from support.bundles.query_outputs import query_output
 from support.bundles.repair_logs import START, failed_start
-from support.checks.case_facts import leading_incident, list_text, time_of_day
+from support.checks.case_facts import leading_incident, list_text, time_of_day, what_happened
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -16,7 +16,7 @@ POWER_CUT = "power-cut-one-node-returns"
 
 
 def story(name):
-    return leading_incident(recording_case(name)).narrative
+    return what_happened(recording_case(name))
 
 
 @pytest.mark.parametrize(("name", "is_unconfirmed"), [(STALL, True), (POWER_CUT, False)])
@@ -72,7 +72,7 @@ def test_the_failed_starts_at_boot_include_the_first():
 
 @pytest.mark.parametrize(("name", "count"), [("vm-killed", 1), ("installer-stops-containers", 0)])
 def test_the_end_of_a_guest_is_an_open_question_only_without_a_trigger(name, count):
-    assert sum("crashed" in sentence.text for sentence in story(name)) == count
+    assert story(name).count("crashed") == count
 
 
 @pytest.mark.parametrize(
@@ -103,7 +103,7 @@ def test_a_stalled_zfs_pool_is_checked():
     ],
 )
 def test_the_story_has_the_fact(name, fact):
-    assert any(fact in sentence.text for sentence in story(name))
+    assert fact in story(name)
 
 
 def test_the_headline_names_guests_with_different_outcomes():

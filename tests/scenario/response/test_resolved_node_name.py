@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.repair_logs import RepairLog
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import explanation_of
 
 
 @pytest.mark.parametrize("is_edited", [False, True])
@@ -15,5 +15,5 @@ def test_a_name_that_resolves_again_without_an_edit_needs_a_check(is_edited):
         log.sudo(880, "nano /etc/hosts")
     log.say(900, "pmxcfs[80]: [main] notice: resolved node name 'alpha' to '192.0.2.1' for default node IP address")
     log.say(901, "systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem.")
-    tests = [each.text for each in leading_incident(log.analyze()).narrative if each.topic == "next_test"]
+    tests = explanation_of(log.analyze(), "next_test")
     assert any("/etc/hosts" in text for text in tests) is not is_edited

@@ -58,14 +58,13 @@ def test_the_stop_of_a_hung_guest_is_no_recovery():
 @pytest.mark.parametrize(
     ("name", "facts", "returns"),
     [
-        (POWER_CUT, ("boot of nuc", "CT 160", "VM 150", "quorum"), {"vm:150": "23:12:27", "ct:160": "23:12:35"}),
-        ("thin-pool-not-activated", ("boot of pve", "local-lvm"), {"vm:100": "23:50:53", "ct:201": "23:52:30"}),
+        (POWER_CUT, ("nuc booted", "CT 160", "VM 150", "quorum"), {"vm:150": "23:12:27", "ct:160": "23:12:35"}),
+        ("thin-pool-not-activated", ("pve booted", "local-lvm"), {"vm:100": "23:50:53", "ct:201": "23:52:30"}),
     ],
 )
-def test_one_sentence_says_why_it_lasted_and_the_rows_say_until_when(name, facts, returns):
+def test_the_boot_says_why_it_lasted_and_the_outages_say_until_when(name, facts, returns):
     report = recording_case(name)
-    story = leading_incident(report).narrative
-    assert sum(all(fact in sentence.text for fact in facts) for sentence in story) == 1
+    assert len(listed_rows(report, *facts)) == 1
     assert {guest: clock(rows(report)[guest].end) for guest in returns} == returns
 
 

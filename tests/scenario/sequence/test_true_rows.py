@@ -173,7 +173,7 @@ def test_quorum_returns_at_its_logged_time_after_a_restart_of_corosync():
 
 
 def test_a_timeout_gives_only_the_latest_start_of_a_hang():
-    assert listed_row(recording_case("qemu-freezes"), "stopped responding").text.endswith("by this time.")
+    assert listed_row(recording_case("qemu-freezes"), "stopped responding").bound == "latest"
 
 
 def test_new_host_keys_are_not_named_as_one_file():

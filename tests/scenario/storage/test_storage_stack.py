@@ -1,7 +1,7 @@
 """A failure of a disk, a file system, a pool or memory is followed to its guests and to its end."""
 
 import pytest
-from support.checks.case_facts import fields_of, rules_of, time_of_day
+from support.checks.case_facts import fields_of, rules_of, time_of_day, what_happened
 from support.checks.invariants import find_contradictions
 from support.shared_cases import recording_case
 
@@ -86,7 +86,8 @@ def test_a_guest_that_kept_writing_to_a_full_pool_is_not_affected():
     ],
 )
 def test_the_story_goes_one_level_below_the_failure(name, rule, facts):
-    story = " ".join(sentence.text for sentence in incident_with(recording_case(name), rule).narrative)
+    case = recording_case(name)
+    story = what_happened(case, incident_with(case, rule))
     assert [fact for fact in facts if fact not in story] == []
 
 
@@ -96,7 +97,7 @@ def test_a_pause_may_have_begun_when_the_kernel_reported_the_full_pool():
 
 def test_the_stop_of_a_hung_backup_is_a_step_although_the_task_logs_nothing():
     incident = incident_with(recording_case("nfs-hang-in-backup"), "backup-task-aborted")
-    assert any("The backup of CT 201" in sentence.text for sentence in incident.narrative)
+    assert "CT 201" in what_happened(recording_case("nfs-hang-in-backup"), incident)
     assert time_of_day(incident.response[0].at) == "03:52:25"
 
 

@@ -4,19 +4,21 @@ import re
 
 from pveforensics.model import SentenceBasis
 from pveforensics.model.hedges import lowest_basis
+from pveforensics.report.story.statements import highest_basis
 from support.checks.invariants import CODE, QUOTATION
-from support.checks.statement_kinds import highest_bases, statements_of
 
 _HEDGES = {"likely": ("likely", "possible", "unknown", "stated"), "possibly": ("possible", "unknown", "stated")}
 """The bases that a statement with each word may have."""
 
 
+def statements_of(document):
+    return [statement for story in document.stories for statement in story.statements]
+
+
 def no_statement_is_surer_than_its_kind(document):
     for statement in statements_of(document):
-        basis, highest = SentenceBasis(statement.basis), highest_bases().get(statement.kind)
-        if highest is None:
-            yield f"The kind {statement.kind} is not in summary/stories/kinds.py."
-        elif lowest_basis(basis, highest) is not basis:
+        basis = SentenceBasis(statement.basis)
+        if lowest_basis(basis, highest_basis(statement.kind)) is not basis:
             yield f"{statement.kind} is {basis}: {statement.text}"
 
 

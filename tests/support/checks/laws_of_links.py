@@ -90,7 +90,7 @@ def _is_end_of(after, text):
 
 def a_later_sample_shows_no_recovery(report, story):
     claims = [(outcome, outcome.end) for outcome in _select_recovery(story)]
-    claims += ((row, row.at) for row in _select_cited(story, "occurrence") if "by this time" in row.text)
+    claims += ((row, row.at) for row in _select_cited(story, "occurrence") if row.bound == "latest")
     for claim, at in claims:
         line = _first_line(report, claim)
         if line.derived and line.at and at and common_time_us(report, line) > time_us(at) + _LENGTH_OF_POLL_US:

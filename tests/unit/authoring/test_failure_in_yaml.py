@@ -1,10 +1,11 @@
-"""A new failure with its link, story and repair takes only the YAML that CONTRIBUTING.md shows."""
+"""A new failure with its link and repair takes only the YAML that CONTRIBUTING.md shows."""
 
 import re
 from pathlib import Path
 
 import pytest
 from msgspec.structs import replace
+from support.checks.case_facts import explanation_of, listed_rows
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.authoring.template_lint import step_fact_problems
@@ -15,7 +16,6 @@ from pveforensics.rulepack.clauses import Example
 from pveforensics.rulepack.load import load_folder
 from pveforensics.rulepack.procedure_files import load_procedures
 from pveforensics.rulepack.single_files import load_consequences
-from pveforensics.rulepack.story_files import load_stories
 from pveforensics.rulepack.unknown_names import KnownNames
 
 GUIDE = Path(__file__).parents[3] / "CONTRIBUTING.md"
@@ -35,18 +35,18 @@ def folder(tmp_path):
     return tmp_path
 
 
-def test_the_documented_files_give_a_finding_with_its_link_story_and_repair(folder):
+def test_the_documented_files_give_a_finding_with_its_link_and_repair(folder):
     shipped = load_pack(examples=False)
     pack = shipped._replace(
         rules=(*shipped.rules, *load_folder([folder], "findings")),
         consequences=(*load_consequences([folder]), *shipped.consequences),
-        stories=(*shipped.stories, *load_stories(folder)),
         procedures=(*shipped.procedures, *load_procedures(folder)),
     )
     case = case_of_example(Example(name="locked", fires=True, lines={"alpha": LOG}), pack)
     links = [link.why for incident in case.incidents for link in incident.links]
     assert any("cannot open a locked dataset" in why for why in links)
-    assert "02:09:30 UTC, zfs-load-key@tank.service failed, so" in case.summary.narrative[0].text
+    assert "could not load its ZFS keys" in listed_rows(case)[0].text
+    assert explanation_of(case, "mechanism") == ["Encrypted datasets stay locked until their keys are loaded."]
     assert case.repairs[0].steps[0].command == "systemctl restart zfs-load-key@tank.service"
 
 

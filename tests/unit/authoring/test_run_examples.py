@@ -57,7 +57,7 @@ def rule():
 def results(pack, rule, *examples):
     changed = replace(rule, examples=examples or rule.examples)
     whole = pack._replace(rules=(changed,), benign=())
-    return run_examples(whole, whole._replace(signatures=(), procedures=(), stories=()))
+    return run_examples(whole, whole._replace(signatures=(), procedures=()))
 
 
 def test_a_true_example_holds(pack, rule):
@@ -124,13 +124,13 @@ examples:
 """
     rule = parse_benign(yamlfile.parse_yaml(text, "b.yaml"), YamlPlace("b.yaml", 1))
     whole = pack._replace(rules=(), benign=(rule,))
-    said = run_examples(whole, whole._replace(signatures=(), procedures=(), stories=()))
+    said = run_examples(whole, whole._replace(signatures=(), procedures=()))
     assert [result.ok for result in said] == [True, False]
 
 
 def test_samples_must_match_their_own_signature(pack):
     signature = next(each for each in pack.signatures if each.samples)
-    alone = pack._replace(rules=(), benign=(), procedures=(), stories=(), signatures=(signature,))
+    alone = pack._replace(rules=(), benign=(), procedures=(), signatures=(signature,))
     assert all(result.ok for result in run_examples(pack, alone))
     wrong = replace(signature, not_samples=(signature.samples[0].line,))
     changed = tuple(wrong if each is signature else each for each in pack.signatures)

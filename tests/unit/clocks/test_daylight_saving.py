@@ -5,6 +5,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 from stamped_logs import bsd, log, moments, run, zone_file
+from support.checks.case_facts import explanation_of
 
 from pveforensics.model import Options, WallClock
 from pveforensics.pipeline import analyze
@@ -36,7 +37,7 @@ def write_night(folder, zone, change, tasks, node="alpha"):
 def read_night(folder, **options):
     """Return the durations without quorum, and whether the report doubts them."""
     case = analyze([str(folder)], load_pack(examples=False), Options(year=2025, **options))
-    is_doubted = any("--timezone" in sentence.text for sentence in case.summary.narrative)
+    is_doubted = any("--timezone" in text for text in explanation_of(case))
     return [row.duration_s for row in case.outages if row.kind == "quorum"], is_doubted
 
 

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 from small_cases import DAY_S, at, downtime, finding, reset, weeks
-from support.checks.case_facts import missing_from
+from support.checks.case_facts import explanation_of, missing_from, what_happened
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -130,14 +130,13 @@ def test_the_count_of_outages_is_a_lower_bound_if_a_limit_left_some_out():
 
 
 def test_a_second_fault_that_keeps_a_guest_down_is_named_with_its_reason():
-    summary = recording_case("hosts-entry-half-repaired").summary
-    assert missing_from(summary.headline, "CT 200 (dns01)", "pve-cluster", "hv01") == []
-    assert any("could not resolve the node name" in sentence.text for sentence in summary.narrative)
+    case = recording_case("hosts-entry-half-repaired")
+    assert missing_from(case.summary.headline, "CT 200 (dns01)", "pve-cluster", "hv01") == []
+    assert "did not resolve" in what_happened(case)
 
 
 def test_a_risk_that_only_delayed_a_restart_is_not_why_there_was_an_outage():
-    summary = recording_case("power-loss-and-missing-bridge").summary
-    assert "contributing" not in {sentence.role for sentence in summary.narrative}
+    assert not explanation_of(recording_case("power-loss-and-missing-bridge"), "contributing")
 
 
 def test_the_status_below_the_headline_is_that_of_its_incident():

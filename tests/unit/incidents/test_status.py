@@ -302,17 +302,6 @@ def test_a_task_on_a_guest_is_a_candidate_cause_only_for_an_incident_of_that_gue
     assert missing_from(fact(case, "root_cause"), changes[0].what, "ada@pve", "candidate") == []
 
 
-@pytest.mark.parametrize(("second_node", "is_repeated"), [("alpha", True), ("beta", False)])
-def test_a_shortage_that_recurs_on_its_node_is_not_left_in_doubt(second_node, is_repeated):
-    keys = {"class_": "resource_exhaustion", "course": Course.EVENT, "headline": Headline(says="ran out of memory")}
-    first = finding(end=600, guests=("vm:100",), criticality=Criticality.CATASTROPHIC, **keys)
-    second = finding(second_node, 3590, 3590, **keys)
-    case = account(first, second, intervals=downtime("vm:100", 600, None, state="ended"))
-    assert (
-        any("alpha ran out of memory again at" in sentence.text for sentence in case.summary.narrative) is is_repeated
-    )
-
-
 def test_a_node_whose_pmxcfs_is_offline_is_not_called_online():
     offline = finding(end=None, rule="pmxcfs-offline-by-status", class_="service_failure")
     assert missing_from(account(offline).at_end.detail, "alpha", "beta", "gamma") == ["alpha"]

@@ -44,7 +44,7 @@ def as_first_release(document):
 def as_third_release(document):
     old = json.loads(json.dumps(document))
     for part in (old["summary"], *old["summary"]["incidents"]):
-        for key in ("narrative", "impact_level", "impact_reason", "overview"):
+        for key in ("explanation", "gaps", "impact_level", "impact_reason", "overview"):
             part.pop(key, None)
     for step in old["steps"]:
         del step["purpose"]
@@ -82,19 +82,14 @@ def test_a_current_report_is_not_changed(current):
     assert migrated(current) == current
 
 
-def test_a_stored_summary_keeps_its_statements_and_gains_the_narrative(current):
+def test_a_stored_summary_keeps_its_statements_and_gains_the_explanation(current):
     stored = as_third_release(current)
     stored["summary"]["headline"] = "As it was written then."
     document = migrated(stored)
-    # The stored report does not say how soon after its last line the node was reset.
-    expected = json.loads(json.dumps(current["summary"]).replace("Shortly after", "At or after"))
-    expected["incidents"][0]["headline"] = expected["incidents"][0]["opening"] = "As it was written then."
-    # Stories need the bundle, so a stored report tells the same events in the general form.
-    narrative = document["summary"]["narrative"]
-    text = " ".join(sentence["text"] for sentence in narrative)
-    assert text.index("lost corosync connectivity") < text.index("lost quorum") < text.index("reset by its watchdog")
-    expected["incidents"][0]["narrative"] = narrative
-    assert document["summary"] == expected | {"headline": "As it was written then.", "narrative": narrative}
+    expected = json.loads(json.dumps(current["summary"]))
+    expected["incidents"][0]["headline"] = "As it was written then."
+    assert expected["incidents"][0]["explanation"]
+    assert document["summary"] == expected | {"headline": "As it was written then."}
     assert all(document[key] == current[key] for key in ("at_end", "impact", "story"))
     assert [step["remedy"] for step in document["steps"]] == [step["remedy"] for step in current["steps"]]
     assert {step["purpose"] for step in document["steps"]} == {"diagnose", "prevent"}

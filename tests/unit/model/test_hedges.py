@@ -9,8 +9,6 @@ from support.package_sources import syntax_nodes
 from pveforensics.model import SentenceBasis as Basis
 from pveforensics.model.hedges import basis_at, hedge, limit_basis
 from pveforensics.report.story.statements import StatementKind, StoryPart, state
-from pveforensics.summary.stories import kinds
-from pveforensics.summary.stories.statements import Statement
 
 WRITERS = ("advice", "incidents", "report", "summary")
 HEDGE = re.compile(r"\b(?:likely|possibly|probably)\b", re.IGNORECASE)
@@ -20,7 +18,6 @@ def spelled_hedges(nodes):
     """Return the strings with a hedge, apart from documentation and from the values with which a fact is compared."""
     exempt = [node for node in nodes if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)]
     exempt += (node for node in nodes if isinstance(node, ast.Compare))
-    exempt += (node for node in nodes if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) == "FACTS")
     inside = {part for node in exempt for part in ast.walk(node)}
     strings = (node for node in nodes if isinstance(node, ast.Constant) and isinstance(node.value, str))
     return [node.value for node in strings if HEDGE.search(node.value) and node not in inside]
@@ -47,7 +44,6 @@ def test_the_confidence_chooses_the_words(confidence, words):
 @pytest.mark.parametrize("basis", [Basis.LIKELY, Basis.POSSIBLE])
 def test_a_hedged_text_is_stored_with_the_basis_of_its_hedge(basis):
     text = f"The fault was {hedge(basis)}fixed."
-    assert Statement(kinds.FAILURE, text).finish().basis is basis
     assert state(StoryPart.LEAD, StatementKind.FIX, Basis.DERIVED, text).basis == basis
 
 
@@ -70,9 +66,4 @@ def test_the_words_of_the_administrator_stay_stated():
 
 
 def test_no_statement_rises_above_its_kind():
-    assert Statement(kinds.SHARED_POWER, "It was power.").resting_on(Basis.LOGGED).finish().basis is Basis.LIKELY
     assert state(StoryPart.LEAD, StatementKind.FIX, Basis.LOGGED, "It was fixed.").basis == Basis.DERIVED
-
-
-def test_the_table_has_each_kind_of_a_page():
-    assert set(kinds.OF_PAGES) == set(StatementKind)

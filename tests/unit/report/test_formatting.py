@@ -63,9 +63,9 @@ def with_lead(document, **changes):
 
 
 def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
-    narrative = [
-        schema.NarrativeSentence(role="trigger", text="The tide came in.", link="came in"),
-        schema.NarrativeSentence(role="unknown", text="Why it rose."),
+    explanation = [
+        schema.ExplanationSentence(kind="mechanism", text="The tide came in."),
+        schema.ExplanationSentence(kind="question", text="Why it rose."),
     ]
     headline = "Something odd happened."
     changed = with_summary(
@@ -73,7 +73,7 @@ def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
         headline=headline,
         headline_parts=[Phrase(headline)],
     )
-    changed = with_lead(changed, headline=headline, opening="", narrative=narrative)
+    changed = with_lead(changed, headline=headline, opening="", explanation=explanation)
     expected = (headline, "All is odd. VM 7 floats.", "The tide came in.", "Still unknown: Why it rose.")
     for output in outputs(changed):
         assert [each for each in expected if each not in output] == []
@@ -247,9 +247,9 @@ def test_a_guest_is_named_in_the_place_of_a_command_but_not_in_the_command(fence
         assert re.search(r"the node of VM 512\W*ha-manager set vm:512", output)
 
 
-def test_a_narrative_that_spans_days_dates_every_time(fenced):
+def test_an_explanation_that_spans_days_dates_every_time(fenced):
     text = f"At {cases.t(-3 * 86400).utc_words()}, it began. At {cases.t(5).utc_words()}, it ended."
-    changed = with_lead(fenced, narrative=[schema.NarrativeSentence(role="trigger", text=text)])
+    changed = with_lead(fenced, explanation=[schema.ExplanationSentence(text=text)])
     for output in outputs(changed):
         assert "On 11 Mar at 03:00, it began. On 14 Mar at 03:00, it ended." in output
 

@@ -189,8 +189,8 @@ def test_the_appendix_has_every_other_problem(fenced):
 
 def test_events_that_span_days_date_every_time(fenced):
     text = f"At {cases.t(-3 * DAY_S).utc_words()}, it began. At {cases.t(5).utc_words()}, it spread."
-    narrative = [schema.NarrativeSentence(role="contributing", text=text)]
-    incidents = [replace(incident, narrative=narrative) for incident in fenced.summary.incidents]
+    explanation = [schema.ExplanationSentence(kind="contributing", text=text)]
+    incidents = [replace(incident, explanation=explanation) for incident in fenced.summary.incidents]
     page = report_html(replace(fenced, summary=replace(fenced.summary, incidents=incidents)))
     assert "On 11 Mar at 03:00, it began. On 14 Mar at 03:00, it spread." in report_text(page)
 

@@ -68,7 +68,7 @@ def test_a_pack_without_examples_differs_in_nothing_else(folder, monkeypatch):
     assert first.rules == tuple(replace(each, examples=()) for each in whole.rules)
     assert first.procedures == tuple(replace(each, examples=()) for each in whole.procedures)
     assert first.benign == tuple(replace(each, examples=()) for each in whole.benign)
-    assert first._replace(benign=whole.benign, procedures=whole.procedures, stories=whole.stories)[2:] == whole[2:]
+    assert first._replace(benign=whole.benign, procedures=whole.procedures)[2:] == whole[2:]
     assert len(list(folder.iterdir())) == 2
 
 

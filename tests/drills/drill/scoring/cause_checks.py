@@ -41,7 +41,7 @@ def _explanation(comparison: Comparison, incident: Json) -> str:
 
     leads = [lead for lead in incident["leads"] if not is_mere_login(lead)]
     # A sentence about what is unknown may list possible causes, but names none.
-    story = [sentence for sentence in incident["narrative"] if sentence.get("role") != "unknown"]
+    story = [sentence for sentence in incident["explanation"] if sentence["basis"] != "unknown"]
     statements = [*story, *_rows_about_fault(comparison, incident), *leads, *filter(None, [incident["cause"]])]
     return "\n".join([incident["headline"], *(statement["text"] for statement in statements)])
 

@@ -106,7 +106,7 @@ def test_the_data_may_have_been_saved_if_the_volumes_of_the_old_node_are_not_lis
 def test_the_story_states_overwritten_data_only_if_a_listing_shows_no_saved_copy(is_listed):
     files = configured(alpha__zfs=RAN_BACK) if is_listed else configured()
     files["beta/var/log/syslog"] += RETURNED + ha_migration("beta", "alpha", "alpha")
-    story = [sentence.text for incident in case(files).summary.incidents for sentence in incident.narrative]
+    story = [sentence.text for incident in case(files).summary.incidents for sentence in incident.explanation]
     assert ("Replication has since overwritten the newer data of VM 100 on alpha." in story) is is_listed
 
 

@@ -1,0 +1,102 @@
+"""Makes one row of a boot and what it brought: the return to the cluster, its guests, and those that stayed down."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from msgspec.structs import replace
+
+from pveforensics.common.grouping import group_by_key
+from pveforensics.incidents.action_results import STARTUP_US
+from pveforensics.incidents.sequence.entries import Deeds, DelayReason, Entry, GuestDelay, Milestones, Weight
+from pveforensics.incidents.sequence.steps import entry_of_step
+from pveforensics.incidents.sequence.waits import GuestWait
+from pveforensics.index.evidence import distinct_lines
+from pveforensics.model.actions import START_AT_BOOT, Verb
+from pveforensics.model.sequence import RowKind
+from pveforensics.timebase import MINUTE
+
+_PROMPT_US = MINUTE
+"""What follows a boot later than this has waited for something, and keeps its own row."""
+_NEAR_US = 3 * MINUTE
+_WITHOUT_FAILOVER = (DelayReason.NOT_IN_HA, DelayReason.REMOVED_FROM_HA)
+
+
+def add_delays(entries: Sequence[Entry], waits: Iterable[GuestWait]) -> list[Entry]:
+    """Return the rows with the guests that stayed down after each boot or loss of a node."""
+    boots = [entry for entry in entries if entry.is_boot]
+    ends = [entry for entry in entries if entry.kind is RowKind.FAILURE and entry.findings[0].is_node_end]
+    # If a node failed several times, the first of its rows says it.
+    rows: dict[tuple[DelayReason, str], tuple[Entry, GuestWait]] = {}
+    for wait in waits:
+        if row := _find_row(wait, ends if wait.reason in _WITHOUT_FAILOVER else boots):
+            rows.setdefault((wait.reason, wait.guest), (row, wait))
+    by_row = group_by_key(rows.values())
+    return [_with_waits(entry, by_row[entry]) if by_row[entry] else entry for entry in entries]
+
+
+def _find_row(wait: GuestWait, rows: Sequence[Entry]) -> Entry | None:
+    distances = {row: abs(row.at.us - wait.at.us) for row in rows if wait.at and wait.node in row.nodes}
+    nearest = min(distances, key=distances.__getitem__, default=None)
+    return nearest if nearest and distances[nearest] <= _NEAR_US else None
+
+
+def _with_waits(entry: Entry, waits: Sequence[GuestWait]) -> Entry:
+    alike = group_by_key(((wait.reason, wait.obstacle and wait.obstacle.id), wait) for wait in waits).values()
+    delays = [GuestDelay(same[0].reason, [wait.guest for wait in same], same[0].obstacle) for same in alike]
+    lines = distinct_lines(*entry.evidence, *(line for same in alike for line in same[0].evidence[:1]))
+    return replace(entry, delays=delays, evidence=lines, weight=Weight.ESSENTIAL)
+
+
+def join_boots(entries: Sequence[Entry]) -> list[Entry]:
+    """Return the rows, which are in order, with one for the guests of each boot. If prompt, they are part of the boot."""
+    rows = list(_join_starts(entries))
+    brought = {row: _find_brought(row, rows[position + 1 :]) for position, row in enumerate(rows) if row.is_boot}
+    joined = {entry for parts in brought.values() for entry in parts}
+    return [_with_parts(row, brought[row]) if brought.get(row) else row for row in rows if row not in joined]
+
+
+def _is_start_at_boot(entry: Entry) -> bool:
+    if not isinstance(entry.source, Deeds):
+        return False
+    first = entry.source.steps[0].action
+    return first.verb is Verb.START and first.actor == START_AT_BOOT and first.has_succeeded is not False
+
+
+def _join_starts(entries: Sequence[Entry]) -> Iterator[Entry]:
+    """Yield the rows with one for the starts of a boot. Their results differ if the outage had spared some guests."""
+    runs: dict[Entry, list[Entry]] = {}
+    first = None
+    for entry in entries:
+        if entry.is_boot:
+            first = None
+        elif _is_start_at_boot(entry):
+            first = first if first and entry.at.us - first.at.us <= STARTUP_US else entry
+            runs.setdefault(first, []).append(entry)
+    for entry in entries:
+        if len(run := runs.get(entry, ())) > 1:
+            steps = [step for each in run if isinstance(each.source, Deeds) for step in each.source.steps]
+            steps.sort(key=lambda step: step.action.at.us)
+            yield replace(entry_of_step(steps), weight=min(each.weight for each in run))
+        elif run or not _is_start_at_boot(entry):
+            yield entry
+
+
+def _find_brought(boot: Entry, later: Sequence[Entry]) -> list[Entry]:
+    """Return the rows that followed a boot as a matter of course. A repair in between may have been needed for them."""
+    brought = []
+    for entry in later:
+        is_next_boot = entry.is_boot and not set(entry.nodes).isdisjoint(boot.nodes)
+        if entry.mark or is_next_boot or entry.at.us - boot.at.us > _PROMPT_US:
+            break
+        is_prompt = all(action.at.us - boot.at.us <= 2 * _PROMPT_US for action in entry.actions)
+        is_start = _is_start_at_boot(entry) and is_prompt and set(entry.nodes) <= set(boot.nodes)
+        is_rejoin = isinstance(entry.source, Milestones) and entry.source.reached[0].is_rejoin
+        if is_start or (is_rejoin and set(entry.nodes) == set(boot.nodes)):
+            brought.append(entry)
+    return brought
+
+
+def _with_parts(boot: Entry, parts: Sequence[Entry]) -> Entry:
+    lines = distinct_lines(*boot.evidence, *(line for part in parts for line in part.evidence))
+    guests = tuple(guest for part in parts for guest in part.guests)
+    weight = min(entry.weight for entry in (boot, *parts))
+    return replace(boot, after_boot=parts, evidence=lines, guests=guests, weight=weight)
