@@ -48,7 +48,7 @@ def _name_pool(view: TimelineIndex, fault: Interval) -> str:
     """Return a name such as `pve/data`. The kernel logs only a device number."""
     logged = fault.fields.get("pool", "")
     storages = setup_of(view).storages_on(fault.node, fault.start)
-    pools = (each.thin_pool for each in storages if each.name == fault.fields["storage"])
+    pools = (each.thin_pool for each in storages if each.id == fault.fields["storage"])
     return logged if "/" in logged else next(pools, "")
 
 
