@@ -11,6 +11,7 @@ from msgspec.structs import asdict, replace
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
+from pveforensics.case.guest_tables import write_downtimes, write_impact
 from pveforensics.case.secrets import remove_secrets
 from pveforensics.case.twins import TwinMaker
 from pveforensics.case.unnamed_nodes import describe_in_headline
@@ -63,8 +64,8 @@ def _masked_parts(case: model.Case) -> schema.Document:
         summary=twins.convert(case.summary),
         at_end=twins.convert(case.at_end),
         pages=twins.convert(case.pages),
-        impact=twins.convert(case.impact),
-        downtimes=_downtimes(case, twins),
+        impact=write_impact(case, twins),
+        downtimes=write_downtimes(case, twins),
         outages=twins.convert(case.outages),
         availability=twins.convert(case.availability),
         reported=twins.convert(case.reported),
@@ -106,7 +107,7 @@ def _masked_parts(case: model.Case) -> schema.Document:
 
 def replace_summary(document: schema.Document, case: model.Case) -> schema.Document:
     """Return a report with the incident summary and the actions of the case that was restored from it."""
-    keys = ("summary", "at_end", "pages", "impact", "story", "sequences", "steps", "repairs")
+    keys = ("summary", "at_end", "pages", "story", "sequences", "steps", "repairs")
     return replace_parts(document, case, keys)
 
 
@@ -124,12 +125,9 @@ def turn_to_page(document: schema.Document, page: schema.IncidentPage) -> schema
 def replace_parts(document: schema.Document, case: model.Case, keys: Iterable[str]) -> schema.Document:
     """Return a report with these top-level keys taken from the case that was restored from it."""
     twins = TwinMaker(CitedLines(document.evidence))
-    parts = {key: _downtimes(case, twins) if key == "downtimes" else twins.convert(getattr(case, key)) for key in keys}
+    derived = {"impact": write_impact, "downtimes": write_downtimes}
+    parts = {key: derived[key](case, twins) if key in derived else twins.convert(getattr(case, key)) for key in keys}
     return replace(document, evidence=twins.cited.lines, **parts)
-
-
-def _downtimes(case: model.Case, twins: TwinMaker) -> list[schema.DowntimeRow]:
-    return [twins.twin(row, schema.DowntimeRow) for row in case.downtimes]
 
 
 def add_annotations(document: schema.Document, notes: Sequence[Annotation]) -> schema.Document:

@@ -79,8 +79,8 @@ def restore_case(document: schema.Document) -> model.Case:
         annotations=restorer.twins(Annotation, document.annotations),
         checks=restorer.twins(model.Check, document.checks),
         unexplained=tuple(map(restorer.unexplained, document.unexplained)),
-        downtimes=restorer.twins(model.ImpactRow, document.downtimes),
         outages=restorer.twins(model.OutageRow, document.outages),
+        possible_downtimes=tuple(restorer.row_of_guest(row) for row in document.downtimes if row.effect == "unknown"),
         reported=restorer.twins(TicketOutcome, document.reported),
         metrics=restorer.twins(model.LeadUp, document.metrics),
         guest_story=restorer.twin(model.GuestStory, document.guest_story) if document.guest_story else None,
@@ -101,7 +101,7 @@ def restore_summary(case: model.Case, document: schema.Document) -> model.Case:
         summary=restorer.twin(model.Summary, document.summary),
         at_end=restorer.twin(model.AtEnd, document.at_end),
         pages=restorer.twins(model.IncidentPage, document.pages),
-        impact=restorer.twins(model.ImpactRow, document.impact),
+        impact=tuple(map(restorer.affected_guest, document.impact)),
         story=restorer.twins(model.StoryRow, document.story),
         sequences=restorer.twins(EventSequence, document.sequences),
     )
@@ -118,9 +118,14 @@ def restore_rows(rows: Iterable[schema.OutageRow]) -> list[model.OutageRow]:
     return [restorer.twin(model.OutageRow, row, evidence=(), proof=()) for row in rows]
 
 
-def restore_impact(row: schema.ImpactRow) -> model.ImpactRow:
-    """Return a row of the impact or of the downtimes without its evidence."""
-    return _Restorer({}).twin(model.ImpactRow, row, evidence=())
+def restore_downtimes(document: schema.Document) -> list[model.OutageRow]:
+    """Return the rows behind the downtimes of a report."""
+    return list(map(_Restorer(document.evidence).row_of_guest, document.downtimes))
+
+
+def restore_total(stored: schema.ImpactRow) -> model.SubjectTotal:
+    """Return the times of a row of the impact or of the downtimes."""
+    return _Restorer({}).affected_guest(msgspec.structs.replace(stored, evidence=[])).total
 
 
 def restore_time(time: str | None) -> Instant | None:
@@ -155,6 +160,28 @@ class _Restorer:
     def twins(self, kind: type[Value], stored: Iterable[msgspec.Struct]) -> tuple[Value, ...]:
         """Return the twins of a list."""
         return tuple(self.twin(kind, each) for each in stored)
+
+    def row_of_guest(self, stored: schema.ImpactRow) -> model.OutageRow:
+        """Return one row with the edges and the facts of a row of the impact or of the downtimes."""
+        planned = stored.planned if isinstance(stored, schema.DowntimeRow) else False
+        row = self.twin(
+            model.OutageRow,
+            stored,
+            subject=stored.guest,
+            basis="inferred" if stored.presumed else "logged",
+            incident=stored.incident or None,
+            planned=bool(planned),
+            facts=self.twin(model.GuestFacts, stored, may_be_planned=planned is None),
+        )
+        return msgspec.structs.replace(row, bound="about") if row.is_estimate else row
+
+    def affected_guest(self, stored: schema.ImpactRow) -> model.AffectedGuest:
+        """Return a row of the impact. It stores only the sum of its periods, so one row stands for each of them."""
+        row = self.row_of_guest(stored)
+        seconds = None if stored.duration_s is None else stored.duration_s - stored.uptime_s
+        return model.AffectedGuest.of(
+            row, model.SubjectTotal([[row]] * max(1, stored.outage_count), seconds, row.bound)
+        )
 
     def node(self, stored: schema.Node) -> model.NodeInfo:
         """Return a node with its boots, its coverage and its clock offsets."""

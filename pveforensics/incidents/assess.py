@@ -35,15 +35,12 @@ from pveforensics.incidents.failures import (
     nodes_of,
 )
 from pveforensics.incidents.health import has_recovered
-from pveforensics.incidents.impact.downtime_rows import (
-    list_downtimes,
-    row_of_outage,
-    rows_of_other_stops,
-    rows_of_undone_stops,
-)
+from pveforensics.incidents.impact.affected_guests import list_affected_guests, sum_stops
+from pveforensics.incidents.impact.downtime import row_of_stop
+from pveforensics.incidents.impact.downtime_rows import list_downtimes
 from pveforensics.incidents.impact.exposed_guests import find_storages_without_guests
 from pveforensics.incidents.impact.impact_level import rate_impact, rules_out_downtime
-from pveforensics.incidents.impact.impact_rows import EffectOnGuest, find_effects
+from pveforensics.incidents.impact.impact_rows import find_effects
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.impact.reboot_rows import mark_rows_of_steps
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
@@ -51,7 +48,6 @@ from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
     find_final_stops,
     find_guest_stops_of_round,
-    sum_downtimes_of_round,
     view_irregular_rounds,
     view_notable_risk,
     view_planned_round,
@@ -76,12 +72,12 @@ from pveforensics.incidents.totals import (
     Totals,
     join_restarts,
     last_return,
-    sum_impact,
     sum_missed_rows,
     sum_periods,
     sum_rows,
 )
 from pveforensics.model import (
+    AffectedGuest,
     Case,
     Course,
     Criticality,
@@ -89,7 +85,6 @@ from pveforensics.model import (
     Finding,
     FindingRole,
     GuestOutage,
-    ImpactRow,
     IncidentCategory,
     OutageRow,
     Status,
@@ -112,7 +107,11 @@ def assess_case(case: Case) -> Assessment:
     """Return the ranked record of every incident. Those with a failure are in order of time."""
     index = CaseIndex(case)
     views = [*view_incidents(index), *view_requested_stops(index)]
-    table, impacts = _make_rows(index, views)
+    effects = {view: find_effects(index, view) for view in views}
+    periods = (period for own in effects.values() for effect in own.values() for period in effect.periods)
+    downtimes = list_downtimes(index, periods)
+    table = tabulate_outages(index, views, downtimes)
+    impacts = {view: list_affected_guests(index, view, effects[view], table) for view in views}
     views += view_undone_stops(index)
     incidents = [assess_incident(index, view, table, impact=impacts.get(view)) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
@@ -126,7 +125,7 @@ def assess_case(case: Case) -> Assessment:
     incidents += (assess_incident(index, view, table) for view in (*irregular, *view_planned_round(index)))
     ranked = rank_incidents(index, _without_readings_of_load(incidents))
     if any(incident.view not in impacts for incident in ranked):
-        table = _with_rows_of_work(index, table, ranked)
+        table = _with_rows_of_work(index, downtimes, ranked)
     table = _mark_planned(table, ranked)
     return Assessment(index, ranked, mark_rows_of_steps(index, table, ranked))
 
@@ -140,52 +139,34 @@ def _is_reading_of_load(view: IncidentView) -> bool:
     return all(finding.reading and finding.class_ == "resource_exhaustion" for finding in view.findings)
 
 
-def _make_rows(
-    index: CaseIndex, views: Sequence[IncidentView]
-) -> tuple[OutageTable, dict[IncidentView, list[ImpactRow]]]:
-    """Return the rows of all incidents, and the impact table of each, which is their sum."""
-    effects = {view: find_effects(index, view) for view in views}
-    periods = (period for own in effects.values() for effect in own for period in effect.periods)
-    table = tabulate_outages(index, views, list_downtimes(index, periods))
-    return table, {view: _sum_effects(view, effects[view], table) for view in views}
-
-
-def _sum_effects(view: IncidentView, effects: Sequence[EffectOnGuest], table: OutageTable) -> list[ImpactRow]:
-    return sum_impact((effect.impact for effect in effects), table.unplanned_rows_of(view.incident.id))
-
-
-def _with_rows_of_work(index: CaseIndex, table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
+def _with_rows_of_work(
+    index: CaseIndex, downtimes: Sequence[OutageRow], incidents: Sequence[AssessedIncident]
+) -> OutageTable:
     """Return the table in which planned work owns its rows. Such work is an incident only if it has a rank."""
     work = sorted(filter(attrgetter("is_routine_work"), incidents), key=attrgetter("is_undone_stop"))
-    claimed = {(row.guest, row.start): incident.id for incident in work for row in _stops_in(index, incident)}
+    claimed = {(row.subject, row.start): incident.id for incident in work for row in _rows_of_work(index, incident)}
     # The incident that says why a guest stayed off has all of its downtime, although a reboot began that.
     for stop in filter(attrgetter("is_requested_stop"), incidents):
-        last = (
-            down for finding in stop.view.group for guest in finding.guests for down in index.outages_of(guest)[-1:]
-        )
-        claimed |= {(down.guest, down.down_from): stop.id for down in last}
-    downtimes = (replace(row, incident=claimed.get((row.guest, row.start), row.incident)) for row in table.downtimes)
-    return tabulate_outages(index, [incident.view for incident in incidents], tuple(downtimes))
+        guests = (guest for finding in stop.view.group for guest in finding.guests if index.outages_of(guest))
+        claimed |= {(guest, index.outages_of(guest)[-1].down_from): stop.id for guest in guests}
+    owned = [replace(row, incident=claimed.get((row.subject, row.start), row.incident)) for row in downtimes]
+    return tabulate_outages(index, [incident.view for incident in incidents], owned)
 
 
-def _stops_in(index: CaseIndex, work: AssessedIncident) -> Sequence[ImpactRow]:
+def _rows_of_work(index: CaseIndex, work: AssessedIncident) -> list[OutageRow]:
+    """Return the rows of its requested stops. A round of shutdowns also has those of guests that did not stay up."""
+    rows = [row for guest in work.planned_downtimes for row in guest.total.rows]
     if work.is_undone_stop:
-        return work.planned_downtimes
-    stops = find_guest_stops_of_round(index, work.view.group)
-    return [row_of_outage(index, down) for down in (*stops, *work.final_stops)]
-
-
-def _final_stops(index: CaseIndex, view: IncidentView) -> list[GuestOutage]:
-    stops = find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else ()
-    return [down for of_guest in find_final_stops(index, stops) for down in of_guest if not down.incident]
+        return rows
+    final = (stop for own in find_final_stops(index, find_guest_stops_of_round(index, work.view.group)) for stop in own)
+    return [*rows, *(row_of_stop(index, stop) for stop in final if not stop.incident)]
 
 
 def _mark_planned(table: OutageTable, incidents: Sequence[AssessedIncident]) -> OutageTable:
     """Return the table in which the certain effects of planned work are planned too. A lasting stop has none."""
     work = (incident for incident in incidents if incident.category is IncidentCategory.PLANNED)
     planned = {incident.id for incident in work if not incident.is_requested_stop}
-    rows = (replace(row, planned=True) if row.incident in planned else row for row in table.rows)
-    return OutageTable(table.downtimes, tuple(rows))
+    return table.with_rows(replace(row, planned=True) if row.incident in planned else row for row in table.rows)
 
 
 def findings_of_outages(case: Case) -> set[str]:
@@ -220,7 +201,7 @@ def assess_incident(
     view: IncidentView,
     table: OutageTable,
     stored_status: Status | None = None,
-    impact: Sequence[ImpactRow] | None = None,
+    impact: Sequence[AffectedGuest] | None = None,
     tickets: Sequence[TicketMatch] = (),
 ) -> AssessedIncident:
     """Return the record of one incident without its rank. A stored report already has its status and `impact`.
@@ -228,7 +209,7 @@ def assess_incident(
     If nothing failed in it, what the authors of its `tickets` missed counts as its outage.
     """
     if impact is None:
-        impact = _sum_effects(view, find_effects(index, view), table)
+        impact = list_affected_guests(index, view, find_effects(index, view), table)
     category, missed = _categorize_with_tickets(index, view, impact, stored_status, tickets)
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
@@ -253,7 +234,7 @@ def assess_incident(
     cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
     response = _choose_response(index, view, response, tickets if _is_dated_by_tickets(view, missed) else None)
-    rated = with_impact_of_tickets(view.incident.id, impact, tickets, missed)
+    rated = with_impact_of_tickets(impact, tickets, missed)
     may_deny_downtime = not is_any_guest_missed(rated, tickets)
     return AssessedIncident(
         view=view,
@@ -283,8 +264,7 @@ def assess_incident(
         absent_nodes=_absent_nodes(index, view, status),
         risks=risks,
         obstacles=_obstacles(index, impact),
-        planned_downtimes=_planned_downtimes(index, view, impact),
-        final_stops=_final_stops(index, view),
+        planned_downtimes=sum_stops(index, _find_planned_stops(index, view, impact)),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
@@ -304,7 +284,7 @@ def assess_incident(
 def _categorize_with_tickets(
     index: CaseIndex,
     view: IncidentView,
-    impact: Sequence[ImpactRow],
+    impact: Sequence[AffectedGuest],
     stored_status: Status | None,
     tickets: Sequence[TicketMatch],
 ) -> tuple[IncidentCategory, Sequence[OutageRow]]:
@@ -366,7 +346,7 @@ def _after_trigger(
 
 
 def _categorize(
-    index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow], *, is_fault: bool
+    index: CaseIndex, view: IncidentView, impact: Sequence[AffectedGuest], *, is_fault: bool
 ) -> IncidentCategory:
     if view.head.class_ == "guest_stopped" or is_orderly_shutdown(view.head):
         return IncidentCategory.PLANNED
@@ -377,12 +357,17 @@ def _categorize(
     return IncidentCategory.OUTAGE if is_outage(view, impact) else IncidentCategory.WARNING
 
 
-def _planned_downtimes(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> Sequence[ImpactRow]:
+def _find_planned_stops(index: CaseIndex, view: IncidentView, impact: Sequence[AffectedGuest]) -> list[GuestOutage]:
+    """Return the stops of requested work, or else the finished ones of the guests that a reboot stopped without harm."""
     if is_orderly_shutdown(view.head):
-        return sum_downtimes_of_round(index, view.group)
+        return list(find_guest_stops_of_round(index, view.group))
     if is_undone_stop(view.head):
-        return rows_of_undone_stops(index, view.group)
-    return rows_of_other_stops(index, view.incident.id, impact)
+        stops = ((undone, stop) for undone in view.group for guest in undone.guests for stop in index.outages_of(guest))
+        return [stop for undone, stop in stops if stop.down_to == undone.end]
+    harmed = {guest.guest for guest in impact if guest.has_known_effect}
+    finished = (stop for stop in index.outages_in(view.incident.id) if stop.planned and stop.down_to)
+    reboots = {finding.id for finding in view.findings if finding.class_ == "planned_shutdown"}
+    return [stop for stop in finished if stop.guest not in harmed and not reboots.isdisjoint(stop.ended_by)]
 
 
 def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:
@@ -392,7 +377,7 @@ def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:
     return [root, *(fault for fault in unexplained if fault.start)]
 
 
-def _obstacles(index: CaseIndex, impact: Sequence[ImpactRow]) -> list[Finding]:
+def _obstacles(index: CaseIndex, impact: Sequence[AffectedGuest]) -> list[Finding]:
     found = (obstacle for row in impact if row.ongoing for obstacle in index.start_obstacles.get(row.guest, ()))
     return list({obstacle.id: obstacle for obstacle in found}.values())
 
@@ -404,7 +389,7 @@ def _absent_nodes(index: CaseIndex, view: IncidentView, status: Status) -> Seque
     return [node.name for node in index.case.at_end.nodes if node.absent and node.name in failed]
 
 
-def _last_sign(view: IncidentView, impact: Sequence[ImpactRow]) -> Instant | None:
+def _last_sign(view: IncidentView, impact: Sequence[AffectedGuest]) -> Instant | None:
     """Return when an incident last showed. A side effect that only some later reboot ended does not prolong it."""
     times = [row.end for row in impact] + [failure.end for failure in view.group]
     times += (failure.recovered_by for failure in view.group if failure.earlier)

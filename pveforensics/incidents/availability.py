@@ -25,7 +25,7 @@ def sum_availability(
     first, last = since or index.start, index.end
     if first is None or last is None:
         return
-    measured = (row for row in rows if row.kind == "guest" and row.effect != "failing" and not row.is_reported)
+    measured = (row for row in rows if row.is_downtime)
     by_guest = group_by_key((row.subject, _clip(row, first)) for row in measured if row.end_us > first.us)
     running = (guest for guest in index.guests if find_state_of_guest(index, guest).state is GuestState.RUNNING)
     doubtful = set(in_doubt)

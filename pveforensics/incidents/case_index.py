@@ -239,11 +239,6 @@ class CaseIndex:
         starts = ((outage.node_before, outage.interval.start) for outage in self.case.guest_outages)
         return {(node, start.us) for node, start in starts if start and start.meaning is Meaning.LAST_LINE}
 
-    @cached_property
-    def restarts_for_repairs(self) -> frozenset[tuple[str, Instant | None]]:
-        """Each guest that was stopped for a repair, with the time at which it ran again."""
-        return frozenset((down.guest, down.down_to) for down in self.case.guest_outages if down.is_repair)
-
     def failures_in(self, incident: str, guest: str) -> Sequence[Finding]:
         """Return the failures that name a guest in the incident with this id."""
         return self._failures_by_incident.get((incident, guest), ())

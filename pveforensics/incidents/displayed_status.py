@@ -4,9 +4,10 @@ from collections.abc import Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.quiet_logs import has_new_error
+from pveforensics.incidents.outages import keeps_guest_out
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.standing import is_dispensable, is_mere_message
-from pveforensics.incidents.status import keeps_guest_out, overall_status
+from pveforensics.incidents.status import overall_status
 from pveforensics.model import Status
 
 

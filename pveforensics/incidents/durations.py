@@ -3,7 +3,7 @@
 import math
 from collections.abc import Sequence
 
-from pveforensics.model import ImpactRow
+from pveforensics.model import AffectedGuest
 from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_words, upper_bound_words
 
 BRIEF_S = 5
@@ -58,22 +58,6 @@ def bound_so_far(start_bound: str) -> str:
     return "at_most" if start_bound == "earliest" else "at_least"
 
 
-def bound_of_duration(row: ImpactRow) -> str:
-    """Return how a row's duration is to be read: `exact`, `at_least`, `at_most` or `about`."""
-    return "about" if _is_estimate(row) else row.bound
-
-
-def _is_estimate(row: ImpactRow) -> bool:
-    """Return whether the true duration can be longer or shorter than the measured one, which is then no bound."""
-    if row.bound == "at_least":
-        return row.start_bound in ("about", "detected", "earliest")
-    if row.bound == "at_most":
-        # The node's own last line gives a strict bound. Its peers notice the loss only seconds after it.
-        return row.start_bound == "detected" and row.end_bound != "latest"
-    # A second instance may have outlived the last line of its node.
-    return row.bound == "about" or row.restart == "doubled"
-
-
-def joint_data_age(rows: Sequence[ImpactRow]) -> str:
+def joint_data_age(rows: Sequence[AffectedGuest]) -> str:
     """Return the greatest age of the data with which these guests restarted, such as `up to 15 min`."""
     return bounded_duration(max(row.data_age_s or 0 for row in rows), "at_most")

@@ -18,8 +18,8 @@ from pveforensics.incidents.linking.relapses import way_of_failing
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.outage_rows import find_rows_of_outages
 from pveforensics.incidents.start_times import first_seen
-from pveforensics.incidents.totals import ONLY_EDGES, SubjectTotal
-from pveforensics.model import Course, Ending, Finding, GuestOutage, OutageRow
+from pveforensics.model import Course, Ending, Finding, GuestOutage, OutageRow, SubjectTotal
+from pveforensics.model.incidents import ONLY_EDGES
 from pveforensics.model.outages import Aspect, Depth, Effect, Outage
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 

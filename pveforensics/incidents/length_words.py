@@ -3,8 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.durations import bounded_duration
-from pveforensics.incidents.totals import SubjectTotal, total_of_impact
-from pveforensics.model import ImpactRow
+from pveforensics.model import SubjectTotal
 from pveforensics.timebase import duration_words
 
 _ALIKE_S = 15
@@ -31,11 +30,6 @@ def describe_length_so_far(totals: Sequence[SubjectTotal]) -> str:
     length = describe_length(totals)
     is_growing = all(total.last.ongoing and total.bound != "at_least" and len(total.periods) == 1 for total in totals)
     return f"{length} so far" if length and is_growing else length
-
-
-def joint_duration(rows: Sequence[ImpactRow]) -> str:
-    """Return the length for the guests of these rows."""
-    return describe_length(list(map(total_of_impact, rows))) if rows else ""
 
 
 def _describe_minimum(totals: Sequence[SubjectTotal]) -> str:

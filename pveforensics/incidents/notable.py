@@ -9,15 +9,11 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_lasting_stop, is_orderly_shutdown, is_undone_stop
-from pveforensics.incidents.impact.downtime import RESTART_US, row_of_outages
-from pveforensics.incidents.impact.downtime_rows import row_of_outage
-from pveforensics.incidents.impact.impact_rows import complete_row
+from pveforensics.incidents.impact.downtime import RESTART_US
 from pveforensics.incidents.incident_view import IncidentView, is_same_failure, view_alone
-from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import sum_impact
 from pveforensics.index.by_node import group_neighbours
-from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, ImpactRow, Status
+from pveforensics.model import Criticality, Finding, FindingKind, GuestOutage, ImpactLevel, Status
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.outages import NEARBY_US
 from pveforensics.setup.service_table import PROXY, SERVICES
@@ -195,14 +191,6 @@ def _find_bystanders(index: CaseIndex, shutdowns: set[str]) -> set[str]:
     reported = {ticket.guest for ticket in index.case.history.tickets if ticket.guest}
     stops = (down for guest in reported for down in index.outages_of(guest))
     return index.guests.keys() - reported if any(shutdowns.intersection(down.ended_by) for down in stops) else set()
-
-
-def sum_downtimes_of_round(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[ImpactRow]:
-    """Return one row for each guest that was down in a round of shutdowns."""
-    by_guest = group_by_key((down.guest, down) for down in find_guest_stops_of_round(index, shutdowns))
-    spans = [complete_row(index, row_of_outages(index, own)) for own in by_guest.values()]
-    downtimes = (row_of_outage(index, down) for own in by_guest.values() for down in own)
-    return sum_impact(spans, [row_of_guest(index, downtime, {}) for downtime in downtimes])
 
 
 def find_stops_before_removal(index: CaseIndex) -> list[GuestOutage]:

@@ -11,25 +11,23 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import prove_row
-from pveforensics.incidents.durations import bound_of, bound_of_duration, bound_of_span, bound_so_far
-from pveforensics.incidents.failures import interrupts_web_interface, is_skipped_at_boot
-from pveforensics.incidents.impact.downtime import has_dated_stop
+from pveforensics.incidents.durations import bound_of, bound_of_span, bound_so_far
+from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.overlaps import list_free_parts
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     Case,
     Criticality,
     Finding,
     FindingKind,
-    ImpactRow,
     NodePeriod,
     NodeState,
     OutageRow,
 )
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.guest_logs import GUEST_SERVICE
-from pveforensics.model.incidents import NOT_RESTARTED, SKIPPED_AT_BOOT, STILL_STOPPED
 from pveforensics.model.outages import RELAPSE_US, Aspect, Capability, Effect, Outage
 from pveforensics.outages.depths import has_stopped_something
 from pveforensics.outages.groups import OutageGroup
@@ -67,31 +65,42 @@ _PLANNED_SUBJECTS = {NodeState.SHUT_DOWN: "node", NodeState.CLUSTER_STOPPED: "qu
 class OutageTable:
     """The rows of all incidents, and of the planned work between them."""
 
-    def __init__(self, downtimes: tuple[ImpactRow, ...], rows: tuple[OutageRow, ...]) -> None:
-        self.downtimes = downtimes
-        self.rows = rows
-        self._by_incident = group_by_key((row.incident, row) for row in rows)
+    def __init__(self, rows: Iterable[OutageRow], possible_downtimes: Iterable[OutageRow] = ()) -> None:
+        self.rows = tuple(rows)
+        self.possible_downtimes = tuple(possible_downtimes)
+        self._by_incident = group_by_key((row.incident, row) for row in self.rows)
+
+    def with_rows(self, rows: Iterable[OutageRow]) -> "OutageTable":
+        """Return the table with other outages."""
+        return OutageTable(rows, self.possible_downtimes)
 
     def rows_of(self, incident: str) -> Sequence[OutageRow]:
         """Return the rows of the incident with this ID in order of time."""
         return self._by_incident.get(incident, ())
-
-    def unplanned_rows_of(self, incident: str) -> list[OutageRow]:
-        """Return those of its rows that nobody had planned."""
-        return [row for row in self.rows_of(incident) if not row.planned]
 
     def may_have_downtime(self, first_us: int, last_us: int) -> bool:
         """Return whether any guest was or may have been out in a period, for whatever reason."""
         return bool(self._downtimes_by_time.touching(first_us, last_us))
 
     @cached_property
-    def _downtimes_by_time(self) -> SpanIndex[ImpactRow]:
-        return SpanIndex(self.downtimes, lambda row: (row.start_us, max(row.start_us, row.end_us)))
+    def _downtimes_by_time(self) -> SpanIndex[OutageRow]:
+        downtimes = (*(row for row in self.rows if row.is_downtime), *self.possible_downtimes)
+        return SpanIndex(downtimes, lambda row: (row.start_us, max(row.start_us, row.end_us)))
 
 
-def tabulate_outages(index: CaseIndex, views: Sequence[IncidentView], downtimes: tuple[ImpactRow, ...]) -> OutageTable:
-    """Return the table in which these incidents have their rows."""
-    return OutageTable(downtimes, list_outages(index, downtimes, _find_owners(index.case, views)))
+def tabulate_outages(index: CaseIndex, views: Sequence[IncidentView], downtimes: Sequence[OutageRow]) -> OutageTable:
+    """Return the rows of these incidents and of the planned work in order of time. `downtimes` are those of the guests."""
+    owners = _find_owners(index.case, views)
+    observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
+    rows = list(_join_overlaps(index, (*observed, *_rows_of_collected_state(index, owners))))
+    rows += _with_shared_losses(_planned_rows(index, owners), rows)
+    by_subject = group_by_key((row.subject, row) for row in rows)
+    rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
+    known = (row for row in downtimes if row.effect != "unknown")
+    rows += (replace(row, incident=row.incident or owners.get(row.facts.finding)) for row in known)
+    rows = _mark_close_bounds([replace(row, proof=prove_row(index, row)) for row in rows])
+    rows.sort(key=lambda row: row.start.us if row.start else FOREVER_US)
+    return OutageTable(rows, (row for row in downtimes if row.effect == "unknown"))
 
 
 def _find_owners(case: Case, views: Sequence[IncidentView]) -> dict[str, str]:
@@ -104,18 +113,6 @@ def _find_owners(case: Case, views: Sequence[IncidentView]) -> dict[str, str]:
     for shutdown in earlier:
         owners.pop(shutdown.id, None)  # Only the boot after it has a part in its incident.
     return owners
-
-
-def list_outages(index: CaseIndex, downtimes: Iterable[ImpactRow], owners: Mapping[str, str]) -> tuple[OutageRow, ...]:
-    """Return the rows in order of time. `owners` has the incident of each finding."""
-    observed = (row for group in index.reported.groups for row in _rows_of_group(index, group, owners))
-    rows = list(_join_overlaps(index, (*observed, *_rows_of_collected_state(index, owners))))
-    rows += _with_shared_losses(_planned_rows(index, owners), rows)
-    by_subject = group_by_key((row.subject, row) for row in rows)
-    rows = [part for own in by_subject.values() for part in _one_state_at_a_time(index, own)]
-    rows += (row_of_guest(index, row, owners) for row in downtimes if row.effect != "unknown")
-    rows = [replace(row, proof=prove_row(index, row)) for row in rows]
-    return tuple(sorted(_mark_close_bounds(rows), key=lambda row: row.start.us if row.start else FOREVER_US))
 
 
 def find_rows_of_outages(index: CaseIndex, outages: Iterable[Outage], table: Sequence[OutageRow]) -> list[OutageRow]:
@@ -326,23 +323,21 @@ def _one_state_at_a_time(index: CaseIndex, rows: Sequence[OutageRow]) -> Iterato
         if row.start is None or row.start_us >= row.end_us or row.kind not in _WITH_ONE_STATE:
             yield row
             continue
-        others = sorted(taken.touching(row.start_us + 1, row.end_us - 1), key=lambda other: other.start_us)
-        for part in list(_outside(index, row, row.start, others)) if others else [row]:
-            taken.add(part)
-            yield part
+        for part in list_free_parts(row, taken, _RESTART_S):
+            if part is row or not _is_link_setup(part, rows):
+                taken.add(part)
+                yield part if part is row or part.start is None else _with_times(index, part, part.start, part.end)
 
 
-def _outside(index: CaseIndex, row: OutageRow, start: Instant, others: Sequence[OutageRow]) -> Iterator[OutageRow]:
-    """Yield the parts of a row that these rows leave, unless they are only the lag between two logs."""
-    for other in others:
-        if other.start and other.start.seconds_since(start) >= _RESTART_S:
-            yield _with_times(index, row, start, other.start)
-        if other.end is None:
-            return
-        start = max(start, other.end)
-    is_after_boot = row.kind == "node" and row.effect == Effect.UNREACHABLE and others[-1].effect == Effect.DOWN
-    if row.end is None or row.end.seconds_since(start) >= (_LINK_SETUP_S if is_after_boot else _RESTART_S):
-        yield _with_times(index, replace(row, duration_s=None), start, row.end)
+def _is_link_setup(part: OutageRow, rows: Sequence[OutageRow]) -> bool:
+    """Return whether a node was unreachable only while its boot brought up the network."""
+    if (
+        part.kind != "node"
+        or part.effect != Effect.UNREACHABLE
+        or part.end_us - part.start_us >= _LINK_SETUP_S * SECOND
+    ):
+        return False
+    return any(row.effect == Effect.DOWN and row.end == part.start for row in rows)
 
 
 def _is_within(row: OutageRow, earlier: OutageRow) -> bool:
@@ -409,115 +404,6 @@ def _planned_row(
     row = replace(row, planned=not is_of_repair, during_repair=is_of_repair)
     is_cut_short = (node, start.us) in index.ends_of_logs_with_guests
     yield _with_times(index, row, start.meant_as(Meaning.LAST_LINE) if is_cut_short else start, periods[-1].end)
-
-
-def row_of_guest(index: CaseIndex, downtime: ImpactRow, owners: Mapping[str, str]) -> OutageRow:
-    """Return a row of the downtime table. Only its own log would prove that a guest hung or could not be reached."""
-    is_inferred = downtime.presumed or bool(downtime.disk_access) or downtime.effect == "unreachable"
-    is_inferred = is_inferred or _is_inferred_hang(index, downtime)
-    presumed_running = not is_inferred and _may_have_been_off(index, downtime)
-    return OutageRow(
-        downtime.guest,
-        Effect.PAUSED.value if _is_pause(index, downtime) else downtime.effect,
-        start=downtime.start,
-        end=downtime.end,
-        start_bound=downtime.start_bound,
-        end_bound=downtime.end_bound,
-        planned=bool(downtime.planned),
-        basis="inferred" if is_inferred or presumed_running else "logged",
-        incident=downtime.incident or owners.get(downtime.finding),
-        evidence=downtime.evidence,
-        name=downtime.name,
-        ongoing=downtime.ongoing,
-        duration_s=downtime.duration_s,
-        bound=bound_of_duration(downtime),
-        during_repair=_is_of_repair(index, downtime),
-        condition=SKIPPED_AT_BOOT if _was_skipped_at_boot(index, downtime) else _condition_of_stop(downtime),
-        presumed_running=presumed_running,
-        stopped_at=_stop_for_restart(index, downtime),
-        actor=downtime.actor,
-        request=next(
-            (
-                "restore" if down.restore else down.kind_of_stop
-                for down in index.outages_of(downtime.guest)
-                if down.down_from == downtime.start
-            ),
-            "",
-        ),
-    )
-
-
-def _was_skipped_at_boot(index: CaseIndex, downtime: ImpactRow) -> bool:
-    """Return whether a downtime outlasted a requested reboot, because the boot did not start its guest."""
-    if not downtime.planned or downtime.end is None:
-        return False
-    skipped = filter(is_skipped_at_boot, index.findings_of_rules(["guest-started-again"]))
-    return any(downtime.guest in stop.guests and stop.end == downtime.end for stop in skipped)
-
-
-def _condition_of_stop(downtime: ImpactRow) -> str:
-    """Return the condition of a requested stop after which the log shows no start, or else an empty string."""
-    is_left_by_boot = downtime.unplanned_from is not None and downtime.stays_down == "no_onboot"
-    if not (downtime.planned or is_left_by_boot) or downtime.restart != "not_logged":
-        return ""
-    return STILL_STOPPED if downtime.stays_down in ("no_onboot", "stopped_on_request") else NOT_RESTARTED
-
-
-def _stop_for_restart(index: CaseIndex, downtime: ImpactRow) -> Instant | None:
-    """Return when a guest was stopped, if a row is the unplanned part of its restart."""
-    if downtime.unplanned_from is None:
-        return _stop_for_failed_reboot(index, downtime)
-    outages = index.downtimes_of(downtime.guest).around(downtime.unplanned_from)
-    # A planned downtime has an unplanned part only if a boot has left its guest off.
-    return next((outage.down_from for outage in outages if outage.is_failed_restart or outage.planned), None)
-
-
-def _stop_for_failed_reboot(index: CaseIndex, downtime: ImpactRow) -> Instant | None:
-    """Return when a guest was stopped, if it came up cut off after a reboot from which another one did not return.
-
-    The row of the other guest begins with its stop, and the guests of one reboot must be counted alike.
-    """
-    if downtime.planned or downtime.effect != "unreachable" or downtime.start is None:
-        return None
-    failed = (outage for outage in index.outages_in(downtime.incident) if outage.is_failed_restart)
-    reboots = {reboot for outage in failed for reboot in outage.ended_by}
-    for stop in index.downtimes_of(downtime.guest).around(downtime.start):
-        is_of_reboot = stop.planned and not reboots.isdisjoint(stop.ended_by)
-        if is_of_reboot and stop.down_to == downtime.start and has_dated_stop(stop.interval):
-            return stop.down_from
-    return None
-
-
-def _may_have_been_off(index: CaseIndex, downtime: ImpactRow) -> bool:
-    """Return whether nothing proves that a guest was running before it went down with its node."""
-    edge = downtime.start or downtime.end
-    if downtime.effect != "down" or edge is None:
-        return False
-    outages = index.downtimes_of(downtime.guest).around(edge)
-    return any(outage.may_have_been_off for outage in outages)
-
-
-def _is_of_repair(index: CaseIndex, downtime: ImpactRow) -> bool:
-    """Return whether a guest was stopped for a repair, or by what a repair broke."""
-    is_restart = downtime.effect == "down" and (downtime.guest, downtime.end) in index.restarts_for_repairs
-    return is_restart or downtime.finding in index.during_repair
-
-
-def _is_inferred_hang(index: CaseIndex, downtime: ImpactRow) -> bool:
-    if downtime.effect != "hung" or downtime.start is None:
-        return False
-    hang = index.outages.during(Capability(Aspect.UNPAUSED, downtime.guest), downtime.start.us)
-    return hang is not None and hang.failures[0].is_inferred
-
-
-def _is_pause(index: CaseIndex, downtime: ImpactRow) -> bool:
-    if downtime.effect != "hung" or downtime.disk_access:
-        return False
-    if downtime.planned or (downtime.ongoing and index.record_of(downtime.guest).pause):
-        return True
-    unpaused = Capability(Aspect.UNPAUSED, downtime.guest)
-    outage = index.outages.during(unpaused, downtime.start.us) if downtime.start else None
-    return outage is not None and outage.effect is Effect.PAUSED
 
 
 def _is_noticed_at_once(outage: Outage) -> bool:

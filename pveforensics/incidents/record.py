@@ -36,15 +36,16 @@ from pveforensics.incidents.linking.links import CLASSES
 from pveforensics.incidents.milestones import Milestone
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict
-from pveforensics.incidents.totals import SubjectTotal, Totals
+from pveforensics.incidents.totals import Totals
 from pveforensics.model import (
+    AffectedGuest,
     Finding,
     FindingRole,
     GuestOutage,
-    ImpactRow,
     IncidentCategory,
     OutageRow,
     Status,
+    SubjectTotal,
 )
 from pveforensics.model.actions import Action, Delivery, Notification
 from pveforensics.model.newer_data import IN_DOUBT
@@ -82,7 +83,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     cause: RootCause
     roles: tuple[FindingRole, ...]
     guests: tuple[GuestOutage, ...]
-    impact: Sequence[ImpactRow]
+    impact: Sequence[AffectedGuest]
     rows: Sequence[OutageRow]
     totals: Totals
     """The sum of its rows. It has an end only if the incident has recovered."""
@@ -128,10 +129,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     is_unconfirmed: bool = False
     """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()
-    planned_downtimes: Sequence[ImpactRow] = ()
+    planned_downtimes: Sequence[AffectedGuest] = ()
     """The downtimes of the other guests that a planned shutdown in it stopped."""
-    final_stops: Sequence[GuestOutage] = ()
-    """The later stops of the guests that came back from a round of shutdowns, but were soon stopped for good."""
     long_standing: bool = False
     """Whether it is a known problem."""
     is_news: bool = False

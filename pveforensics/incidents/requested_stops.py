@@ -197,7 +197,7 @@ def with_missed_boots(index: CaseIndex, downtimes: Sequence[GuestOutage]) -> Ite
         if report is None or booted is None or not _is_within(stop, booted.us):
             yield stop
             continue
-        missed = replace(stop, planned=False, unplanned_from=booted)
+        missed = replace(stop, planned=False, unplanned_from=booted, is_failed_restart=True)
         yield replace(missed, incident="", caused_by=report.id)
 
 

@@ -259,9 +259,9 @@ def _rows_of_losses(incident: AssessedIncident) -> list[OutageRow]:
 def _length_us(incident: AssessedIncident, now_us: int) -> int:
     """Return for how long the subject that was out the longest was out, without the pauses between its periods."""
     by_subject = group_by_key((row.subject, row.duration_s or 0) for row in _rows_of_losses(incident))
-    lengths_s = [*map(sum, by_subject.values()), *(row.affected_s for row in outage_rows(incident.impact))]
+    lengths_s = [*map(sum, by_subject.values()), *(row.total.known_seconds for row in outage_rows(incident.impact))]
     if incident.is_routine_work:
-        lengths_s += (row.duration_s or 0 for row in incident.planned_downtimes)
+        lengths_s += (guest.total.known_seconds for guest in incident.planned_downtimes if guest.end)
         lengths_s += ((min(end_us(stop), now_us) - start_us(stop)) / SECOND for stop in incident.view.group)
     if any(lengths_s) or incident.at is None:
         return round(max(lengths_s, default=0) * SECOND)

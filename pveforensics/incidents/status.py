@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Sequence
 
-from pveforensics.case import schema
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, find_recovery
@@ -18,7 +17,7 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.health import find_last_error, find_removal, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
-from pveforensics.model import Course, Ending, Finding, GuestState, ImpactRow, NodeState, OutageRow, Outcome, Status
+from pveforensics.model import AffectedGuest, Course, Ending, Finding, GuestState, NodeState, OutageRow, Outcome, Status
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
@@ -39,7 +38,7 @@ def has_gone_wrong(index: CaseIndex, view: IncidentView) -> bool:
 def find_end_evidence(
     index: CaseIndex,
     view: IncidentView,
-    impact: Sequence[ImpactRow],
+    impact: Sequence[AffectedGuest],
     rows: Sequence[OutageRow],
     main_end: Instant | None,
 ) -> EndEvidence:
@@ -69,7 +68,7 @@ def _is_running(index: CaseIndex, guest: str) -> bool:
 def _find_recovery_despite_data(
     index: CaseIndex,
     view: IncidentView,
-    impact: Sequence[ImpactRow],
+    impact: Sequence[AffectedGuest],
     rows: Sequence[OutageRow],
     main_end: Instant | None,
 ) -> Recovery | None:
@@ -135,7 +134,7 @@ def _is_of_idle_daemon(failure: Finding) -> bool:
     return failure.is_about("service") and any(match.first.fields.get("idle") for match in failure.facts)
 
 
-def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[ImpactRow]) -> bool:
+def _is_shown_over(index: CaseIndex, view: IncidentView, impact: Iterable[AffectedGuest]) -> bool:
     downtimes = [row for row in impact if row.effect == "down"]
     is_guest_missing = any(row.end is None for row in downtimes)
     is_data_in_doubt = any(map(_leaves_data_in_doubt, view.findings))
@@ -152,7 +151,7 @@ def _list_awaited(view: IncidentView) -> list[Finding]:
     return [*view.group, *_last_recurrences(view), *(cut for cut in cuts if cut.ending is Ending.SILENCE)]
 
 
-def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[ImpactRow]) -> bool:
+def _is_over(index: CaseIndex, failure: Finding, downtimes: Sequence[AffectedGuest]) -> bool:
     """Return whether a failure is over. A migration that stopped its container need not be repeated to end that outage."""
     if has_recovered(index, failure):
         return True
@@ -206,11 +205,6 @@ def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Sta
     if not any(map(is_failure, index.case.counted_findings)):
         return Status.NO_FAILURE
     return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
-
-
-def keeps_guest_out(row: ImpactRow | schema.ImpactRow) -> bool:
-    """Return whether a row shows that its guest does not work at the end of the logs."""
-    return row.ongoing and row.effect not in ("data_lost", "unknown")
 
 
 def find_missing_nodes(index: CaseIndex) -> list[str]:

@@ -7,8 +7,8 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bound_of_duration, bound_of_edges
-from pveforensics.model import ImpactRow, OutageRow
+from pveforensics.incidents.durations import bound_of_edges
+from pveforensics.model import OutageRow, SubjectTotal
 from pveforensics.model.incidents import AFTERWARD
 from pveforensics.timebase import SECOND, Instant, Meaning
 
@@ -27,53 +27,10 @@ KINDS = (
     "lock",
 )
 """The kinds of subjects, beginning with what users notice most."""
-ONLY_EDGES = "only_edges"
-"""The condition of an unpublished row whose length would mislead, such as that of a failure with pauses."""
-OUT_OF_SERVICE = "out_of_service"
-"""What is observed of a running guest with a fault inside, if a ticket shows that it was of no use."""
 
 _SAME_MOMENT_US = 3 * SECOND
 """Two programs log one change of state up to this far apart."""
 _CLOSE_BOUNDS = ("exact", "about", "detected")
-
-
-class SubjectTotal(NamedTuple):
-    """All rows of one subject. Those that follow each other without a pause are one period."""
-
-    periods: Sequence[Sequence[OutageRow]]
-    seconds: float | None
-    """For how long it was out, or None if that is unknown for any period."""
-    bound: str
-
-    @property
-    def rows(self) -> list[OutageRow]:
-        """Its rows in order of time."""
-        return [row for period in self.periods for row in period]
-
-    @property
-    def first(self) -> OutageRow:
-        """The row that has its start."""
-        return self.periods[0][0]
-
-    @property
-    def last(self) -> OutageRow:
-        """The row that has its end."""
-        return self.periods[-1][-1]
-
-    @property
-    def stated_seconds(self) -> float | None:
-        """Its length, unless a sentence may give only its edges."""
-        return None if self.first.condition == ONLY_EDGES else self.seconds
-
-    @property
-    def has_onset(self) -> bool:
-        """Whether a log dates the start of its last row. Command output shows only a state."""
-        return self.last.start is not None and self.last.start.meaning is not Meaning.OUTPUT
-
-    @property
-    def is_bystander(self) -> bool:
-        """Whether it was out only because of what people did during the outage, and is back."""
-        return all(row.during_repair and not row.ongoing for row in self.rows)
 
 
 class Totals(NamedTuple):
@@ -98,7 +55,7 @@ def _from_its_stop(row: OutageRow) -> OutageRow:
         return row
     planned_s = row.start.seconds_since(row.stopped_at)
     seconds = None if row.duration_s is None else planned_s + row.duration_s
-    return replace(row, start=row.stopped_at, duration_s=seconds, stopped_at=None, includes_stop=True)
+    return replace(row, start=row.stopped_at, duration_s=seconds, stopped_at=None, unplanned_from=row.start)
 
 
 def sum_rows(rows: Sequence[OutageRow], main_end: Instant | None = None) -> Totals:
@@ -167,83 +124,6 @@ def _sum(periods: Sequence[Sequence[OutageRow]]) -> SubjectTotal:
     bound = next(bound for bound in ("at_least", "at_most", "about", "exact") if bound in bounds)
     counted_twice_s = sum(_overlap_s(earlier, later) for period in periods for earlier, later in pairwise(period))
     return SubjectTotal(periods, sum(lengths) - counted_twice_s if is_known else None, bound)
-
-
-def sum_impact(effects: Iterable[ImpactRow], rows: Sequence[OutageRow]) -> list[ImpactRow]:
-    """Return the impact table. Each effect has the times of one period, so a guest with several rows gets their sum."""
-    first_rows = {row.subject: row for row in reversed(rows)}
-    effects = (_with_planned_stop(effect, first_rows.get(effect.guest)) for effect in effects)
-    of_guests = (row for row in join_restarts(rows) if row.kind == "guest" and row.effect != "failing")
-    totals = {total.first.subject: total for total in sum_by_subject(of_guests) if len(total.rows) > 1}
-    return [_with_total(effect, totals[effect.guest]) if effect.guest in totals else effect for effect in effects]
-
-
-def join_adjoining(downtime: ImpactRow, rows: Sequence[OutageRow]) -> ImpactRow:
-    """Return a downtime with the times of its whole period, if its guest hung or was cut off just before or after it."""
-    own = [row for row in rows if row.subject == downtime.guest and not (row.planned or row.is_reported)]
-    totals = sum_by_subject(row for row in join_restarts(own) if row.effect != "failing")
-    for period in (period for total in totals for period in total.periods if len(period) > 1):
-        if any(row.effect == "down" and row.end == downtime.end for row in period):
-            was_running = any(row.effect != "down" for row in period)
-            return _with_total(replace(downtime, lost_network_first=was_running), _sum([period]))
-    return downtime
-
-
-def _with_planned_stop(row: ImpactRow, first: OutageRow | None) -> ImpactRow:
-    """Return an effect that begins with the restart after which its guest was cut off, as the first row of that guest does."""
-    if first is None or first.stopped_at is None or row.start is None:
-        return row
-    if not row.effect == first.effect == "unreachable":
-        return row
-    seconds = None if row.duration_s is None else row.start.seconds_since(first.stopped_at) + row.duration_s
-    return replace(row, start=first.stopped_at, unplanned_from=first.start, duration_s=seconds)
-
-
-def _with_total(row: ImpactRow, total: SubjectTotal) -> ImpactRow:
-    if row.effect in ("data_lost", "unknown"):
-        return row
-    first, last = total.first, max(total.rows, key=lambda period: (period.end_us, period.ongoing))
-    begins_with_planned_stop = row.planned_s > 0 and row.start == first.start
-    if not begins_with_planned_stop:
-        row = replace(row, start=first.start, start_bound=first.start_bound)
-        row = replace(row, unplanned_from=row.unplanned_from if row.omits_planned_stop else None)
-    pauses_s = _pauses_s(total)
-    so_far_s = None if total.seconds is None else total.seconds + pauses_s
-    duration_s = last.end.seconds_since(row.start) if last.end and row.start else so_far_s
-    return replace(
-        row,
-        end=last.end,
-        end_bound=last.end_bound,
-        ongoing=last.ongoing,
-        duration_s=duration_s,
-        uptime_s=pauses_s if duration_s else 0,
-        # A span with periods of unknown length is at best an estimate.
-        bound=total.bound if total.seconds is not None else "about",
-        outage_count=len(total.periods),
-        evidence=tuple(dict.fromkeys((*row.evidence, *first.evidence[:2], *last.evidence[:2]))),
-    )
-
-
-def _pauses_s(total: SubjectTotal) -> float:
-    """Return the dated time between the rows of a subject."""
-    pauses = ((earlier.end_us, later.start_us) for earlier, later in pairwise(total.rows))
-    return sum(end_us - start_us for start_us, end_us in pauses if start_us <= end_us) / SECOND
-
-
-def total_of_impact(impact: ImpactRow) -> SubjectTotal:
-    """Return the total that an impact row stores."""
-    row = OutageRow(
-        impact.guest, impact.effect, ongoing=impact.ongoing, basis="inferred" if impact.presumed else "logged"
-    )
-    seconds = None if impact.duration_s is None else impact.affected_s
-    return SubjectTotal([[row]] * impact.outage_count, seconds, bound_of_duration(impact))
-
-
-def impact_of_total(total: SubjectTotal, incident: str) -> ImpactRow:
-    """Return the impact row of a guest that was of no use in some periods, for whatever reason."""
-    row = ImpactRow(total.first.subject, incident, effect="down", start=total.first.start, end=total.last.end)
-    observed = OUT_OF_SERVICE if all(part.effect == "failing" for part in total.rows) else ""
-    return replace(row, ongoing=total.last.ongoing, duration_s=total.seconds, bound=total.bound, observed=observed)
 
 
 def _bound_of_period(rows: Sequence[OutageRow]) -> str:

@@ -10,7 +10,7 @@ from pveforensics.advice.purposes import assign_purposes
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines
 from pveforensics.case.document import replace_parts, replace_summary
-from pveforensics.case.restore import restore_case, restore_rows, restore_summary, restore_time
+from pveforensics.case.restore import restore_case, restore_downtimes, restore_rows, restore_summary, restore_time
 from pveforensics.case.twins import TwinMaker, start_meaning
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.older_rules import derive_missing_keys
@@ -20,12 +20,12 @@ from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.endings.outcome import EndEvidence, date_return, decide_outcome
-from pveforensics.incidents.impact.downtime_rows import list_stored_downtimes
+from pveforensics.incidents.impact.downtime_rows import classify_downtime, list_stored_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import rate_impact
-from pveforensics.incidents.outage_rows import list_outages
+from pveforensics.incidents.outage_rows import tabulate_outages
+from pveforensics.incidents.outages import keeps_guest_out
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.status import keeps_guest_out
 from pveforensics.migration.periods import mark_stopped_observers
 from pveforensics.model import (
     AdvisedStep,
@@ -84,7 +84,8 @@ def complete_summary(document: schema.Document) -> schema.Document:
         case = _extend_summary(restore_outages(case), has_impact_levels=has_impact_levels)
     else:
         case = _derive_summary(document, case)
-    return replace_summary(_with_derived_findings(document, case), case)
+    document = replace_summary(_with_derived_findings(document, case), case)
+    return document if summary.headline else replace_parts(document, case, ["impact"])
 
 
 def _with_derived_findings(document: schema.Document, case: Case) -> schema.Document:
@@ -105,15 +106,15 @@ def add_downtimes(document: schema.Document) -> schema.Document:
     intervals = tuple(map(_mark_downtime, case.history.intervals))
     case = restore_outages(replace(case, history=replace(case.history, intervals=intervals)))
     focus = document.guest_story
-    rows = tuple(row for row in list_stored_downtimes(CaseIndex(case)) if focus is None or row.guest == focus.guest)
-    return replace_parts(document, replace(case, downtimes=rows), ["downtimes"])
+    rows = tuple(row for row in list_stored_downtimes(CaseIndex(case)) if focus is None or row.subject == focus.guest)
+    return replace_parts(document, replace(case, outages=rows, possible_downtimes=()), ["downtimes"])
 
 
 def add_outages(document: schema.Document) -> schema.Document:
     """Return a report that has its downtimes with all outages, as far as its stored states show them."""
     case = restore_summary(restore_case(document), document)
-    owners = {key: incident.id for incident in case.incidents for key in incident.findings}
-    outages = list_outages(CaseIndex(case), case.downtimes, owners)
+    index = CaseIndex(case)
+    outages = tabulate_outages(index, (), [classify_downtime(index, row) for row in restore_downtimes(document)]).rows
     return replace_parts(document, replace(case, outages=outages), ["outages"])
 
 

@@ -1,19 +1,22 @@
 """The options of an analysis, and its whole result."""
 
 from collections.abc import Mapping
+from operator import attrgetter
 
 from msgspec import Struct, field
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.metrics.store import MetricStore
 from pveforensics.model.advice import AdvisedStep, DoneMeasure, Repair
 from pveforensics.model.availability import GuestAvailability
 from pveforensics.model.evidence import BundleInfo, Event, NotRead, SourceInfo
 from pveforensics.model.findings import Finding, Verdicts
 from pveforensics.model.history import History, NodeInfo
-from pveforensics.model.incidents import AtEnd, GuestOutage, ImpactRow, Incident, OutageRow, RequirementRow
+from pveforensics.model.incidents import AffectedGuest, AtEnd, GuestOutage, Incident, OutageRow, RequirementRow
 from pveforensics.model.sequence import EventSequence
 from pveforensics.model.summary import GuestStory, LeadUp, LogExcerpt, StoryRow, Summary
 from pveforensics.model.tickets import TicketOutcome
+from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant
 
 
@@ -140,9 +143,10 @@ class Case(Verdicts, frozen=True, kw_only=True):
     summary: Summary = Summary()
     at_end: AtEnd = AtEnd()
     pages: tuple[IncidentPage, ...] = ()
-    impact: tuple[ImpactRow, ...] = ()
-    downtimes: tuple[ImpactRow, ...] = ()
+    impact: tuple[AffectedGuest, ...] = ()
     outages: tuple[OutageRow, ...] = ()
+    possible_downtimes: tuple[OutageRow, ...] = ()
+    """The rows of the guests that a failure may have stopped. They have no duration, and are no outages."""
     availability: tuple[GuestAvailability, ...] = ()
     reported: tuple[TicketOutcome, ...] = ()
     story: tuple[StoryRow, ...] = ()
@@ -152,6 +156,13 @@ class Case(Verdicts, frozen=True, kw_only=True):
     guest_story: GuestStory | None = None
     next_failure: NextFailure | None = None
     metric_store: MetricStore = field(default_factory=MetricStore)
+
+    @property
+    def downtimes(self) -> list[OutageRow]:
+        """The rows in which a guest was or may have been unavailable, sorted by guest and time."""
+        rows = (*(row for row in self.outages if row.is_downtime), *self.possible_downtimes)
+        by_guest = group_by_key((row.subject, row) for row in sorted(rows, key=attrgetter("time_order")))
+        return [row for guest in sort_names(by_guest) for row in by_guest[guest]]
 
     @property
     def counted_findings(self) -> tuple[Finding, ...]:

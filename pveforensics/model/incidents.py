@@ -2,15 +2,17 @@
 
 import enum
 import functools
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
+from typing import Any, NamedTuple, Self
 
 from msgspec import Struct, field
+from msgspec.structs import asdict, replace
 
 from pveforensics.model.actions import HA
 from pveforensics.model.basics import NO_FIELDS, content_id
 from pveforensics.model.evidence import Citation, Evidence, Interval
 from pveforensics.model.history import NodeState
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 
 class Link(Struct, frozen=True, gc=False):
@@ -33,11 +35,6 @@ class GuestImpact(Struct, frozen=True):
     node_after: str = ""
     planned: bool | None = None
 
-    @property
-    def first_known(self) -> Instant | None:
-        """The start of the downtime, or its end if only that is known."""
-        return self.down_from or self.down_to
-
 
 class LastBackup(Struct, frozen=True):
     """The last good backup of a guest before an incident, and its age then. Both are None if the bundle shows none."""
@@ -56,10 +53,17 @@ UNPROVEN = "unproven"
 """A restore after such a backup that is not known to have read it, or to have brought back every volume."""
 
 
-class GuestOutage(GuestImpact, frozen=True, kw_only=True):
-    """One period in which a guest was down, and why. The periods of a guest never overlap. Findings are given by id."""
+class GuestOutage(Struct, frozen=True, kw_only=True):
+    """A logged stop of a guest with its causes, from which its rows are made. Findings are given by id."""
 
     interval: Interval
+    """What the tracker saw. It alone has the times, and the stops of a guest never overlap."""
+    guest: str
+    name: str = ""
+    node_before: str = ""
+    node_after: str = ""
+    data_age_s: float | None = None
+    planned: bool | None = None
     state: str = ""
     """How the guest went down, such as `killed` or `fence`."""
     incident: str = ""
@@ -86,6 +90,21 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     """True if the guest was meant to be right back from the planned stop before `unplanned_from`."""
     is_repair: bool = False
     """True if the guest or its node was stopped on request during the failure in `caused_by`."""
+
+    @property
+    def down_from(self) -> Instant | None:
+        """The stop, or the last sign of the guest or its node."""
+        return self.interval.start
+
+    @property
+    def down_to(self) -> Instant | None:
+        """The next start, or the first sign that the guest was running again."""
+        return self.interval.end
+
+    @property
+    def first_known(self) -> Instant | None:
+        """The start of the downtime, or its end if only that is known."""
+        return self.down_from or self.down_to
 
     @property
     def is_forgotten(self) -> bool:
@@ -128,6 +147,11 @@ class GuestOutage(GuestImpact, frozen=True, kw_only=True):
     def may_have_been_off(self) -> bool:
         """Whether nothing shows that the guest was running before."""
         return self.interval.fields.get("presumed") == "yes"
+
+    @property
+    def lag_s(self) -> int:
+        """For how long the guest may have kept running after the last sign of its node."""
+        return int(self.interval.fields.get("lag_s") or 0)
 
     @property
     def recovered_to(self) -> str:
@@ -272,52 +296,43 @@ class AtEnd(Struct, frozen=True):
     """The lines of each sentence of `brief`, or of the full status in a report without that."""
 
 
-class ImpactRow(Struct, frozen=True):
-    """What happened to a guest in one period, or in all of an incident. `text` describes the effect.
+class GuestFacts(Struct, frozen=True, kw_only=True):
+    """What is known about a guest that was out, apart from when and for how long."""
 
-    `bound` qualifies the duration. `start_bound` and `end_bound` are `exact`, `about`, `detected` (by peers),
-    `earliest` or `latest`. `restart` is `not_logged` if no later line shows a start, `unknown` if the log that would is
-    missing, and `doubled` if a second instance was started. `recovered_to` is the node to which HA recovered a guest
-    without a logged start.
-    """
-
-    guest: str
-    incident: str
-    name: str = ""
-    effect: str = "unknown"
     text: str = ""
-    start: Instant | None = None
-    end: Instant | None = None
-    ongoing: bool = False
-    duration_s: float | None = None
-    bound: str = "exact"
-    data_age_s: float | None = None
-    last_backup: Instant | None = None
-    evidence: tuple[Evidence, ...] = ()
-    start_bound: str = "exact"
-    end_bound: str = "exact"
-    restart: str = ""
-    recovered_to: str = ""
-    actor: str | None = None
-    """The user, API token, job or HA that a line names as having stopped the guest."""
+    """The effect in words."""
+    finding: str = ""
+    """The ID of its cause."""
+    node_before: str = ""
+    node_after: str = ""
+    may_be_planned: bool = False
+    """True if nothing shows whether its stop was requested."""
     presumed: bool = False
     """True if its node was lost, and nothing shows that the node or the guest stopped."""
     lost_network_first: bool = False
-    """True if the row includes a time in which the guest was still running, but hung or had no network."""
-    stays_down: str = ""
-    """Why nothing starts the guest again."""
-    outage_count: int = 1
-    """How many separate downtimes the row joins."""
+    """True if the guest hung or had no network before it went down, and that time is included."""
+    disk_access: str = ""
+    """`blocked`, `unwritable` or `failing` if the guest counts as hung because its storage failed while it ran."""
     observed: str = ""
     """What is known despite an unknown effect: `not_started`, `stopped`, `service_down`, `on_storage` or `spared` (by a failed job).
     A guest that was down has `on_storage_before` if it had been running on the failed storage."""
-    disk_access: str = ""
-    """`blocked`, `unwritable` or `failing` if the guest counts as hung because its storage failed while it ran."""
-    uptime_s: float = 0.0
-    """The part of `duration_s` in which the guest is known to have run between its downtimes."""
     undecided: bool = False
     """True if the guest is not known to run since its node went down, and nothing shows whether it ran before."""
-    lacks_backup_job: bool = False
+    restart: str = ""
+    """`not_logged` if no later line shows a start, `unknown` without the log that would, or `doubled` for a second instance."""
+    restarted_by: str = ""
+    """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
+    recovered_to: str = ""
+    """The node to which HA recovered the guest without a logged start."""
+    stays_down: str = ""
+    """Why nothing starts the guest again."""
+    data_age_s: float | None = None
+    data_lost_earlier: bool = False
+    """True if `data_age_s` is a period of lost changes, and not the age of the data with which the guest last started."""
+    lost_by_restore: bool = False
+    """True if the restore of a backup discarded newer changes."""
+    lost_by_failover: bool = False
+    """True if the guest was started on a replica, even if `data_age_s` is unknown."""
     newer_data_on: str = ""
     """The node on which renamed volumes preserve the data that the guest wrote after its last sync."""
     newer_data_presumed: bool = False
@@ -325,55 +340,14 @@ class ImpactRow(Struct, frozen=True):
     """The node whose disks still have that data, which replication has not overwritten and nobody has set aside."""
     newer_data_possibly_on: str = ""
     """The node on which that data was left, if nothing proves whether replication has overwritten it."""
-    data_lost_earlier: bool = False
-    """True if `data_age_s` is a period of lost changes, and not the age of the data with which the guest last started."""
-    lost_by_restore: bool = False
-    """True if the restore of a backup discarded newer changes."""
-    lost_by_failover: bool = False
-    """True if the guest was started on a replica, even if `data_age_s` is unknown."""
-    restarted_by: str = ""
-    """`ha` or `node` (its start at boot), if the logs show that one of them started the guest again."""
+    last_backup: Instant | None = None
+    lacks_backup_job: bool = False
     pool: str = ""
     tags: tuple[str, ...] = ()
-    unplanned_from: Instant | None = None
-    """When a planned stop became an outage. The row begins then if it leaves that stop out, and otherwise earlier."""
-    planned: bool | None = None
-    node_before: str = ""
-    node_after: str = ""
-    finding: str = ""
-    """The id of what caused it. Only the row of one period has this, its nodes, and whether it was planned."""
-
-    @property
-    def start_us(self) -> int:
-        """The time of its start, or 0 if that is unknown."""
-        return self.start.us if self.start else 0
-
-    @property
-    def end_us(self) -> int:
-        """The time of its end, or FOREVER_US if it has none."""
-        return self.end.us if self.end else FOREVER_US
-
-    @property
-    def planned_s(self) -> float:
-        """The part of `duration_s` that was planned."""
-        return self.unplanned_from.seconds_since(self.start) if self.unplanned_from and self.start else 0
-
-    @property
-    def omits_planned_stop(self) -> bool:
-        """Whether the guest had already been down as planned when the row begins."""
-        return self.unplanned_from is not None and self.unplanned_from == self.start
-
-    @property
-    def affected_s(self) -> float:
-        """The duration without the uptime within it, or 0 if it is unknown."""
-        return (self.duration_s or 0) - self.uptime_s
-
-    @property
-    def has_known_effect(self) -> bool:
-        """Whether it says what happened to the guest. A second instance does, whatever it did to the disks."""
-        return self.effect != "unknown" or self.restart == "doubled"
 
 
+ONLY_EDGES = "only_edges"
+"""The condition of an unpublished row whose length would mislead, such as that of a failure with pauses."""
 REPORTED = "reported"
 """The basis of a row that only a ticket states."""
 AFTERWARD = "afterward"
@@ -389,10 +363,13 @@ NOT_RESTARTED = "not_restarted"
 
 
 class OutageRow(Struct, frozen=True):
-    """One period in which something was unavailable. The bounds are those of `ImpactRow`.
+    """One period in which something was unavailable. Every time, duration and count of a report comes from these.
 
     `subject` is written like `vm:100`, `quorum:pve1` or `storage:nas@pve1`. `effect` is `down`, `paused`, `unreachable`,
-    `hung` or `failing`, and `basis` is `logged`, `inferred` or `reported`.
+    `hung` or `failing`, and `basis` is `logged`, `inferred` or `reported`. `bound` qualifies the duration. `start_bound`
+    and `end_bound` are `exact`, `about`, `detected` (by peers), `earliest` or `latest`.
+
+    A guest on which the effect is `unknown` or `data_lost` has a row too, but not among the outages.
     """
 
     subject: str
@@ -422,13 +399,19 @@ class OutageRow(Struct, frozen=True):
     """When a guest was stopped for the restart that did not return it to service. The time until `start` was planned."""
     step_of: tuple[str, ...] = ()
     """The other incidents whose steps have the planned reboot behind this row."""
-    includes_stop: bool = False
-    """Whether `start` has been moved back to `stopped_at`, so that the guest was first off."""
+    unplanned_from: Instant | None = None
+    """When a requested stop became this outage. That is `start`, unless the row has been joined with its stop."""
     actor: str | None = None
+    """The user, API token, job or HA that a line names as having stopped the guest."""
     request: str = ""
     """The purpose of a requested stop, such as `reboot` or `backup`."""
     proof: tuple[Evidence, ...] = ()
     """The line that shows the outage of this subject. A row that only follows from another one has none."""
+    facts: GuestFacts = GuestFacts()
+
+    def with_facts(self, **changes: Any) -> Self:
+        """Return the row with these facts about its guest."""
+        return replace(self, facts=replace(self.facts, **changes))
 
     @property
     def start_us(self) -> int:
@@ -441,6 +424,11 @@ class OutageRow(Struct, frozen=True):
         return self.end.us if self.end else FOREVER_US
 
     @property
+    def time_order(self) -> int:
+        """The key that sorts rows by their start, or else by their end. Undated ones come last."""
+        return self.start_us or self.end_us
+
+    @property
     def is_reported(self) -> bool:
         """Whether only a ticket states it."""
         return self.basis == REPORTED
@@ -450,6 +438,123 @@ class OutageRow(Struct, frozen=True):
         """The kind of its subject, which is `guest` for both VMs and containers."""
         kind = self.subject.partition(":")[0]
         return "guest" if kind in ("vm", "ct") else kind
+
+    @property
+    def is_downtime(self) -> bool:
+        """Whether the bundle shows that a guest was down, hung, paused or unreachable."""
+        return self.kind == "guest" and self.effect != "failing" and not self.is_reported
+
+    @property
+    def was_planned(self) -> bool | None:
+        """The same as `planned`, or None if nothing shows whether its guest was stopped on request."""
+        return None if self.facts.may_be_planned and not self.planned else self.planned
+
+    @property
+    def includes_stop(self) -> bool:
+        """Whether `start` has been moved back to the requested stop, so that the guest was first off."""
+        return self.unplanned_from not in (None, self.start)
+
+    @property
+    def is_estimate(self) -> bool:
+        """Whether the true downtime of a guest can be longer or shorter, although its edges suggest a bound."""
+        if self.bound == "at_least":
+            return self.start_bound in ("about", "detected", "earliest")
+        if self.bound == "at_most":
+            # The node's own last line gives a strict bound. Its peers notice the loss only seconds after it.
+            return self.start_bound == "detected" and self.end_bound != "latest"
+        # A second instance may have outlived the last line of its node.
+        return self.bound == "about" or self.facts.restart == "doubled"
+
+
+class SubjectTotal(NamedTuple):
+    """All rows of one subject. Those that follow each other without a pause are one period."""
+
+    periods: Sequence[Sequence[OutageRow]]
+    seconds: float | None
+    """For how long it was out, or None if that is unknown for any period."""
+    bound: str
+
+    @property
+    def rows(self) -> list[OutageRow]:
+        """Its rows in order of time."""
+        return [row for period in self.periods for row in period]
+
+    @property
+    def first(self) -> OutageRow:
+        """The row that has its start."""
+        return self.periods[0][0]
+
+    @property
+    def last(self) -> OutageRow:
+        """The row that has its end."""
+        return self.periods[-1][-1]
+
+    @property
+    def known_seconds(self) -> float:
+        """For how long it was out in the rows that have a duration. This compares outages, and is never stated."""
+        return sum(row.duration_s or 0 for row in self.rows) if self.seconds is None else self.seconds
+
+    @property
+    def stated_seconds(self) -> float | None:
+        """Its length, unless a sentence may give only its edges."""
+        return None if self.first.condition == ONLY_EDGES else self.seconds
+
+    @property
+    def has_onset(self) -> bool:
+        """Whether a log dates the start of its last row. Command output shows only a state."""
+        return self.last.start is not None and self.last.start.meaning is not Meaning.OUTPUT
+
+    @property
+    def is_bystander(self) -> bool:
+        """Whether it was out only because of what people did during the outage, and is back."""
+        return all(row.during_repair and not row.ongoing for row in self.rows)
+
+
+class AffectedGuest(GuestFacts, frozen=True, kw_only=True):
+    """The facts about a guest in one incident or one period. It has no times of its own, and reads those of its rows."""
+
+    guest: str
+    incident: str
+    name: str
+    effect: str
+    """`down`, `hung` (also for a pause), `unreachable`, `data_lost` or `unknown`."""
+    actor: str | None
+    evidence: tuple[Evidence, ...]
+    total: SubjectTotal
+
+    @classmethod
+    def of(cls, row: OutageRow, total: SubjectTotal | None = None) -> Self:
+        """Return the guest with the effect and the facts of a row, and with the times of a total or else of that row."""
+        return cls(
+            guest=row.subject,
+            incident=row.incident or "",
+            name=row.name,
+            effect="hung" if row.effect == "paused" else row.effect,
+            actor=row.actor,
+            evidence=row.evidence,
+            total=total or SubjectTotal([[row]], row.duration_s, row.bound),
+            **asdict(row.facts),
+        )
+
+    @property
+    def has_known_effect(self) -> bool:
+        """Whether it says what happened to the guest. A second instance does, whatever it did to the disks."""
+        return self.effect != "unknown" or self.restart == "doubled"
+
+    @property
+    def start(self) -> Instant | None:
+        """The start of its first row."""
+        return self.total.first.start
+
+    @property
+    def end(self) -> Instant | None:
+        """The end of its last row."""
+        return self.total.last.end
+
+    @property
+    def ongoing(self) -> bool:
+        """Whether its last row lasts to the end of the logs."""
+        return self.total.last.ongoing
 
 
 class RequirementRow(Struct, frozen=True):

@@ -29,7 +29,7 @@ NO_INCIDENT = ""
 class StoryRow(Struct, frozen=True, gc=False):
     """One row of an incident's timeline. A row is `logged` or `inferred`; at most ten of an incident are `key` rows.
 
-    Up to five key rows have a `label`, which is their text in the chart. `bound` qualifies the time as in `ImpactRow`.
+    Up to five key rows have a `label`, which is their text in the chart. `bound` qualifies the time as in `OutageRow`.
     """
 
     at: Instant | None

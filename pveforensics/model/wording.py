@@ -5,7 +5,8 @@ import functools
 import re
 from collections.abc import Iterable
 
-from pveforensics.model import WallClock, join_names
+from pveforensics.model.basics import join_names
+from pveforensics.model.summary import WallClock
 from pveforensics.timebase import Instant, load_zone
 
 MONTHS = (

@@ -7,9 +7,8 @@ from msgspec import Struct
 from msgspec.structs import astuple
 
 from pveforensics.case import schema
-from pveforensics.case.restore import restore_impact
+from pveforensics.case.restore import restore_total
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.incidents.durations import bound_of_duration
 from pveforensics.model.case import CAUSE
 from pveforensics.model.wording import name_guests
 from pveforensics.report.content import ReportContent
@@ -68,7 +67,7 @@ def _cells_of(row: schema.DowntimeRow, cause: str) -> DowntimeCells:
         end=row.end,
         end_bound="ongoing" if row.ongoing else _bound_of_time(row.end, row.end_bound),
         duration_s=row.duration_s,
-        duration_bound=_UNKNOWN if row.duration_s is None else bound_of_duration(restore_impact(row)),
+        duration_bound=_UNKNOWN if row.duration_s is None else restore_total(row).bound,
         node=row.node_before,
         restarted_on=row.node_after,
         description=row.text,

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.case.restore import restore_impact
+from pveforensics.case.restore import restore_total
 from pveforensics.common.grouping import group_by_key
 from pveforensics.model import SentenceBasis, join_names
 from pveforensics.model.hedges import hedge
@@ -94,7 +94,7 @@ class GuestGroup(NamedTuple):
         effects = {row.text for row in self.rows}
         if self.outcome is ImpactOutcome.UNKNOWN and len(effects) == 1 and all(effects):
             return f"{effects.pop()}."
-        longest = duration_text(max(self.rows, key=lambda row: restore_impact(row).affected_s))
+        longest = duration_text(max(self.rows, key=lambda row: restore_total(row).known_seconds))
         return f"Longest: {longest}." if longest and self.outcome is not ImpactOutcome.UNKNOWN else ""
 
 

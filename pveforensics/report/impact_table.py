@@ -4,10 +4,9 @@ from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.case.restore import restore_impact
+from pveforensics.case.restore import restore_total
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import total_of_impact
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import guest_label
 from pveforensics.report.clock import timestamp
@@ -63,7 +62,7 @@ def filled_columns(rows: Sequence[object], cells: Iterable[str] = _COLUMNS) -> d
 
 def duration_text(row: schema.ImpactRow) -> str:
     """Return how long a guest was affected, worded as in the rest of the report, or an empty string if unknown."""
-    return describe_length_so_far([total_of_impact(restore_impact(row))])
+    return describe_length_so_far([restore_total(row)])
 
 
 def impact_cells(row: schema.ImpactRow) -> ImpactCells:
@@ -72,7 +71,7 @@ def impact_cells(row: schema.ImpactRow) -> ImpactCells:
         guest=guest_label(row.guest),
         name=row.name,
         labels=", ".join(dict.fromkeys(filter(None, (row.pool, *row.tags)))),
-        seconds=round(restore_impact(row).affected_s),
+        seconds=round(restore_total(row).known_seconds),
         effect=_effect_cell(row),
         start=time_cell(row.start, row.start_bound),
         until=ONGOING if row.ongoing else time_cell(row.end, row.end_bound),
@@ -88,7 +87,9 @@ def _duration_cell(row: schema.ImpactRow) -> str:
     duration = duration_text(row)
     if not duration or row.unplanned_from is None:
         return duration or UNKNOWN
-    if planned_s := restore_impact(row).planned_s:
+    first = restore_total(row).first
+    if first.includes_stop and first.start and first.unplanned_from:
+        planned_s = first.unplanned_from.seconds_since(first.start)
         return f"{duration} (including a requested stop of {duration_words(planned_s)})"
     return f"{duration} (after a requested stop)"
 
@@ -144,6 +145,6 @@ def worst_first(rows: Sequence[schema.ImpactRow]) -> list[schema.ImpactRow]:
     """Return the rows for a list that may be cut: guests that are still affected or lost data, then the longest down."""
 
     def seriousness(row: schema.ImpactRow) -> tuple[bool, bool, float]:
-        return row.ongoing, has_lost_data(row), restore_impact(row).affected_s
+        return row.ongoing, has_lost_data(row), restore_total(row).known_seconds
 
     return sorted(rows, key=seriousness, reverse=True)

@@ -8,8 +8,8 @@ from pveforensics.case import schema
 from pveforensics.case.restore import restore_rows
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import SubjectTotal, as_estimate, join_restarts, sum_by_subject, sum_most_noticeable
-from pveforensics.model import OutageRow
+from pveforensics.incidents.totals import as_estimate, join_restarts, sum_by_subject, sum_most_noticeable
+from pveforensics.model import OutageRow, SubjectTotal
 from pveforensics.model.incidents import SKIPPED_AT_BOOT
 from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.stop_wording import describe_request

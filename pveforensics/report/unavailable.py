@@ -9,8 +9,8 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.length_words import describe_length_so_far
-from pveforensics.incidents.totals import KINDS, SubjectTotal
-from pveforensics.model import OutageRow
+from pveforensics.incidents.totals import KINDS
+from pveforensics.model import OutageRow, SubjectTotal
 from pveforensics.model.incidents import LITTLE_TRAFFIC, SKIPPED_AT_BOOT, STILL_STOPPED
 from pveforensics.model.wording import count_words
 from pveforensics.report.drawing.certainty import certainty_of

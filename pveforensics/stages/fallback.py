@@ -124,6 +124,7 @@ def reduce_report(document: schema.Document, error: Exception) -> schema.Documen
         log_excerpts=[replace(excerpt, incident=NO_INCIDENT) for excerpt in of_lead],
         annotations=[replace(note, incident=None) for note in document.annotations],
         incidents=[],
+        impact=[],
         downtimes=[],
         outages=[],
         reported=[],

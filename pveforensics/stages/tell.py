@@ -26,8 +26,8 @@ from pveforensics.summary.pages import as_page, choose_paged, find_selecting_tim
 def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack) -> Case:
     """Return the case with its repairs and all of its sentences."""
     case, assessment = decided
-    case = replace(case, downtimes=assessment.table.downtimes, outages=assessment.table.rows)
-    in_doubt = (row.guest for row in case.downtimes if row.effect == "unknown")
+    case = replace(case, outages=assessment.table.rows, possible_downtimes=assessment.table.possible_downtimes)
+    in_doubt = (row.subject for row in case.possible_downtimes)
     totals = sum_availability(assessment.counted, case.outages, in_doubt, since=given.timeline.window[0])
     case = replace(case, availability=tuple(totals))
     planner = RepairPlanner(pack.procedures, observed.view)

@@ -99,8 +99,8 @@ def limit_coverage(case: Case, assessment: Assessment, since: Instant | None) ->
     nodes = tuple(_with_coverage_since(node, since) for node in case.nodes)
     owners = {incident.id for incident in assessment.incidents}
     table = OutageTable(
-        tuple(row for row in assessment.table.downtimes if row.incident in owners or row.end_us >= since.us),
-        tuple(row for row in assessment.table.rows if row.incident in owners or row.end_us >= since.us),
+        (row for row in assessment.table.rows if row.incident in owners or row.end_us >= since.us),
+        assessment.table.possible_downtimes,
     )
     counted = CaseIndex(replace(assessment.counted.case, nodes=nodes))
     return replace(case, nodes=nodes), Assessment(counted, assessment.incidents, table)

@@ -54,7 +54,6 @@ from pveforensics.summary.all_clear import open_without_failure
 from pveforensics.summary.explanation.assemble import explain_incident
 from pveforensics.summary.gaps import list_gaps
 from pveforensics.summary.headline import Headlines
-from pveforensics.summary.impact import describe_impact
 from pveforensics.summary.incident_lines import add_lines_of_state
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.missing_logs import ask_for_logs, state_unexplained_boot
@@ -256,8 +255,7 @@ def _summarize(
     summary = replace(summary, incident=lead.id, gaps=list_gaps(index, lead, by_id[lead.id].explanation))
     if lead.status is Status.NO_FAILURE:
         return summary
-    impact = " ".join(describe_impact(lead.impact)) or summary.impact_reason
-    return replace(summary, root_cause=lead.cause.finding.id, impact=impact)
+    return replace(summary, root_cause=lead.cause.finding.id, impact=summary.impact_reason)
 
 
 def _findings_behind_headline(opening: Opening, lead: AssessedIncident | None) -> list[Finding]:

@@ -7,8 +7,8 @@ from pveforensics.incidents.failure_rows import list_periods_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import SubjectTotal, sum_periods
-from pveforensics.model import Finding
+from pveforensics.incidents.totals import sum_periods
+from pveforensics.model import Finding, SubjectTotal
 from pveforensics.summary.clauses import describe, write_clause
 from pveforensics.summary.sentences import Sentence
 from pveforensics.summary.total_words import date_lasting_failure, date_past_failure

@@ -7,16 +7,16 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.failures import is_power_off, lines_of
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.totals import SubjectTotal, as_estimate, sum_by_subject, sum_rows
-from pveforensics.model import LIKELY, Course, Finding, OutageRow, SentenceBasis
+from pveforensics.incidents.totals import as_estimate, sum_by_subject, sum_rows
+from pveforensics.model import LIKELY, Course, Finding, OutageRow, SentenceBasis, SubjectTotal
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
-from pveforensics.summary.impact import REASONS_TO_STAY_DOWN, qualify_downtime
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.sentences import Sentence
 from pveforensics.summary.tickets.headline import state_tickets
@@ -25,6 +25,12 @@ from pveforensics.summary.total_words import describe_guests, has_stated_duratio
 from pveforensics.summary.triggers import deed_as_reason, suspected_deed
 from pveforensics.timebase import MINUTE
 
+_REASONS_TO_STAY_DOWN = {
+    "no_onboot": ("it is not set to start at boot", "they are not set to start at boot"),
+    "start_at_boot_failed": ("its start at boot failed", "their start at boot failed"),
+    "ha_disarmed": ("HA is disarmed", "HA is disarmed"),
+}
+"""The reasons that the failure itself does not suggest, for one guest and for several."""
 _SAME_LENGTH = 0.1
 _REQUESTS = ("planned_shutdown", "guest_stopped")
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
@@ -144,15 +150,18 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) ->
     for course in sorted(by_course):
         alike = by_course[course]
         lines = [line for guest in alike for line in guest.first.proof]
-        when = qualify_downtime(incident.impact, alike, reboot=_name_reboot(incident)) + _date_stop(incident, alike)
+        when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
         yield Sentence(describe_guests(alike), lines, when, _explain_downtime(incident, alike))
 
 
-def _name_reboot(incident: AssessedIncident) -> str:
-    """Return the words for the reboot that alone took the guests of an incident down, or an empty string."""
-    if not incident.has_only_rebooted_guests:
-        return ""
-    return "a node shutdown" if any(map(is_power_off, incident.view.shutdowns_during_repair)) else "a node reboot"
+def _qualify_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
+    """Return the words without which a downtime would be blamed on the failure, or taken for all of it."""
+    if incident.has_only_rebooted_guests:
+        is_off = any(map(is_power_off, incident.view.shutdowns_during_repair))
+        return " during a node shutdown" if is_off else " during a node reboot"
+    is_measured = all(guest.last.end for guest in guests) and bool(describe_length(guests))
+    omits_stop = all(guest.first.unplanned_from and not guest.first.includes_stop for guest in guests)
+    return " beyond a requested stop" if is_measured and omits_stop else ""
 
 
 def _date_stop(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
@@ -167,7 +176,7 @@ def _explain_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]
     """Return why nothing starts these guests again, if that is the same for all and the title does not say it."""
     lasting = {guest.first.subject for guest in guests if guest.last.ongoing}
     reasons = {row.stays_down for row in incident.impact if row.guest in lasting}
-    forms = REASONS_TO_STAY_DOWN.get(reasons.pop()) if len(reasons) == 1 else None
+    forms = _REASONS_TO_STAY_DOWN.get(reasons.pop()) if len(reasons) == 1 else None
     if forms is None or incident.view.head.headline.about == "guests":
         return ""
     return f" because {forms[len(guests) > 1]}"

@@ -91,7 +91,7 @@ def _assess_again(document: schema.Document, at: str | None, day_end: str | None
         replace(each, rating=ratings[each.id], long_standing=each.id in known)
         for each in assess_stored_incidents(index)
     ]
-    return case, Assessment(index, incidents, OutageTable(case.downtimes, case.outages))
+    return case, Assessment(index, incidents, OutageTable(case.outages, case.possible_downtimes))
 
 
 def _with_list(case: Case, index: CaseIndex, lead: AssessedIncident, opening: Opening) -> Case:
@@ -136,7 +136,7 @@ def assess_stored_incidents(index: CaseIndex) -> list[AssessedIncident]:
     """Return the record of each listed incident, with its stored status and impact."""
     views = {view.incident.id: view for view in view_incidents(index)}
     impacts = group_by_key((row.incident, row) for row in index.case.impact)
-    table = OutageTable(index.case.downtimes, index.case.outages)
+    table = OutageTable(index.case.outages, index.case.possible_downtimes)
     if not table.rows:
         table = tabulate_outages(index, list(views.values()), list_stored_downtimes(index))
     incidents = []

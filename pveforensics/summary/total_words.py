@@ -3,7 +3,8 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.incidents.totals import ONLY_EDGES, SubjectTotal
+from pveforensics.model import SubjectTotal
+from pveforensics.model.incidents import ONLY_EDGES
 from pveforensics.model.outages import EMERGENCY_MODE
 from pveforensics.model.wording import list_guests
 from pveforensics.summary.times import at_time, between_times, since_time

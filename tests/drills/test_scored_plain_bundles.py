@@ -61,7 +61,7 @@ def test_a_success_ends_no_lock_that_is_still_in_the_configuration(name, is_lock
 def test_only_the_guest_that_a_successful_backup_did_not_restart_has_an_outage():
     case = recording_case("hook-blocks-restart-after-backup-collected")
     assert leading_incident(case).kind == "guest-not-restarted-by-backup"
-    assert [row.guest for row in case.downtimes if not row.planned] == ["ct:244"]
+    assert [row.subject for row in case.downtimes if not row.planned] == ["ct:244"]
 
 
 def test_a_vm_that_froze_twice_did_not_hang_between_its_two_processes():

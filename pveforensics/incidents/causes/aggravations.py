@@ -7,7 +7,7 @@ from typing import NamedTuple
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.prerequisites import excluding_rules
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import FailureHarm, Finding, ImpactRow
+from pveforensics.model import AffectedGuest, FailureHarm, Finding
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import DAY, FOREVER_US, MINUTE, SECOND
@@ -45,7 +45,7 @@ class Aggravation(NamedTuple):
     node: str = ""
 
 
-def find_aggravations(index: CaseIndex, view: IncidentView, impact: Sequence[ImpactRow]) -> list[Aggravation]:
+def find_aggravations(index: CaseIndex, view: IncidentView, impact: Sequence[AffectedGuest]) -> list[Aggravation]:
     """Return the first such action for each guest, and the removals of its other jobs.
 
     An action without an account says no more than the failure does.
@@ -64,7 +64,7 @@ def _subject_of(aggravation: Aggravation) -> str:
     return str(aggravation.action.resource) if is_other_job else aggravation.guest
 
 
-def _stopped_replication(index: CaseIndex, row: ImpactRow) -> Iterator[Aggravation]:
+def _stopped_replication(index: CaseIndex, row: AffectedGuest) -> Iterator[Aggravation]:
     """Yield the action on a job after which it ran no more. An edit with unknown values counts if the repair has another."""
     if row.start is None or row.data_age_s is None:
         return

@@ -7,7 +7,7 @@ from pveforensics.incidents.circumstances.move_lines import lines_of_recoveries
 from pveforensics.incidents.circumstances.state_lines import lines_of_result, lines_of_start, select_naming
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import Evidence, Finding, ImpactRow
+from pveforensics.model import AffectedGuest, Evidence, Finding
 from pveforensics.model.actions import Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 
@@ -22,14 +22,15 @@ def lines_of_exposed_disks(index: CaseIndex, incident: AssessedIncident) -> Iter
             yield from (line for line in options if line and any(f"{name}:" in line.text for name in storages))
 
 
-def lines_of_loss(index: CaseIndex, row: ImpactRow, findings: Sequence[Finding]) -> list[Evidence]:
+def lines_of_loss(index: CaseIndex, row: AffectedGuest, findings: Sequence[Finding]) -> list[Evidence]:
     """Return the restore, recovery or start by which a guest came back with older data, or the proof of another loss."""
+    first_us, last_us = row.total.first.start_us, row.total.last.end_us
     if row.lost_by_restore:
-        actions = index.actions.on_resource(Resource(ResourceKind.GUEST, row.guest), row.start_us, row.end_us)
+        actions = index.actions.on_resource(Resource(ResourceKind.GUEST, row.guest), first_us, last_us)
         return [line for action in actions if action.verb is Verb.RESTORE for line in lines_of_result(index, action)]
     if row.effect == "data_lost":
         return lines_of(each for each in findings if each.impact.effect == "data_lost" and row.guest in each.guests)
     if row.end is None or not (row.lost_by_failover or row.data_age_s):
         return []
-    recoveries = lines_of_recoveries(index, row.guest, row.start_us, row.end_us)[-1:]
+    recoveries = lines_of_recoveries(index, row.guest, first_us, last_us)[-1:]
     return [*recoveries, *lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]

@@ -6,7 +6,6 @@ from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import lines_of_return, prove_row
 from pveforensics.incidents.failures import is_orderly_shutdown, last_lines_of, nodes_of
-from pveforensics.incidents.outage_rows import row_of_guest
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Ending, Evidence, OutageRow
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
@@ -19,23 +18,23 @@ def lines_of_outcome(index: CaseIndex, incident: AssessedIncident) -> Iterator[E
     """Yield the lines, the best first. An outcome that is in doubt or only reported has none."""
     outcome = incident.outcome
     if outcome.status in _LASTING:
-        yield from (line for row in _list_rows(index, incident) if row.ongoing for line in prove_row(index, row))
+        yield from (line for row in _list_rows(incident) if row.ongoing for line in prove_row(index, row))
         yield from (line for failure in incident.ongoing for line in failure.proof)
     elif outcome.end is not None and outcome.basis is not OutcomeBasis.REPORTED:
         yield from _signs_of_work(index, incident, outcome.end)
 
 
-def _list_rows(index: CaseIndex, incident: AssessedIncident) -> list[OutageRow]:
+def _list_rows(incident: AssessedIncident) -> list[OutageRow]:
     """Return the rows, those of guests first. Requested stops get theirs only after all incidents are ranked."""
     stops = () if is_orderly_shutdown(incident.view.head) else incident.planned_downtimes
-    rows = incident.rows or [row_of_guest(index, stop, {}) for stop in stops]
+    rows = incident.rows or [row for guest in stops for row in guest.total.rows]
     return sorted((row for row in rows if not row.is_reported), key=lambda row: row.kind != "guest")
 
 
 def _signs_of_work(index: CaseIndex, incident: AssessedIncident, end: Instant) -> Iterator[Evidence]:
     """Yield what worked again at the end of an incident: a guest, a node, or anything else."""
     span = range(end.us - SAME_TIME_US, end.us + SAME_TIME_US + 1)
-    for row in _list_rows(index, incident):
+    for row in _list_rows(incident):
         if row.end_us in span and row.end_bound != "earliest":
             yield from _lines_of_row_end(index, row, end)
     for node in nodes_of(incident.view.group):

@@ -1,4 +1,4 @@
-"""The impact row of a guest that was down: what the logs show of its restart, and which of its times are bounds."""
+"""The row of a guest that was down: what the logs show of its restart, and which of its times are bounds."""
 
 from collections.abc import Mapping, Sequence
 
@@ -7,7 +7,9 @@ from msgspec.structs import replace
 from pveforensics.history.operations.logged_tasks import automatic_channel_of
 from pveforensics.history.operations.record import Channel
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.model import GuestImpact, GuestOutage, GuestState, ImpactRow, Interval
+from pveforensics.incidents.durations import bound_of_edges, bound_so_far
+from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.model import GuestFacts, GuestImpact, GuestOutage, GuestState, Interval, OutageRow
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.incidents import LOSSY
 from pveforensics.model.newer_data import IN_DOUBT
@@ -30,7 +32,7 @@ RESTART_US = 15 * MINUTE
 """A start that follows a requested stop within this time is part of the same work."""
 
 
-def network_loss_before(index: CaseIndex, outage: GuestImpact) -> Interval | None:
+def network_loss_before(index: CaseIndex, outage: GuestImpact | GuestOutage) -> Interval | None:
     """Return the time directly before a downtime in which the guest was running without a network."""
     losses = index.series(f"guest:{outage.guest}@{outage.node_before}", "no_network").ending_at(outage.down_from)
     return losses[0] if losses else None
@@ -41,7 +43,7 @@ def is_loss_inferred(loss: Interval) -> bool:
     return loss.fields.get("basis") == "logged"
 
 
-def _with_network_loss(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:
+def _with_network_loss(index: CaseIndex, row: OutageRow, outage: GuestOutage) -> OutageRow:
     """Start the row when the guest lost its network in the same incident, because its users lost it then."""
     loss = network_loss_before(index, outage)
     incident = index.incident_of(outage.caused_by)
@@ -54,54 +56,92 @@ def _with_network_loss(index: CaseIndex, row: ImpactRow, outage: GuestOutage) ->
     is_likely = is_loss_inferred(loss)
     if is_likely and (row.end is None or row.end_bound == "earliest"):
         return row
-    state = hedge(likely_if(is_likely), "{Adverb} unreachable") or "Unreachable"
-    text = f"{state}, then {row.text[:1].lower()}{row.text[1:]}"
-    row = replace(row, text=text, start=loss.start, start_bound="exact", bound="at_most" if is_likely else "exact")
-    row = replace(row, lost_network_first=True, evidence=(*loss.evidence[:1], *row.evidence))
-    return _with_bound(row)
+    row = with_earlier_state(row, hedge(likely_if(is_likely), "{Adverb} unreachable") or "Unreachable")
+    row = replace(row, start=loss.start, start_bound="earliest" if is_likely else "exact")
+    return replace(row, evidence=(*loss.evidence[:1], *row.evidence))
 
 
-def row_of_outages(index: CaseIndex, outages: Sequence[GuestOutage]) -> ImpactRow:
-    """Return the row of an outage. For several, it has their words, and `totals.sum_impact` supplies the times."""
-    last = outages[-1]
-    row = ImpactRow(
-        guest=last.guest,
-        incident=last.incident,
-        name=last.name,
-        effect="down",
-        data_age_s=max(filter(None, (outage.data_age_s for outage in outages)), default=None),
-        evidence=tuple(line for outage in outages for line in outage.interval.evidence),
-        outage_count=len(outages),
-        actor=last.actor,
-        stays_down=last.stays_down,
-        lost_by_restore=any(outage.restore == LOSSY for outage in outages),
-        restarted_by=restarted_by(last),
+def with_earlier_state(row: OutageRow, state: str) -> OutageRow:
+    """Return a row whose words begin with the state in which its guest was before it went down."""
+    text = row.facts.text
+    return row.with_facts(text=f"{state}, then {text[:1].lower()}{text[1:]}", lost_network_first=True)
+
+
+def row_of_stop(index: CaseIndex, stop: GuestOutage) -> OutageRow:
+    """Return the row of a logged stop. That of a requested one that became an outage has only the unplanned part."""
+    row = OutageRow(
+        stop.guest,
+        "down",
+        basis="logged",
+        planned=bool(stop.planned),
+        incident=stop.incident or None,
+        evidence=stop.interval.evidence,
+        name=stop.name,
+        during_repair=stop.is_repair,
+        presumed_running=stop.may_have_been_off,
+        stopped_at=stop.down_from if stop.is_failed_restart else None,
+        unplanned_from=stop.unplanned_from,
+        actor=stop.actor,
+        request=_name_request(stop),
+        facts=_find_facts(index, stop),
     )
-    row = _with_preserved_data(index, row, outages)
-    if row.data_age_s and not row.newer_data_on:
-        row = replace(row, data_lost_earlier=not last.data_age_s or "on_own_disks" in last.interval.fields)
-    row = _with_end(index, row, last)
-    first = outages[0] if row.end is not None else last
-    row = replace(row, presumed=first.presumed and not _has_failed_over(index, first))
-    row = _with_start_of(index, row, first)
-    row = _with_bound(row)
-    if row.restart == "unknown":
-        return replace(row, text=_describe_unseen_restart(last.interval))
-    row = replace(row, text=_describe_effect(row, outages, first))
-    began_with_failure = len(outages) == 1 and not last.planned and not last.unplanned_from
-    return _with_network_loss(index, row, last) if began_with_failure else row
+    row = _with_start(index, _with_end(index, _with_data_loss(index, row, stop), stop), stop)
+    row = _without_useless_start(row).with_facts(text=_describe_effect(row, stop))
+    if not (stop.planned or stop.unplanned_from or row.facts.restart == "unknown"):
+        row = _with_network_loss(index, row, stop)
+    return complete_row(index, _while_stopped(index, row, stop))
 
 
-def _with_start_of(index: CaseIndex, row: ImpactRow, first: GuestOutage) -> ImpactRow:
-    if first.unplanned_from:
-        start = first.down_from if first.is_failed_restart else first.unplanned_from
-        return replace(row, start=start, unplanned_from=first.unplanned_from)
-    if row.ongoing and first.presumed:
-        return _with_presumed_start(index, row, first.interval)
-    is_dated_by_boot = first.state == "node" and first.down_from and first.down_from.meaning is Meaning.DETECTED
-    if row.end and is_dated_by_boot and first.may_have_been_off:
-        return row  # Nothing dates the crash, and the seconds since the boot would pass for the downtime.
-    return _with_start(index, row, first)
+def _name_request(stop: GuestOutage) -> str:
+    if stop.unplanned_from:
+        return ""  # Nobody had asked for this part.
+    return "restore" if stop.restore else stop.kind_of_stop
+
+
+def _find_facts(index: CaseIndex, stop: GuestOutage) -> GuestFacts:
+    return GuestFacts(
+        finding=stop.caused_by or "",
+        node_before=stop.node_before,
+        may_be_planned=stop.planned is None,
+        presumed=stop.presumed and not _has_failed_over(index, stop),
+        restarted_by=restarted_by(stop),
+        stays_down=stop.stays_down,
+    )
+
+
+def complete_row(index: CaseIndex, row: OutageRow) -> OutageRow:
+    """Return the row of a guest with its name, its labels, its last backup and its duration."""
+    guest = row.subject
+    last_backup = index.last_backups.get((row.incident or "", guest))
+    row = row.with_facts(last_backup=last_backup, lacks_backup_job=guest in index.guests_without_backup_job)
+    if labels := index.case.history.guest_labels.get(guest):
+        row = row.with_facts(pool=labels.pool, tags=labels.tags)
+    row = replace(row, name=row.name or index.record_of(guest).name)
+    if row.start is None:
+        return row
+    seconds = _measure_s(index, row, row.start)
+    row = replace(row, duration_s=seconds, bound="exact" if seconds is None else _bound_of_duration(row))
+    return replace(row, bound="about") if row.is_estimate else row
+
+
+def _measure_s(index: CaseIndex, row: OutageRow, start: Instant) -> float | None:
+    """Return a duration, up to the end of the logs if it lasts. Only the log that reports a hang shows that it does."""
+    if row.end is not None:
+        seconds = row.end.seconds_since(start)
+        is_only_end_known = row.start_bound == "latest" and seconds < 1
+        return None if is_only_end_known else seconds
+    until = index.log_ends.get(row.evidence[0].node) if row.effect == "hung" else index.end
+    has_lasted = row.ongoing and row.effect != "unknown"
+    return until.seconds_since(start) if has_lasted and until and until.us > start.us else None
+
+
+def _bound_of_duration(row: OutageRow) -> str:
+    """Return the bound that follows from the edges. A guest went down with its node no earlier than its last sign."""
+    if row.ongoing:
+        return bound_so_far(row.start_bound)
+    is_dated_by_node = row.start_bound in ("about", "detected")
+    end_bound = "about" if row.end_bound == "detected" else row.end_bound
+    return bound_of_edges("earliest" if is_dated_by_node else row.start_bound, end_bound)
 
 
 def has_dated_stop(down: Interval) -> bool:
@@ -146,83 +186,94 @@ def _has_failed_over(index: CaseIndex, outage: GuestOutage) -> bool:
     return is_restarted and not has_node_survived(index, outage)
 
 
-def _with_preserved_data(index: CaseIndex, row: ImpactRow, outages: Sequence[GuestOutage]) -> ImpactRow:
-    rollbacks: list[Mapping[str, str]] = []
-    for outage in outages:
-        restores = index.series(f"guest:{row.guest}@{outage.node_after}", "restored")
-        rollbacks += (restored.fields for restored in restores.starting_at(outage.interval.end))
-    return with_newer_data(row, rollbacks)
+def _with_data_loss(index: CaseIndex, row: OutageRow, stop: GuestOutage) -> OutageRow:
+    restores = index.series(f"guest:{stop.guest}@{stop.node_after}", "restored").starting_at(stop.interval.end)
+    row = with_newer_data(row, [restored.fields for restored in restores])
+    is_on_own_disks = "on_own_disks" in stop.interval.fields and not row.facts.newer_data_on
+    return row.with_facts(
+        data_age_s=stop.data_age_s or None,
+        data_lost_earlier=bool(stop.data_age_s) and is_on_own_disks,
+        lost_by_restore=stop.restore == LOSSY,
+    )
 
 
-def with_newer_data(row: ImpactRow, rollbacks: Sequence[Mapping[str, str]]) -> ImpactRow:
+def with_newer_data(row: OutageRow, rollbacks: Sequence[Mapping[str, str]]) -> OutageRow:
     """Return the row with the node that has the newer data. After several rollbacks, that would be only part of it."""
-    row = replace(row, lost_by_failover=bool(rollbacks))
+    row = row.with_facts(lost_by_failover=bool(rollbacks))
     if len(rollbacks) != 1:
         return row
     (rollback,) = rollbacks
     if rollback.get("saved") in ("yes", "likely"):
-        return replace(row, newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
+        return row.with_facts(newer_data_on=rollback["node_before"], newer_data_presumed=rollback["saved"] == "likely")
     if rollback.get("job_basis") == "own_disks":
         return row
     if rollback.get("newer_data") in IN_DOUBT:
-        return replace(row, newer_data_possibly_on=rollback["node_before"])
-    return replace(row, newer_data_left_on=rollback["node_before"]) if rollback.get("overwritten") == "no" else row
+        return row.with_facts(newer_data_possibly_on=rollback["node_before"])
+    return row.with_facts(newer_data_left_on=rollback["node_before"]) if rollback.get("overwritten") == "no" else row
 
 
-def _with_end(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:
+def _with_end(index: CaseIndex, row: OutageRow, stop: GuestOutage) -> OutageRow:
     """Add the end of the downtime. HA's order to start a guest is its end only if something shows the guest running.
 
     Without an end, the row is marked as ongoing if the guest is known to be down. Otherwise, its restart is `unknown`
     if the logs of other nodes are missing, and `not_logged` if they are not.
     """
-    down = outage.interval
-    state = index.guests_at_end[row.guest].state if row.guest in index.guests_at_end else None
-    is_latest = down in index.intervals(down.subject, "down")[-1:]
+    down = stop.interval
     basis = down.fields.get("end_basis", "")
-    has_run_again = state is GuestState.RUNNING or not is_latest
-    if down.end is not None and (basis != "handed_to_lrm" or has_run_again):
-        return replace(row, end=down.end, end_bound=_END_BOUNDS.get(basis, "exact"))
-    # The guest did restart, but at an unknown time.
-    if has_run_again:
-        return row
+    ended = replace(row, end=down.end, end_bound=_END_BOUNDS.get(basis, "exact")).with_facts(node_after=stop.node_after)
+    if down.end is not None and basis != "handed_to_lrm":
+        return ended
+    state = find_state_of_guest(index, stop.guest).state
+    is_latest = down in index.intervals(down.subject, "down")[-1:]
+    if state is GuestState.RUNNING or not is_latest:
+        return ended if down.end else row  # The guest did restart, if only at an unknown time.
     if state is GuestState.DOWN and down.end is None:
         return replace(row, ongoing=True)
     if down.fields.get("unseen_on"):
-        return replace(row, restart="unknown")
-    return replace(row, restart="not_logged", recovered_to=outage.recovered_to)
+        return row.with_facts(restart="unknown")
+    return row.with_facts(restart="not_logged", recovered_to=stop.recovered_to)
 
 
-def _with_presumed_start(index: CaseIndex, row: ImpactRow, down: Interval) -> ImpactRow:
-    """Start a downtime that is only presumed when the watchdog of the lost node must have fired.
-
-    The guest may run until then, so the row has no start if the logs end earlier.
-    """
-    if down.start is None or index.end is None:
+def _while_stopped(index: CaseIndex, row: OutageRow, stop: GuestOutage) -> OutageRow:
+    """Return a row that lasts to the end of the logs if its guest is still stopped."""
+    if row.facts.restart != "not_logged" or stop.removed:
         return row
-    latest = down.start.plus(int(down.fields["lag_s"])).meant_as(Meaning.DETECTED)
-    return replace(row, start=latest, start_bound="latest") if latest.us < index.end.us else row
+    return replace(row, ongoing=find_state_of_guest(index, stop.guest).state is GuestState.STOPPED)
 
 
-def _with_start(index: CaseIndex, row: ImpactRow, outage: GuestOutage) -> ImpactRow:
-    """Return the impact row with the start of the downtime, and with the `start_bound` that follows from its meaning.
+def _with_start(index: CaseIndex, row: OutageRow, stop: GuestOutage) -> OutageRow:
+    """Add the start of the downtime, unless the logs do not date it."""
+    start = stop.down_from
+    if stop.unplanned_from or start is None:
+        return replace(row, start=stop.unplanned_from)
+    if row.ongoing and stop.presumed:
+        # The guest may run until the watchdog of the lost node must have fired.
+        latest = start.plus(stop.lag_s).meant_as(Meaning.DETECTED)
+        return replace(row, start=latest, start_bound="latest") if index.end and latest.us < index.end.us else row
+    is_dated_by_boot = stop.state == "node" and start.meaning is Meaning.DETECTED
+    if row.end and is_dated_by_boot and stop.may_have_been_off:
+        return row  # Nothing dates the crash, and the seconds since the boot would pass for the downtime.
+    start, bound = _date_start(index, row, stop, start)
+    return replace(row, start=start, start_bound=bound)
 
-    `lag_s` is how much longer the guest may have kept running.
-    """
-    start = outage.interval.start
-    if start is None:
-        return row
-    lag_s = int(outage.interval.fields.get("lag_s") or 0)
-    is_presumed = outage.may_have_been_off
-    if start.meaning is Meaning.ITSELF and not is_presumed:
-        return replace(row, start=start)
-    if lag_s and row.end is None and start.meaning is not Meaning.FENCE_ORDER:
-        return replace(row, start=start.meant_as(Meaning.PEER_REPORT), start_bound="about")
-    if start.meaning.is_latest or (lag_s and row.end_bound == "earliest"):
+
+def _date_start(index: CaseIndex, row: OutageRow, stop: GuestOutage, sign: Instant) -> tuple[Instant, str]:
+    """Return the start of a downtime with its bound. `sign` is the stop of the guest, or the last sign of its node."""
+    if sign.meaning is Meaning.ITSELF and not stop.may_have_been_off:
+        return sign, "exact"
+    if stop.lag_s and row.end is None and sign.meaning is not Meaning.FENCE_ORDER:
+        return sign.meant_as(Meaning.PEER_REPORT), "about"
+    if sign.meaning.is_latest or (stop.lag_s and row.end_bound == "earliest"):
         # An isolated node keeps running its guests until its watchdog fires.
-        return replace(row, start=start.plus(lag_s).meant_as(Meaning.DETECTED), start_bound="latest")
+        return sign.plus(stop.lag_s).meant_as(Meaning.DETECTED), "latest"
     if row.ongoing:
-        return replace(row, start=start, start_bound="earliest" if start.meaning is Meaning.LAST_LINE else "about")
-    return _with_node_end(row, start, is_fenced=_is_fenced_at_once(index, outage, start), is_presumed=is_presumed)
+        return sign, "earliest" if sign.meaning is Meaning.LAST_LINE else "about"
+    if sign.meaning is Meaning.PEER_REPORT:
+        return sign, "detected"
+    is_end_near = sign.meaning is Meaning.LAST_LINE_BEFORE_LOSS or _is_fenced_at_once(index, stop, sign)
+    if is_end_near and not stop.may_have_been_off:
+        return sign.meant_as(Meaning.LAST_LINE_BEFORE_LOSS), "about"
+    return sign.meant_as(Meaning.LAST_LINE), "earliest"
 
 
 def _is_fenced_at_once(index: CaseIndex, outage: GuestOutage, last_sign: Instant) -> bool:
@@ -231,57 +282,41 @@ def _is_fenced_at_once(index: CaseIndex, outage: GuestOutage, last_sign: Instant
     return is_fenced and not index.series(f"node:{outage.node_before}", "watchdog_due").spans.around(last_sign)
 
 
-def _with_node_end(row: ImpactRow, start: Instant, *, is_fenced: bool, is_presumed: bool) -> ImpactRow:
-    """Return the row of a guest that went down with its node, whose last sign of life is `start`."""
-    if start.meaning is Meaning.PEER_REPORT:
-        return replace(row, start=start, start_bound="detected", bound="at_most")
-    is_end_near = is_fenced or start.meaning is Meaning.LAST_LINE_BEFORE_LOSS
-    if is_end_near and not is_presumed:
-        return replace(row, start=start.meant_as(Meaning.LAST_LINE_BEFORE_LOSS), start_bound="about", bound="at_most")
-    return replace(row, start=start.meant_as(Meaning.LAST_LINE), start_bound="earliest")
-
-
-def _with_bound(row: ImpactRow) -> ImpactRow:
-    """Add whether the measured downtime is a lower or an upper bound of the true one.
-
-    The start is dropped, so that no duration is shown, if the error could go either way or the lower bound is zero.
-    """
+def _without_useless_start(row: OutageRow) -> OutageRow:
+    """Drop the start, so that no duration is shown, if the error could go either way or the lower bound is zero."""
     may_be_longer = row.start_bound == "latest" or row.end_bound == "earliest"
     may_be_shorter = row.start_bound == "earliest" or row.end_bound == "latest"
-    is_empty = may_be_longer and row.start is not None and row.end is not None and row.start.us >= row.end.us
-    if is_empty or (may_be_longer and may_be_shorter):
-        return replace(row, start=None, start_bound="exact")
-    if may_be_longer:
-        return replace(row, bound="at_least")
-    return replace(row, bound="at_most") if may_be_shorter else row
+    is_useless = may_be_longer and (may_be_shorter or row.start_us >= row.end_us)
+    return replace(row, start=None, start_bound="exact") if is_useless else row
 
 
-def _describe_effect(row: ImpactRow, outages: Sequence[GuestOutage], first: GuestOutage) -> str:
-    """Return the text for the effect column, such as `Down, restarted on pve2`. `first` gives the row its start."""
-    if len(outages) > 1:
-        effect = f"Down {len(outages)} times"
-    elif first.is_repair:
+def _describe_effect(row: OutageRow, stop: GuestOutage) -> str:
+    """Return the text for the effect column, such as `Down, restarted on pve2`."""
+    if row.facts.restart == "unknown":
+        unseen = list_nodes(stop.interval.fields["unseen_on"].split())
+        return f"Stopped on {stop.node_before}. Whether HA started it elsewhere is unknown without logs from {unseen}"
+    if stop.is_repair:
         effect = "Stopped during the outage"
-    elif first.planned and first.state in ("stopped", "ended"):
-        effect = f"Stopped by {first.actor}" if first.actor else "Stopped on request"
+    elif stop.planned and stop.state in ("stopped", "ended"):
+        effect = f"Stopped by {stop.actor}" if stop.actor else "Stopped on request"
     else:
-        effect = "Presumably down" if row.presumed else "Down"
-    caveat = " (its state before the outage is unknown)" if first.may_have_been_off else ""
-    return effect + _describe_restart(row, outages[-1].node_after) + caveat
+        effect = "Presumably down" if row.facts.presumed else "Down"
+    return describe_downtime(effect, row, row)
 
 
-def _describe_unseen_restart(down: Interval) -> str:
-    """Return the effect cell for a guest that HA may have started on a node whose logs are missing."""
-    node, unseen = down.fields["node_before"], list_nodes(down.fields["unseen_on"].split())
-    return f"Stopped on {node}. Whether HA started it elsewhere is unknown without logs from {unseen}"
+def describe_downtime(effect: str, first: OutageRow, last: OutageRow) -> str:
+    """Return an effect with the restart after the last of its rows, and with any doubt about the time before the first."""
+    caveat = " (its state before the outage is unknown)" if first.presumed_running else ""
+    return effect + _describe_restart(last) + caveat
 
 
-def _describe_restart(row: ImpactRow, node: str) -> str:
+def _describe_restart(row: OutageRow) -> str:
     """Return the words on the restart that follow the effect, such as `, restarted on pve2`; they may be empty."""
+    facts = row.facts
     if row.end is not None:
-        return f", restarted on {node}" if node else ", restarted"
-    if row.stays_down in _STAYS_DOWN:
-        return _STAYS_DOWN[row.stays_down]
-    if row.recovered_to:
-        return f". HA recovered it to {row.recovered_to}, but its start is not in the logs"
-    return ", no restart logged" if row.restart == "not_logged" else ""
+        return f", restarted on {facts.node_after}" if facts.node_after else ", restarted"
+    if facts.stays_down in _STAYS_DOWN:
+        return _STAYS_DOWN[facts.stays_down]
+    if facts.recovered_to:
+        return f". HA recovered it to {facts.recovered_to}, but its start is not in the logs"
+    return ", no restart logged" if facts.restart == "not_logged" else ""

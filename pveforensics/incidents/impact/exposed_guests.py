@@ -10,7 +10,7 @@ from pveforensics.history.nodes.states import SAME_RING_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, ImpactRow, Interval
+from pveforensics.model import NODE_ENDING_CLASSES, Evidence, Finding, Interval, OutageRow
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SHOW_LOSS_OF_PEERS = ("network_failure", "quorum_loss")
@@ -82,20 +82,21 @@ def _is_unexplained(index: CaseIndex, loss: Interval, start: Instant) -> bool:
     return not any(start < last and min(later, last_line or later) <= last for _, last in logs)
 
 
-def rows_of_exposed_guests(index: CaseIndex, view: IncidentView) -> dict[str, ImpactRow]:
+def rows_of_exposed_guests(index: CaseIndex, view: IncidentView) -> dict[str, OutageRow]:
     """Return a row for each guest of a node that failed in an incident, by guest. The effect on it is unknown."""
     losses = [finding for finding in view.findings if finding.class_ in _SHOW_OUTAGES]
     span = span_of_times(*(loss.start for loss in losses))
     if span is None:
         return {}
     by_start = SpanIndex(losses, lambda loss: span_of_times(loss.start))
-    rows: dict[str, ImpactRow] = {}
+    rows: dict[str, OutageRow] = {}
     for outage in find_node_outages(index, span[0] - _SAME_FAILURE_US, span[1] + _SAME_FAILURE_US):
         if not outage.find_reports(by_start) or _is_in_majority(index, outage):
             continue
         for guest, record in index.guests.items():
             if guest not in rows and outage.has_exposed(index, record):
-                rows[guest] = ImpactRow(guest, view.incident.id, text=_describe(outage), evidence=outage.evidence)
+                row = OutageRow(guest, "unknown", "inferred", incident=view.incident.id, evidence=outage.evidence)
+                rows[guest] = row.with_facts(text=_describe(outage))
     return rows
 
 

@@ -7,7 +7,7 @@ affecting the guest.
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 
-from msgspec.structs import asdict, replace
+from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, open_span
@@ -93,8 +93,10 @@ def restore_outages(case: Case) -> Case:
         for stored in incident.guests:
             key = (stored.guest, stored.down_from, stored.down_to)
             # A report keeps only a limited number of intervals.
-            bare = GuestOutage(stored.guest, interval=Interval("", "down", stored.down_from, stored.down_to))
-            outages[key] = replace(outages.get(key, bare), incident=incident.id, **asdict(stored))
+            bare = GuestOutage(guest=stored.guest, interval=Interval("", "down", stored.down_from, stored.down_to))
+            stop = replace(outages.get(key, bare), incident=incident.id, name=stored.name, planned=stored.planned)
+            stop = replace(stop, node_before=stored.node_before, node_after=stored.node_after)
+            outages[key] = replace(stop, data_age_s=stored.data_age_s)
     presumed = {(outage.incident, outage.guest) for outage in outages.values() if outage.presumed}
     impact = (
         replace(row, presumed=True) if row.ongoing and (row.incident, row.guest) in presumed else row
@@ -127,8 +129,6 @@ def _read_downtime(index: CaseIndex, down: Interval) -> GuestOutage:
     outage = GuestOutage(
         guest=down.guest,
         name=down.fields.get("name", ""),
-        down_from=down.start,
-        down_to=down.end,
         data_age_s=float(age) if age.isdecimal() else None,
         node_before=down.fields.get("node_before", ""),
         node_after=down.fields.get("node_after", ""),
@@ -314,8 +314,7 @@ def _is_presumed(findings: Sequence[Finding], outage: GuestOutage) -> bool:
 def _is_collected_before_reset(index: CaseIndex, outage: GuestOutage) -> bool:
     """Return whether a guest's node was collected while its watchdog ran out, and all logs end before the reset."""
     since = outage.interval.start
-    lag_s = int(outage.interval.fields.get("lag_s") or 0)
-    if since is None or index.end is None or outage.state != "node" or index.end.seconds_since(since) >= lag_s:
+    if since is None or index.end is None or outage.state != "node" or index.end.seconds_since(since) >= outage.lag_s:
         return False
     output = index.working.get(f"service:watchdog-mux@{outage.node_before}")
     return output is not None and output.start is not None and 0 <= since.seconds_since(output.start) <= WATCHDOG_S

@@ -17,12 +17,12 @@ from pveforensics.incidents.failures import (
     is_undone_stop,
 )
 from pveforensics.incidents.health import has_recovered
-from pveforensics.incidents.impact.downtime_rows import row_of_outage
-from pveforensics.incidents.length_words import joint_duration
+from pveforensics.incidents.impact.affected_guests import sum_stops
+from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.outage_rows import OutageTable
+from pveforensics.incidents.outages import keeps_guest_out
 from pveforensics.incidents.system_logs import lacks_system_logs
-from pveforensics.incidents.totals import OUT_OF_SERVICE
-from pveforensics.model import LIKELY, Criticality, FailureHarm, Finding, ImpactLevel, ImpactRow, NodeState, Status
+from pveforensics.model import LIKELY, AffectedGuest, Criticality, FailureHarm, Finding, ImpactLevel, NodeState, Status
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.model.wording import count_words
 from pveforensics.resources import read_table
@@ -31,6 +31,8 @@ from pveforensics.timebase import Instant
 LONG_OUTAGE_S = 15 * 60
 FAILED_OPERATION = "An operation failed."
 UNKNOWN_EFFECT = "The effect on guests was not determined."
+OUT_OF_SERVICE = "out_of_service"
+"""What is observed of a running guest with a fault inside, if a ticket shows that it was of no use."""
 _MANY_GUESTS = 5
 _STATES = {"down": "down", "hung": "not responding", "unreachable": "unreachable"}
 _WITHOUT_STORAGE = "without working storage"
@@ -55,7 +57,7 @@ class ImpactRating(NamedTuple):
 def rate_impact(
     index: CaseIndex,
     findings: Sequence[Finding],
-    rows: Sequence[ImpactRow],
+    rows: Sequence[AffectedGuest],
     status: Status,
     *,
     is_reported: bool = False,
@@ -98,9 +100,9 @@ def _describe_disruption(service: str, ongoing: Sequence[Finding]) -> str:
     return f"The failure {verb} disrupting {service}."
 
 
-def _rows_of_shutdowns(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[ImpactRow]:
+def _rows_of_shutdowns(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[AffectedGuest]:
     ids = {shutdown.id for shutdown in shutdowns}
-    return [row_of_outage(index, down) for down in index.case.guest_outages if not ids.isdisjoint(down.ended_by)]
+    return sum_stops(index, (stop for stop in index.case.guest_outages if not ids.isdisjoint(stop.ended_by)))
 
 
 def _why_no_failure(findings: Sequence[Finding], *, has_logs: bool) -> str:
@@ -115,7 +117,7 @@ def _why_no_failure(findings: Sequence[Finding], *, has_logs: bool) -> str:
     return "No failure was found that affected a guest." if has_logs else UNKNOWN_EFFECT
 
 
-def outage_rows(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
+def outage_rows(rows: Iterable[AffectedGuest]) -> list[AffectedGuest]:
     """Return the rows of guests that were down, hung or unreachable."""
     return [row for row in rows if row.effect in _STATES]
 
@@ -141,19 +143,19 @@ def _interrupts(finding: Finding, service: str) -> bool:
     return is_implied or finding.traits.interrupts == service
 
 
-def _count_guests(rows: Iterable[ImpactRow], singular: str, plural: str) -> str:
+def _count_guests(rows: Iterable[AffectedGuest], singular: str, plural: str) -> str:
     """Return the number of guests with the verb that agrees, such as `2 guests were`."""
     count = len({row.guest for row in rows})
     return f"{count_words(count, 'guest')} {singular if count == 1 else plural}"
 
 
-def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+def _critical_guests(failures: Sequence[Finding], rows: Sequence[AffectedGuest]) -> str:
     """Return a sentence on the guests that ran twice or are still unavailable, or nothing."""
     doubled = {row.guest for row in rows if row.restart == "doubled"}
     doubled.update(*(failure.guests for failure in failures if _does_harm(failure, FailureHarm.RUNS_TWICE)))
     if doubled:
         return f"{count_words(len(doubled), 'guest')} ran on two nodes at once."
-    lasting = [row for row in outage_rows(rows) if row.ongoing]
+    lasting = list(filter(keeps_guest_out, rows))
     if not lasting:
         return ""
     states = {_impairment_of(row) or _STATES[row.effect] for row in lasting}
@@ -161,7 +163,7 @@ def _critical_guests(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> 
     return f"{_count_guests(lasting, 'is', 'are')} {state} at the end of the logs."
 
 
-def _impairment_of(row: ImpactRow) -> str:
+def _impairment_of(row: AffectedGuest) -> str:
     """Return the words for a guest that kept running, or an empty string."""
     if row.disk_access:
         return _WITHOUT_STORAGE
@@ -205,7 +207,7 @@ def _is_quorum_lost_everywhere(index: CaseIndex) -> bool:
     return 2 * unknown + bool(has_deciding_vote) <= index.size.nodes
 
 
-def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+def _lost_writes(failures: Sequence[Finding], rows: Sequence[AffectedGuest]) -> str:
     """Return a sentence on the guests that were started from an older replica or backup, or nothing."""
     if aged := [row for row in rows if row.data_age_s]:
         return _describe_data_age(aged)
@@ -217,27 +219,28 @@ def _lost_writes(failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
     return ""
 
 
-def _describe_data_age(rows: Sequence[ImpactRow]) -> str:
+def _describe_data_age(rows: Sequence[AffectedGuest]) -> str:
     if all(row.data_lost_earlier for row in rows):
         return f"{_count_guests(rows, 'lost', 'lost')} {joint_data_age(rows)} of changes."
     return f"{_count_guests(rows, 'was', 'were')} restarted with data that was {joint_data_age(rows)} old."
 
 
-def _large_outage(outages: Sequence[ImpactRow]) -> str:
+def _large_outage(outages: Sequence[AffectedGuest]) -> str:
     """Return a sentence on an outage that was long or affected many guests, or nothing."""
-    is_long = any(row.affected_s >= LONG_OUTAGE_S for row in outages)
+    is_long = any(row.total.known_seconds >= LONG_OUTAGE_S for row in outages)
     is_wide = len({row.guest for row in outages}) >= _MANY_GUESTS
     return _describe_outages(outages) if is_long or is_wide else ""
 
 
-def _describe_outages(outages: Sequence[ImpactRow]) -> str:
+def _describe_outages(outages: Sequence[AffectedGuest]) -> str:
     """Return how many guests were unavailable and for how long. Without a common duration, the longest is given."""
     state = only_name({_impairment_of(row) for row in outages}) or "unavailable"
     statement = f"{_count_guests(outages, 'was', 'were')} {state}"
-    longest = joint_duration([max(outages, key=lambda row: row.affected_s)])
+    totals = [guest.total for guest in outages]
+    longest = describe_length([max(totals, key=lambda total: total.known_seconds)])
     if len(outages) > 1 and len({row.guest for row in outages}) == 1:
         return f"{statement} {len(outages)} times{f', once for {longest}' if longest else ''}."
-    if duration := joint_duration(outages):
+    if duration := describe_length(totals):
         return f"{statement} for {duration}."
     return f"{statement}, one of them for {longest}." if longest else f"{statement}."
 
@@ -272,9 +275,9 @@ def interrupts_backups(finding: Finding) -> bool:
     return _interrupts(finding, "backups")
 
 
-def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRating:
+def _rate_small_outage(outages: Sequence[AffectedGuest], status: Status) -> ImpactRating:
     """Return `minor`, unless a guest may have been unavailable for much longer than the logs show."""
-    endless = [row for row in outages if row.end is None and row.duration_s is None]
+    endless = [row for row in outages if row.end is None and not row.total.known_seconds]
     if endless and status is not Status.RECOVERED:
         guests = _count_guests(endless, "was", "were")
         return ImpactRating(ImpactLevel.UNKNOWN, f"{guests} unavailable for a time that was not determined.")
@@ -282,7 +285,7 @@ def _rate_small_outage(outages: Sequence[ImpactRow], status: Status) -> ImpactRa
 
 
 def _rate_without_downtime(
-    index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow], status: Status, *, is_reported: bool
+    index: CaseIndex, failures: Sequence[Finding], rows: Sequence[AffectedGuest], status: Status, *, is_reported: bool
 ) -> ImpactRating:
     """Rate failures for which no downtime is logged. That proves nothing if they are of a kind that stops guests."""
     if any(map(is_only_ticket, failures)):
@@ -300,7 +303,7 @@ def _rate_without_downtime(
     return ImpactRating(ImpactLevel.UNKNOWN, UNKNOWN_EFFECT)
 
 
-def _describe_limited_effect(index: CaseIndex, failures: Sequence[Finding], rows: Sequence[ImpactRow]) -> str:
+def _describe_limited_effect(index: CaseIndex, failures: Sequence[Finding], rows: Sequence[AffectedGuest]) -> str:
     if not_started := {row.guest for row in rows if row.observed == "not_started"}:
         return f"{count_words(len(not_started), 'guest')} could not be started."
     service = _interrupted_service(index, failures)

@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.durations import bound_of, bound_of_edges
+from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import runs_twice
 from pveforensics.incidents.impact.guest_reports import AttributedOutage
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.reported_effects import describe_effect, row_of_findings
-from pveforensics.model import Evidence, Finding, GuestOutage, GuestState, ImpactRow
+from pveforensics.model import Evidence, Finding, GuestFacts, GuestOutage, GuestState, OutageRow
 from pveforensics.model.outages import SPORADIC, TOLERATED_STALL_US, Effect
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
@@ -30,7 +30,7 @@ _SHUTDOWN_US = 30 * SECOND
 """A guest also misses some queries while it shuts down."""
 
 
-def find_impairments(index: CaseIndex, incident: str, guest: str, failures: Sequence[Finding]) -> list[ImpactRow]:
+def find_impairments(index: CaseIndex, incident: str, guest: str, failures: Sequence[Finding]) -> list[OutageRow]:
     """Return the periods that have a start, and an end or proof that they last, in order of time."""
     observed = index.guest_reports.about(guest, failures)
     rows = [(row_of_report(index, incident, report), report.finding) for report in observed]
@@ -42,26 +42,25 @@ def find_impairments(index: CaseIndex, incident: str, guest: str, failures: Sequ
     return _join_overlaps(_until_takeover(period, failures) for period in periods if period.end or period.ongoing)
 
 
-def row_of_report(index: CaseIndex, incident: str, report: AttributedOutage) -> ImpactRow:
+def row_of_report(index: CaseIndex, incident: str, report: AttributedOutage) -> OutageRow:
     """Return the row of an observed outage."""
     start = report.first.at
     is_ongoing = _is_ongoing(index, report)
     end = None if is_ongoing else _end_of(report)
     start_bound, end_bound = bound_of(start.meaning), bound_of(end.meaning) if end else "exact"
     is_only_end_known = start_bound == "latest" and end is not None and end.us - start.us < SECOND
-    return ImpactRow(
+    return OutageRow(
         report.guest,
-        incident,
-        effect=report.effect,
-        disk_access=report.disk_access,
-        text=_describe(report),
+        report.effect,
+        basis="logged",
+        incident=incident,
         start=None if is_only_end_known else start,
         start_bound=start_bound,
         end=end,
         end_bound=end_bound,
-        bound=bound_of_edges(start_bound, end_bound),
         ongoing=is_ongoing,
         evidence=_evidence_of(report),
+        facts=GuestFacts(text=_describe(report), disk_access=report.disk_access),
     )
 
 
@@ -98,13 +97,13 @@ def _evidence_of(report: AttributedOutage) -> tuple[Evidence, ...]:
     return of_finding if report.disk_access else report.outage.evidence[:_MOST_LINES] or of_finding
 
 
-def _while_running(index: CaseIndex, row: ImpactRow, failure: Finding) -> Iterator[ImpactRow]:
+def _while_running(index: CaseIndex, row: OutageRow, failure: Finding) -> Iterator[OutageRow]:
     """Yield the parts of a report that are outside of the downtimes of its guest."""
     if row.start is None:
         return
     # The last timeout of a hang precedes the stop that ends it by up to one round of queries.
     until_us = row.end_us + (MINUTE if row.end_bound == "earliest" else 0) if row.end or row.ongoing else row.start_us
-    for stop in index.downtimes_of(row.guest).touching(row.start_us, until_us):
+    for stop in index.downtimes_of(row.subject).touching(row.start_us, until_us):
         if stop.down_from and stop.down_from.us - row.start_us > (_SHUTDOWN_US if row.effect == "hung" else 0):
             yield _ending_at(row, stop.down_from)
         if not _has_outlasted(row, failure, stop):
@@ -113,31 +112,30 @@ def _while_running(index: CaseIndex, row: ImpactRow, failure: Finding) -> Iterat
     yield row
 
 
-def _has_outlasted(row: ImpactRow, failure: Finding, stop: GuestOutage) -> bool:
+def _has_outlasted(row: OutageRow, failure: Finding, stop: GuestOutage) -> bool:
     """Return whether a guest is shown to have started into the same fault."""
     is_later = stop.down_to is not None and stop.down_to.us + SECOND < row.end_us
     may_have_been_repaired = row.end_bound == "latest" and not stop.planned
     return is_later and not may_have_been_repaired and stop.node_after in ("", *failure.nodes)
 
 
-def _ending_at(row: ImpactRow, end: Instant) -> ImpactRow:
-    bound = {"latest": "at_least", "earliest": "at_most"}.get(row.start_bound, "exact")
-    return replace(row, end=end, end_bound="exact", ongoing=False, bound=bound)
+def _ending_at(row: OutageRow, end: Instant) -> OutageRow:
+    return replace(row, end=end, end_bound="exact", ongoing=False)
 
 
-def _until_takeover(row: ImpactRow, failures: Sequence[Finding]) -> ImpactRow:
+def _until_takeover(row: OutageRow, failures: Sequence[Finding]) -> OutageRow:
     """Return the row of a guest that was cut off with its node, up to the start of its second instance elsewhere."""
     if row.effect != "unreachable":
         return row
-    starts = (failure.start for failure in failures if runs_twice(failure) and failure.subject_name == row.guest)
+    starts = (failure.start for failure in failures if runs_twice(failure) and failure.subject_name == row.subject)
     takeover = min(filter(None, starts), default=None)
     return _ending_at(row, takeover) if takeover and row.start_us < takeover.us < row.end_us else row
 
 
-def _join_overlaps(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
+def _join_overlaps(rows: Iterable[OutageRow]) -> list[OutageRow]:
     """Return the rows in order of time. A guest that is down is in another state than one that is impaired."""
-    periods: list[ImpactRow] = []
-    for row in sorted(rows, key=lambda row: (row.start_us, bool(row.disk_access))):
+    periods: list[OutageRow] = []
+    for row in sorted(rows, key=lambda row: (row.start_us, bool(row.facts.disk_access))):
         overlaps = bool(periods) and row.start_us <= periods[-1].end_us
         if overlaps and (row.effect in IMPAIRMENTS) == (periods[-1].effect in IMPAIRMENTS):
             periods[-1] = _join(periods[-1], row)
@@ -146,23 +144,13 @@ def _join_overlaps(rows: Iterable[ImpactRow]) -> list[ImpactRow]:
     return periods
 
 
-def _join(first: ImpactRow, second: ImpactRow) -> ImpactRow:
+def _join(first: OutageRow, second: OutageRow) -> OutageRow:
     """Return one period for two reports of it. What the guest itself showed says more than the state of its disk."""
-    telling = min(first, second, key=lambda row: ["", *_DISK_TEXTS].index(row.disk_access))
+    telling = min(first, second, key=lambda row: ["", *_DISK_TEXTS].index(row.facts.disk_access))
     earlier, last = sorted((first, second), key=lambda row: row.end_us)
     is_next_poll = last.end_bound == "latest" and last.end_us - earlier.end_us <= MINUTE
-    return _with_edges(telling, first, earlier if is_next_poll and earlier.end_bound == "exact" else last)
-
-
-def _with_edges(row: ImpactRow, first: ImpactRow, last: ImpactRow) -> ImpactRow:
-    """Return a row with the start of one period and the end of another."""
-    return replace(
-        row,
-        start=first.start,
-        start_bound=first.start_bound,
-        end=last.end,
-        end_bound=last.end_bound,
-        ongoing=last.ongoing,
-        bound=first.bound if first is last else bound_of_edges(first.start_bound, last.end_bound),
-        evidence=tuple(dict.fromkeys((*row.evidence, *first.evidence[:2], *last.evidence[:2])))[:_MOST_LINES],
-    )
+    if is_next_poll and earlier.end_bound == "exact":
+        last = earlier
+    evidence = tuple(dict.fromkeys((*telling.evidence, *first.evidence[:2], *last.evidence[:2])))[:_MOST_LINES]
+    joined = replace(telling, start=first.start, start_bound=first.start_bound, evidence=evidence)
+    return replace(joined, end=last.end, end_bound=last.end_bound, ongoing=last.ongoing)

@@ -26,7 +26,7 @@ def mark_rows_of_steps(index: CaseIndex, table: OutageTable, incidents: Sequence
     for row in table.rows:
         others = [key for key in listed_in.get((row.subject, row.end), ()) if key != row.incident]
         rows.append(replace(row, step_of=tuple(dict.fromkeys(others))) if others and row.planned else row)
-    return OutageTable(table.downtimes, tuple(rows))
+    return table.with_rows(rows)
 
 
 def _reboots_among_steps(index: CaseIndex, incident: AssessedIncident) -> Iterator[Finding]:

@@ -11,8 +11,9 @@ from pveforensics.model import (
     Course,
     Ending,
     Finding,
+    GuestFacts,
     GuestState,
-    ImpactRow,
+    OutageRow,
 )
 from pveforensics.model.wording import name_guests
 from pveforensics.timebase import Instant, Meaning
@@ -33,24 +34,25 @@ _DEFAULT_TEXTS = {
 }
 
 
-def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Sequence[Finding]) -> ImpactRow:
+def row_of_findings(index: CaseIndex, incident: str, guest: str, findings: Sequence[Finding]) -> OutageRow:
     """Return the row for the worst effect that these findings have on a guest.
 
     The row has times only if the finding is logged, and if they apply to this guest.
     """
     finding = min(findings, key=lambda finding: _worst_effect_first(finding, index.ongoing))
     effect = finding.impact.effect
-    row = ImpactRow(
-        guest=guest,
+    row = OutageRow(
+        guest,
+        effect,
+        basis="logged",
         incident=incident,
-        effect=effect,
-        text=describe_effect(effect, finding.impact.text),
         ongoing=_is_still_affected(index, guest, finding),
         evidence=finding.proof or finding.evidence[:3],
+        facts=GuestFacts(text=describe_effect(effect, finding.impact.text)),
     )
     if effect == "unknown" and _is_kept_down(index, guest, findings):
         since = index.guests_at_end[guest].since
-        return replace(row, effect="down", ongoing=True, start=since, stays_down="start_failed")
+        return replace(row, effect="down", ongoing=True, start=since).with_facts(stays_down="start_failed")
     if finding.earlier and effect != "unknown":
         return _with_bounds_of_state(finding, row)
     # A finding about several guests gives the span for each of them only if something that they share failed.
@@ -71,12 +73,12 @@ def _start_on_other_node(index: CaseIndex, guest: str, failure: Finding) -> Inst
     return next((start for start in starts if start and start.us == failure.recovered_by.us), None)
 
 
-def _until_start(row: ImpactRow, findings: Sequence[Finding], started: Instant) -> ImpactRow:
+def _until_start(row: OutageRow, findings: Sequence[Finding], started: Instant) -> OutageRow:
     """Give the row the time from the first failed start to the successful one. The guest was already down by then."""
     attempts = (failure for failure in findings if is_failed_start(failure))
     ended = (each for each in attempts if each.recovered_by and each.recovered_by.us == started.us)
     first = min(attempt.start for attempt in ended if attempt.start)
-    return replace(row, start=first, start_bound="latest", end=started, bound="at_least")
+    return replace(row, start=first, start_bound="latest", end=started)
 
 
 def describe_effect(effect: str, text: str) -> str:
@@ -104,34 +106,28 @@ def _gathers_guests_of_runs(finding: Finding) -> bool:
     return len(finding.guests) > 1 and finding.rule.startswith(_RULES_OF_SEVERAL_RUNS)
 
 
-def _with_times_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+def _with_times_of(finding: Finding, row: OutageRow) -> OutageRow:
     """Give the row the times of its finding, with the bounds that follow from the meaning of its start."""
     start = failure_time(finding)
-    meaning = start.meaning if start else Meaning.ITSELF
-    row = replace(row, start=start, start_bound=bound_of(meaning))
-    # A span whose start is only the earliest possible one gives an upper bound at best.
-    if meaning.is_earliest:
-        ended = _with_span_of(finding, row)
-        return replace(ended, bound="at_most") if ended.end and finding.ending is Ending.RECOVERY else row
-    row = _with_span_of(finding, row)
-    return replace(row, bound="at_least") if meaning.is_latest and row.end else row
+    row = replace(row, start=start, start_bound=bound_of(start.meaning) if start else "exact")
+    # From the earliest possible start to the last sign, the error could go either way.
+    has_no_bound = row.start_bound == "earliest" and finding.ending is not Ending.RECOVERY
+    return row if has_no_bound else _with_span_of(finding, row)
 
 
-def _with_bounds_of_state(state: Finding, row: ImpactRow) -> ImpactRow:
+def _with_bounds_of_state(state: Finding, row: OutageRow) -> OutageRow:
     """Give the row the times by which the state in an earlier bundle had begun and ended."""
     start_bound = bound_of(state.start.meaning) if state.start else "latest"
     row = replace(row, start=state.start, start_bound=start_bound)
     end = state.recovered_by
-    if end is None:
-        return row
-    if not end.meaning.is_latest:
-        return replace(row, end=end, bound="at_least" if start_bound == "latest" else "exact")
+    if end is None or not end.meaning.is_latest:
+        return replace(row, end=end)
     # Two upper bounds say nothing about the time between them.
     start = None if start_bound == "latest" else row.start
-    return replace(row, start=start, end=end, end_bound="latest", bound="at_most")
+    return replace(row, start=start, end=end, end_bound="latest")
 
 
-def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
+def _with_span_of(finding: Finding, row: OutageRow) -> OutageRow:
     """Give the row the end of its finding, if the effect is known or likely and lasted for that whole span."""
     # A guest stays cut off until its path is repaired, whereas other faults take effect only now and then.
     is_repaired_path = (
@@ -144,10 +140,10 @@ def _with_span_of(finding: Finding, row: ImpactRow) -> ImpactRow:
     if not has_effect or not is_continuous or finding.end is None:
         return row
     if finding.ending is Ending.RECOVERY and finding.recovered_by:
-        return replace(row, end=finding.end.meant_as(Meaning.DETECTED), end_bound="latest", bound="at_most")
+        return replace(row, end=finding.end.meant_as(Meaning.DETECTED), end_bound="latest")
     if finding.ending is Ending.RECOVERY:
         return replace(row, end=finding.end)
-    return replace(row, end=finding.end, end_bound="earliest", bound="at_least")
+    return replace(row, end=finding.end, end_bound="earliest")
 
 
 def _is_still_affected(index: CaseIndex, guest: str, finding: Finding) -> bool:

@@ -18,7 +18,7 @@ from pveforensics.incidents.notable import find_final_stops, find_guest_stops_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.incidents.tickets.actions import find_actions_on_subject
-from pveforensics.model import GuestOutage, ImpactRow, OutageRow, Status
+from pveforensics.model import AffectedGuest, GuestOutage, OutageRow, Status
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import FOREVER_US, MINUTE
@@ -42,7 +42,7 @@ _POWER_VERBS = (Verb.REBOOT, Verb.SHUT_DOWN, Verb.BOOT)
 def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
     """Return the onset of an incident, and its end or else that of the logs."""
     logs_end_us = index.end.us if index.end else 0
-    rows: Sequence[OutageRow | ImpactRow] = (*incident.rows, *incident.impact, *incident.planned_downtimes)
+    rows: Sequence[OutageRow | AffectedGuest] = (*incident.rows, *incident.impact, *incident.planned_downtimes)
     starts = (incident.view.start, incident.at, *(row.start for row in rows))
     ends = (incident.view.end, incident.end, incident.totals.end, *(row.end for row in rows))
     onset_us = min((start.us for start in starts if start), default=logs_end_us)

@@ -32,7 +32,7 @@ def find_waits(index: CaseIndex, incident: AssessedIncident, finder: Circumstanc
         reason = _reason_of(index, holdup)
         obstacle = holdup.obstacle if reason is DelayReason.OBSTACLE else None
         nodes = {down.guest: down.node_after or down.node_before for down in incident.guests}
-        for guest in holdup.guests:
+        for guest in filter(nodes.__contains__, holdup.guests):  # A report on one guest lacks the others.
             yield GuestWait(reason, guest, nodes[guest], holdup.booted, holdup.evidence, obstacle)
     stops = find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else incident.guests
     is_of_guests = view.head.headline.about == "guests"

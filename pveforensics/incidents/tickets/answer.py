@@ -16,7 +16,6 @@ from pveforensics.incidents.failures import is_skipped_at_boot
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.linking.order import make_incident
 from pveforensics.incidents.notable import last_round, view_equals
-from pveforensics.incidents.outage_rows import OutageTable
 from pveforensics.incidents.rank import rank_last
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, match_ticket
@@ -177,16 +176,11 @@ class _Answers:
         self._move([row for row in rows if not self._is_known(row.incident)], incident)
 
     def _move(self, rows: Sequence[OutageRow], incident: str) -> None:
-        """Give an incident these rows and their downtimes."""
+        """Give an incident these rows."""
         starts = {(row.subject, row.start) for row in rows}
-        downtimes = (
-            replace(row, incident=incident) if (row.guest, row.start) in starts else row
-            for row in self._table.downtimes
-        )
-        outages = (
+        self._table = self._table.with_rows(
             replace(row, incident=incident) if (row.subject, row.start) in starts else row for row in self._table.rows
         )
-        self._table = OutageTable(tuple(downtimes), tuple(outages))
 
     def finish(self, owners: dict[TicketMatch, str], outcomes: tuple[TicketOutcome, ...]) -> Assessment:
         """Return the assessment with the reported rows, and with the tickets in their incidents."""
@@ -200,7 +194,7 @@ class _Answers:
         reported = (row for matches in tickets.values() for match in matches for row in match.reported)
         measured = _with_skipped_guests(self._table.rows, answers.values())
         rows = sorted((*measured, *reported), key=lambda row: row.start_us or FOREVER_US)
-        return Assessment(index, incidents, OutageTable(self._table.downtimes, tuple(rows)))
+        return Assessment(index, incidents, self._table.with_rows(rows))
 
     def _complete(self, match: TicketMatch, key: str) -> TicketMatch:
         """Return a ticket whose reported rows have their incident and their name."""

@@ -6,10 +6,10 @@ from operator import attrgetter
 from typing import NamedTuple
 
 from pveforensics.case import schema
-from pveforensics.case.restore import restore_impact, restore_rows
+from pveforensics.case.restore import restore_rows, restore_total
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.incidents.totals import join_restarts, total_of_impact
+from pveforensics.incidents.totals import join_restarts
 from pveforensics.model import NODE_ENDING_CLASSES, OutageRow
 from pveforensics.model.wording import count_words, guest_label, sort_names, without_parentheses
 from pveforensics.report.content import ReportContent
@@ -247,23 +247,8 @@ def _rows_of_guests(report: ReportContent) -> Iterator[tuple[OutageRow, str]]:
     yield from ((row, name_effect(row)) for row in rows)
     with_rows = {row.subject for row in rows}
     others = [impact for impact in report.impacts[report.lead_id] if impact.guest not in with_rows]
-    for impact, row in zip(others, restore_rows(map(_as_outage, others)), strict=True):
-        yield row, "Down" if impact.effect == "down" else plain_prose(impact.text, report.clock)
-
-
-def _as_outage(impact: schema.ImpactRow) -> schema.OutageRow:
-    total = total_of_impact(restore_impact(impact))
-    return schema.OutageRow(
-        subject=impact.guest,
-        effect=impact.effect,
-        start=impact.start,
-        start_bound=impact.start_bound,
-        end=impact.end,
-        end_bound=impact.end_bound,
-        ongoing=impact.ongoing,
-        duration_s=total.seconds,
-        bound=total.bound,
-    )
+    for impact in others:
+        yield restore_total(impact).first, "Down" if impact.effect == "down" else plain_prose(impact.text, report.clock)
 
 
 def _worst_first(spans: Sequence[GuestSpan]) -> tuple[bool, float]:

@@ -8,6 +8,7 @@ from msgspec.structs import replace
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of
+from pveforensics.incidents.outages import keeps_guest_out
 from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.impact_table import UNKNOWN, has_lost_data, impact_cells
@@ -17,7 +18,6 @@ from pveforensics.report.story.rows import select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.unavailable import SharedRow, write_rows
-from pveforensics.summary.impact import UNPROVEN_EFFECTS
 from pveforensics.timebase import FOREVER_US, SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -25,6 +25,16 @@ _MOST_NAMED_GUESTS = 6
 _KINDS_OF_CLASSES = {"replication_divergence": "replication", "replication_failure": "replication"}
 _OPERATIONS = ("backup:", "replication:", "lock:")
 _FAILED_OPERATIONS = ("task_failure", "stuck_lock", "replication_failure")
+_EXPOSURES = {
+    "on_storage": (
+        "{} has a disk on the affected storage. Only the guest's own log would show the effect.",
+        "{} have disks on the affected storage. Only the guests' own logs would show the effect.",
+    ),
+    "on_storage_before": (
+        "Before it went down, {} was running with a disk on the failed storage. Only its own log would show the effect.",
+        "Before they went down, {} were running with disks on the failed storage. Only their own logs would show the effect.",
+    ),
+}
 
 
 class ImpactTable(NamedTuple):
@@ -100,7 +110,7 @@ def _do_seconds_matter(view: Viewpoint, rows: Sequence[schema.StoryImpact]) -> b
 
 def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     """Yield what every output must state: guests that are still affected, and data that is lost or at risk."""
-    lasting = [row for row in view.impact if row.ongoing and row.effect not in ("data_lost", "unknown")]
+    lasting = list(filter(keeps_guest_out, view.impact))
     if lasting:
         names = join_names(sort_names(guest_label(row.guest, row.name) for row in lasting), _MOST_NAMED_GUESTS)
         yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", _prove_lasting(view, lasting))
@@ -177,7 +187,7 @@ def _find_exposed_guests(view: Viewpoint, table: ImpactTable) -> list[schema.Imp
 def _tell_exposed_guests(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> schema.StoryStatement:
     """Return the guests with a disk on a failed storage, for which no line shows what they noticed of that."""
     names = join_names(sort_names(guest_label(row.guest, row.name) for row in rows), _MOST_NAMED_GUESTS)
-    singular, plural = UNPROVEN_EFFECTS[rows[0].observed]
+    singular, plural = _EXPOSURES[rows[0].observed]
     text = (singular if len(rows) == 1 else plural).format(names)
     files = tuple(f"/{number_of(row.guest)}.conf" for row in rows)
     cited = view.report.doc.evidence

@@ -6,8 +6,8 @@ from operator import attrgetter
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.totals import SubjectTotal, sum_by_subject
-from pveforensics.model import OutageRow
+from pveforensics.incidents.totals import sum_by_subject
+from pveforensics.model import OutageRow, SubjectTotal
 from pveforensics.model.tickets import Ticket
 from pveforensics.report.unavailable import SharedRow, group_totals
 from pveforensics.timebase import MINUTE, SECOND

@@ -1,6 +1,6 @@
 """Selects the incidents that concern one guest, and writes the summary, the impact and the steps about it."""
 
-from collections.abc import Iterator, Sequence
+from operator import attrgetter
 
 from msgspec.structs import replace
 
@@ -9,28 +9,22 @@ from pveforensics.incidents.assess import Assessment
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.failures import is_failure
-from pveforensics.incidents.impact.downtime import row_of_outages
-from pveforensics.incidents.impact.downtime_rows import (
-    order_of_time,
-    rows_of_planned_stops,
-)
+from pveforensics.incidents.impact.affected_guests import split_into_periods
 from pveforensics.incidents.impact.guest_surroundings import find_guest_findings
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.impact_level import rate_impact
-from pveforensics.incidents.impact.impact_rows import complete_row, select_other_effects
+from pveforensics.incidents.impact.impact_rows import adds_to_stops
 from pveforensics.incidents.one_guest.lookup import find_guest
 from pveforensics.incidents.one_guest.scope import select_incidents, with_state_of_guest
 from pveforensics.incidents.one_guest.traces import find_node_of_guest
 from pveforensics.incidents.outage_rows import OutageTable
-from pveforensics.incidents.totals import join_adjoining
+from pveforensics.incidents.totals import join_restarts
 from pveforensics.model import (
     AdvisedStep,
     Case,
     Downtime,
-    GuestOutage,
     GuestState,
     GuestStory,
-    ImpactRow,
     KeyFact,
     Status,
     StoryRow,
@@ -39,7 +33,6 @@ from pveforensics.model.wording import count_words, guest_label
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import describe_incidents, write_top
 from pveforensics.summary.headline import Headlines
-from pveforensics.summary.impact import describe_impact, describe_planned_downtime
 from pveforensics.summary.one_guest.opening import open_for_guest
 
 _NOT_CHECKED = "The inside of {} and the network beyond its node were not checked."
@@ -87,7 +80,7 @@ def restrict_to_guest(
         options=replace(case.options, guest=guest),  # Unlike a name, the ID needs no redaction.
         summary=summary,
         at_end=replace(advised.at_end, statement=case.at_end.statement, brief=brief, citations=case.at_end.citations),
-        downtimes=tuple(row for row in table.downtimes if row.guest == guest),
+        possible_downtimes=tuple(row for row in table.possible_downtimes if row.subject == guest),
         outages=tuple(headlines.rows),
         availability=tuple(total for total in case.availability if total.guest == guest),
         story=_story_of_guest(case, guest),
@@ -100,51 +93,27 @@ def _story_of_guest(case: Case, guest: str) -> tuple[StoryRow, ...]:
 
 
 def _with_impact_on_guest(case: Case, index: CaseIndex, focus: GuestStory, table: OutageTable) -> Case:
-    """Return the case with a row for each outage and each other effect, and with their rating."""
-    outages = index.outages_of(focus.guest)
-    others = select_other_effects(index, outages, case.impact)
-    periods = list(_list_periods(index, outages, others, table))
-    rows = [row for _, row in periods]
-    unplanned = [row for outage, row in periods if not outage.planned]
-    level, reason = rate_impact(index, case.counted_findings, [*unplanned, *others], case.summary.status)
-    if case.summary.status is Status.NO_FAILURE and not unplanned:
-        stops = rows_of_planned_stops(index, case.counted_findings)
-        reason = describe_planned_downtime([row for row in stops if row.guest == focus.guest]) or reason
+    """Return the case with a row for each period of downtime and each other effect, and with their rating."""
+    rows = join_restarts([row for row in table.rows if row.subject == focus.guest and row.is_downtime])
+    other_effects = (each for each in case.impact if each.effect in ("data_lost", "unknown"))
+    impact = [*split_into_periods(rows), *(each for each in other_effects if adds_to_stops(index, each.total.first))]
+    unplanned = [each for each in impact if not each.total.first.planned]
+    level, reason = rate_impact(index, case.counted_findings, unplanned, case.summary.status)
     if _is_rated_by_ticket(case):
         level, reason = case.summary.impact_level, case.summary.impact_reason
-    impact = " ".join(describe_impact([*rows, *others])) or reason
+    stops = sorted((row for row in rows if row.effect == "down"), key=attrgetter("time_order"))
     return replace(
         case,
-        summary=replace(case.summary, impact_level=level, impact_reason=reason, impact=impact),
-        impact=tuple(sorted((*rows, *others), key=order_of_time)),
-        guest_story=replace(focus, down=_list_downtimes(outages, others)),
+        summary=replace(case.summary, impact_level=level, impact_reason=reason, impact=reason),
+        impact=tuple(sorted(impact, key=lambda each: each.total.first.time_order)),
+        guest_story=replace(focus, down=tuple(Downtime(row.start, row.end, row.was_planned) for row in stops)),
     )
-
-
-def _list_periods(
-    index: CaseIndex, outages: Sequence[GuestOutage], others: Sequence[ImpactRow], table: OutageTable
-) -> Iterator[tuple[GuestOutage, ImpactRow]]:
-    """Yield each outage with its row. Adjoining ones have a single row, unless one of the `others` is their sum."""
-    counted = {(row.start, row.end) for row in others}
-    for outage in outages:
-        own = complete_row(index, row_of_outages(index, [outage]))
-        row = join_adjoining(own, table.rows_of(outage.incident))
-        if row is own or (row.start, row.end) not in counted:
-            yield outage, row
-        counted.add((row.start, row.end))
 
 
 def _is_rated_by_ticket(case: Case) -> bool:
     """Return whether the leading incident answers a ticket, and has no row of a guest that could rate it."""
     answers_ticket = any(ticket.incident == case.summary.incident for ticket in case.reported)
     return answers_ticket and not any(row.incident == case.summary.incident for row in case.impact)
-
-
-def _list_downtimes(outages: Sequence[GuestOutage], others: Sequence[ImpactRow]) -> tuple[Downtime, ...]:
-    """Return the downtimes in order of time, including those that only a finding shows, such as a failed start."""
-    down = [Downtime(outage.down_from, outage.down_to, outage.planned) for outage in outages]
-    down += (Downtime(row.start, row.end, planned=False) for row in others if row.effect == "down")
-    return tuple(sorted(down, key=lambda period: moment.us if (moment := period.start or period.end) else 0))
 
 
 def _steps_of_guest(case: Case) -> tuple[AdvisedStep, ...]:

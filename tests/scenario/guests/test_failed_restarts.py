@@ -88,6 +88,10 @@ def screen_of(case):
     return " ".join(terminal_summary(make_document(case), width=100).split())
 
 
+def planned_s(guest):
+    return guest.total.first.unplanned_from.seconds_since(guest.start)
+
+
 def seconds_of(row):
     return row.start.us // SECOND - START, row.end.us // SECOND - START
 
@@ -95,7 +99,7 @@ def seconds_of(row):
 def test_a_guest_is_shown_from_its_stop_and_the_data_keep_the_planned_part_apart(case_of):
     case = case_of(failed_restart(boot=660))
     assert [(seconds_of(guest.first), guest.seconds) for guest in sum_rows(case.outages).guests] == [((620, 760), 140)]
-    assert leading_impact(case)["ct:200"].planned_s == 60
+    assert planned_s(leading_impact(case)["ct:200"]) == 60
     assert [seconds_of(row) for row in case.impact] == [(620, 760)]
     assert "10:10 10:12 about 2 min" in screen_of(case)
     assert [(seconds_of(row), row.duration_s, row.planned) for row in case.downtimes[-2:]] == [
@@ -119,10 +123,10 @@ def test_only_a_long_power_off_was_meant_to_last(case_of, boot, manner, shown_fr
 def test_after_a_long_stop_the_report_says_that_it_counts_from_the_failure(case_of):
     boot = 3 * HOUR_S
     case = case_of(failed_restart(boot, POWER_OFF))
-    assert leading_impact(case)["ct:200"].omits_planned_stop
-    assert "80 s beyond a requested stop" in case.summary.impact
+    assert planned_s(leading_impact(case)["ct:200"]) == 0
+    assert "80 s beyond a requested stop" in case.summary.headline
     assert [seconds_of(row) for row in case.impact] == [(boot + 20, boot + 100)]
-    assert [row.duration_s for row in case.impact] == [80]
+    assert [row.total.seconds for row in case.impact] == [80]
 
 
 @pytest.mark.parametrize(("boot", "is_listed"), [(660, True), (3 * HOUR_S, False)])
@@ -246,8 +250,8 @@ def test_the_guests_of_a_failed_reboot_count_from_their_stops_also_if_they_came_
     case = recording_case("bridge-port-wrong")
     totals = {guest.first.subject: guest for guest in sum_rows(case.outages).guests}
     assert [time_of_day(period[0].start) for period in totals["ct:1201"].periods] == ["10:41:22", "10:51:32"]
-    assert round(totals["ct:1201"].seconds) == round(leading_impact(case)["ct:1201"].affected_s) == 673
-    assert round(leading_impact(case)["ct:1201"].planned_s) == 70
+    assert round(totals["ct:1201"].seconds) == round(leading_impact(case)["ct:1201"].total.seconds) == 673
+    assert round(planned_s(leading_impact(case)["ct:1201"])) == 70
 
 
 def test_a_reboot_after_which_every_guest_started_stays_planned_as_a_whole():
@@ -279,4 +283,4 @@ def test_a_reboot_that_only_samples_show_is_unplanned_if_its_start_failed(case_o
 
     lines = [(0, BOOT), (60, CRON), *task(298, 303, "vzreboot", status), *task(401, 403, "vzstart"), (600, CRON)]
     (row,) = case_of(lines, "".join(map(sample, range(100, 601, 10)))).downtimes
-    assert (seconds_of(row)[0], row.planned) == expected
+    assert (seconds_of(row)[0], row.was_planned) == expected

@@ -110,7 +110,7 @@ def test_a_start_that_hangs_and_fails_after_the_repair_does_not_end_the_downtime
 def test_a_guest_that_ha_took_over_was_down_since_its_node_fell_silent(case_of):
     case = case_of({"birch": [*lost(3, (1, 2), 2), *TAKEN_OVER], "cedar": [*lost(3, (1, 2), 2), *STARTED]})
     row = leading_impact(case)["vm:310"]
-    assert (time_of_day(row.start), row.duration_s) == ("02:10:00", 135)
+    assert (time_of_day(row.start), row.total.seconds) == ("02:10:00", 135)
     assert [outage.end for outage in case.outages if outage.subject == "node:maple"] == [None]
     assert case.summary.status == "ongoing"
 
@@ -199,7 +199,7 @@ def test_a_brief_rejoin_before_the_fence_does_not_shorten_the_downtime(case_of):
     ]
     flapping = [*lost(3, (1, 2), 2), *rejoin, *lost(3, (1, 2), 4, link="02:11:45", formed="02:11:50")]
     case = case_of({"birch": sorted([*flapping, *TAKEN_OVER], key=lambda row: row[:8]), "cedar": [*flapping, *STARTED]})
-    assert leading_impact(case)["vm:310"].duration_s == 135
+    assert leading_impact(case)["vm:310"].total.seconds == 135
 
 
 def migration(source, started, ended):

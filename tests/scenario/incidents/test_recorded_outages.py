@@ -44,7 +44,7 @@ def test_each_outage_has_its_own_findings_guests_and_first_error(case, minute, r
     assert rule in findings_at(case, minute)
     assert {int(row.guest[3:]) for row in rows} == vmids
     has_relapse = minute == "04:52"
-    assert any(row.outage_count > 1 for row in rows) is has_relapse
+    assert any(len(row.total.periods) > 1 for row in rows) is has_relapse
     assert first_error in next(line.at.iso() for line in lines if line.first_error)
 
 

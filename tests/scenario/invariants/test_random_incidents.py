@@ -30,7 +30,7 @@ def test_the_judge_rejects_the_report_of_another_incident(tmp_path):
     fence, isolation = random_incident(0), random_incident(1)
     case = case_of(fence.simulation.tree(), tmp_path)
     assert any(claim.endswith("the fault was: isolation") for claim in false_claims(isolation, case))
-    shortened = replace(case, impact=tuple(replace(row, duration_s=5) for row in case.impact))
+    shortened = replace(case, impact=tuple(replace(row, total=row.total._replace(seconds=5)) for row in case.impact))
     assert any("instead of" in claim for claim in false_claims(fence, shortened))
 
 

@@ -54,7 +54,7 @@ def assert_outputs_have(case, guest, lane_name, periods):
     assert [fault for law in LAWS_OF_ROWS for fault in law(case)] == []
 
     impact = leading_impact(case)[guest]
-    assert impact.affected_s == pytest.approx(sum(end.seconds_since(start) for start, end in periods))
+    assert impact.total.seconds == pytest.approx(sum(end.seconds_since(start) for start, end in periods))
 
     edges_ms = [(start.us // 1000, end.us // 1000) for start, end in periods]
     assert [(bar.start // 1000, bar.end // 1000) for bar in bars_of(case, lane_name)] == edges_ms

@@ -156,12 +156,12 @@ def test_a_long_kernel_log_shows_how_long_a_guest_was_off_its_bridge(tmp_path):
     ]
     (tmp_path / "syslog").write_text("".join(routine + outage))
     case = analyze([str(tmp_path)], PACK)
-    assert [(row.guest, row.effect, row.duration_s) for row in case.impact] == [("vm:100", "unreachable", 10_800)]
+    assert [(row.guest, row.effect, row.total.seconds) for row in case.impact] == [("vm:100", "unreachable", 10_800)]
 
 
 def test_guests_that_were_likely_cut_off_have_the_time_of_their_return():
     case = recorded_case("network-edit")
     (row,) = (row for row in case.impact if row.guest == "vm:110" and row.incident == case.summary.incident)
-    assert (row.effect, row.bound) == ("unreachable", "at_least")
+    assert (row.effect, row.total.bound) == ("unreachable", "at_least")
     assert row.end.iso().startswith("2026-12-29T01:47:16")
     assert not list(find_contradictions(case))

@@ -114,7 +114,7 @@ def test_every_part_of_the_report_has_the_same_end(fault, seed, tmp_path):
     incident = only_failure(after)
     assert (after.summary.status, incident.status, incident.category) == ("recovered", "recovered", "outage")
     assert incident.end == START.plus(end)
-    rows = [(row.guest, row.start, row.end, row.incident) for row in after.downtimes]
+    rows = [(row.subject, row.start, row.end, row.incident) for row in after.downtimes]
     assert rows == [(guest, START, incident.end, incident.incident) for guest in drill.guests]
     assert not after.repairs
     assert compared(during, after) == {"repaired"}
@@ -164,7 +164,7 @@ def test_a_resume_on_a_storage_that_is_still_full_does_not_end_the_pause(tmp_pat
     case = analyzed(tmp_path, [*task(305, "qmresume"), *task(555, "qmresume")], 900, files=files)
     assert only_failure(case).status == "recovered"
     assert "ssd" in case.summary.headline
-    assert [(row.effect, row.duration_s, row.bound) for row in case.downtimes] == [("hung", 555, "at_most")]
+    assert [(row.effect, row.duration_s, row.bound) for row in case.downtimes] == [("paused", 555, "at_most")]
 
 
 def test_a_requested_pause_is_no_failure(tmp_path):

@@ -6,7 +6,7 @@ from support.shared_cases import recording_case
 
 def test_ongoing_outage_from_its_earliest_start_has_an_upper_limit():
     case = recording_case("nas-boots-after-node")
-    for rows in (leading_rows(case), leading_impact(case).values()):
+    for rows in (leading_rows(case), [guest.total.last for guest in leading_impact(case).values()]):
         assert [(row.start_bound, row.bound) for row in rows if row.ongoing] == [("earliest", "at_most")]
 
 

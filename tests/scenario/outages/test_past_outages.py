@@ -26,7 +26,7 @@ def accounts(files, folder):
             "cause": (findings.get(incident.cause.finding), incident.cause.brief),
             "status": incident.status,
             "guests": {
-                (row.guest, row.effect, row.start, row.end)
+                (row.subject, row.effect, row.start, row.end)
                 for row in case.downtimes
                 if row.incident == incident.incident
             },

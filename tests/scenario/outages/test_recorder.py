@@ -217,7 +217,7 @@ def test_the_last_sign_of_a_downtime_is_not_taken_for_a_start(tmp_path):
     node = alpha().during(START, LAST, "guest", "vm:100", "paused")
     folder = bundle(tmp_path / "bundle", node.lines(BOOT, END, is_stopped=True))
     case = pipeline.analyze([str(folder)], load_pack([str(tmp_path / "rules")], examples=False))
-    assert [(row.effect, row.end_bound) for row in case.impact] == [("down", "earliest")]
+    assert [(row.effect, row.total.last.end_bound) for row in case.impact] == [("down", "earliest")]
     assert not [row for row in listed_rows(case) if row.kind == "recovery" and "start" in row.text]
 
 

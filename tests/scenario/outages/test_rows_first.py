@@ -9,7 +9,7 @@ from support.checks.laws_of_rows import LAWS_OF_ROWS
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
-from pveforensics.incidents.length_words import joint_duration
+from pveforensics.incidents.durations import bounded_duration
 from pveforensics.report.drawing.lanes import guest_spans
 from pveforensics.report.impact_table import duration_text
 from pveforensics.report.story.compose import ToldReport
@@ -59,7 +59,7 @@ def test_the_impact_stores_the_sum_of_the_rows():
     report = recording_case("nas-drops-three-times")
     rows = [row for row in leading_rows(report) if row.subject == "vm:310"]
     (impact,) = (row for row in report.impact if (row.guest, row.incident) == ("vm:310", report.summary.incident))
-    assert (impact.outage_count, impact.affected_s) == (3, pytest.approx(sum(row.duration_s for row in rows)))
+    assert (len(impact.total.periods), impact.total.seconds) == (3, pytest.approx(sum(row.duration_s for row in rows)))
 
 
 def test_a_node_whose_log_ends_with_a_guest_still_running_went_down_then_or_later():
@@ -75,7 +75,7 @@ def test_service_is_not_restored_before_the_last_guest_is_attached_to_its_bridge
 
 
 def without_downtimes(report):
-    return replace(report, downtimes=())
+    return replace(report, outages=tuple(row for row in report.outages if not row.is_downtime))
 
 
 def without_ends(report):
@@ -136,8 +136,8 @@ def test_every_view_includes_the_stop_for_a_restart_that_failed():
     case = recording_case("data-disk-not-mounted")
     (unplanned,) = (row for row in case.downtimes if row.incident == case.summary.incident and not row.planned)
     document = make_document(case)
-    (span,) = guest_spans(ToldReport(document))[unplanned.guest]
-    (impact,) = (row for row in document.impact if (row.guest, row.incident) == (unplanned.guest, unplanned.incident))
+    (span,) = guest_spans(ToldReport(document))[unplanned.subject]
+    (impact,) = (row for row in document.impact if (row.guest, row.incident) == (unplanned.subject, unplanned.incident))
     assert impact.duration_s > unplanned.duration_s + 30
     assert (span.end - span.start) / SECOND == pytest.approx(impact.duration_s, abs=0.01)
-    assert duration_text(impact) == joint_duration([replace(unplanned, duration_s=impact.duration_s)])
+    assert duration_text(impact) == bounded_duration(impact.duration_s, unplanned.bound)

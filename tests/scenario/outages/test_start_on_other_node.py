@@ -13,8 +13,8 @@ def test_outage_lasts_at_least_from_first_failed_start_to_start_on_other_node():
 
 def test_known_start_of_downtime_is_kept():
     row = leading_impact(recording_case("ha-moves-vm-without-disk"))["vm:1103"]
-    assert row.start_bound != "latest"
-    assert row.bound != "at_least"
+    assert row.total.first.start_bound != "latest"
+    assert row.total.bound != "at_least"
 
 
 def test_failed_start_without_later_success_has_no_end():

@@ -10,6 +10,7 @@ from support.checks.invariants import find_false_statements, find_faults_of_outp
 from support.checks.laws_of_bases import LAWS_OF_BASES
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.checks.laws_of_status import LAWS_OF_STATUS
+from support.checks.same_figures import find_differing_figures
 from support.checks.same_periods import find_differing_periods
 
 KNOWN_CONTRADICTIONS = tomllib.loads(Path(__file__).with_name("known_contradictions.toml").read_text(encoding="utf-8"))
@@ -23,6 +24,7 @@ def find_all_faults(case, report, page):
     faults += ((law.__name__, fault) for law in LAWS_OF_BASES for fault in law(document))
     of_outputs = {
         "outputs_show_the_summary": find_faults_of_outputs(report, page),
+        "find_differing_figures": find_differing_figures(report),
         "find_differing_periods": find_differing_periods(report.doc),
         "find_foreign_numbers": find_foreign_numbers(brief_text(brief_html(report)), case),
     }

@@ -42,23 +42,23 @@ def each_subject_has_one_state_at_a_time(case):
 def no_denial_stands_beside_a_downtime(case):
     for incident in (each for each in case.summary.incidents if NO_DOWNTIME in sentences_about(each)):
         during = (row for row in case.downtimes if row.start_us < incident.end.us and incident.start.us < row.end_us)
-        yield from (f"{incident.kind} denies the downtime of {row.guest}" for row in during)
+        yield from (f"{incident.kind} denies the downtime of {row.subject}" for row in during)
 
 
 def no_guest_recovers_by_its_stop(case):
     """A hang that ends with a requested stop goes on as an unplanned downtime."""
-    for rows in group_by_key((row.guest, row) for row in case.downtimes).values():
+    for rows in group_by_key((row.subject, row) for row in case.downtimes).values():
         for hang, stop in pairwise(rows):
-            is_stop_of_hung_guest = hang.disk_access and hang.end is not None and hang.end == stop.start
-            if is_stop_of_hung_guest and stop.planned and stop.stays_down == "stopped_on_request":
-                yield f"the stop of {stop.guest} is planned, although it hung"
+            is_stop_of_hung_guest = hang.facts.disk_access and hang.end is not None and hang.end == stop.start
+            if is_stop_of_hung_guest and stop.planned and stop.facts.stays_down == "stopped_on_request":
+                yield f"the stop of {stop.subject} is planned, although it hung"
 
 
 def a_guest_is_down_with_its_node(case):
     crashes = [
         row for row in case.outages if row.kind == "node" and row.effect == "down" and row.start and not row.planned
     ]
-    by_guest = group_by_key((row.guest, row) for row in case.downtimes)
+    by_guest = group_by_key((row.subject, row) for row in case.downtimes)
     records = guest_records(case.history) if crashes and case.guest_story is None else {}
     for crash, (guest, record) in itertools.product(crashes, records.items()):
         before = crash.start.plus(-1)
@@ -69,7 +69,7 @@ def a_guest_is_down_with_its_node(case):
 
 def a_guest_is_affected_while_its_disk_is_out(case):
     index = CaseIndex(case)
-    by_guest = group_by_key((row.guest, row) for row in case.downtimes)
+    by_guest = group_by_key((row.subject, row) for row in case.downtimes)
     for failure in filter(is_failure, case.counted_findings) if case.guest_story is None else ():
         for guest in failure.guests:
             for loss in index.guest_reports.disk_losses(guest, [failure]):

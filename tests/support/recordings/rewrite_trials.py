@@ -10,10 +10,12 @@ from itertools import combinations, product
 from pathlib import Path
 from typing import NamedTuple
 
+from pveforensics.case.document import make_document
 from pveforensics.model import LIKELY, Options
 from pveforensics.model.wording import guest_label
 from pveforensics.outages.fold import RELAPSE_WINDOW_US
 from pveforensics.pipeline import analyze
+from pveforensics.report.story.compose import tell_report
 from pveforensics.rulepack import load_pack
 from support.checks.case_facts import (
     cause_rule,
@@ -24,6 +26,7 @@ from support.checks.case_facts import (
     sequence_of,
 )
 from support.checks.less_evidence import find_added_claims, is_in_plain_bundle, write_reduced
+from support.checks.same_figures import find_differing_figures
 from support.recordings.cuts import CUTS, MeasuredOutage, RecordingToCut, read_measured_outages
 from support.recordings.index import RECORDINGS, names_with_file, recording_file, recording_path
 from support.recordings.rewrites import COMBINABLE, REWRITES, UNRELATED_VMID, VAIN_ADMIN
@@ -151,6 +154,8 @@ def _find_changes(episode, before, names, seed):
     # Either of two outages at the same time may lead, so the recorded one is selected by its time.
     is_second = "unrelated" in names
     case = analyze_episode(episode, at=f"{before['start']}Z" if is_second and before["start"] else None)
+    if figures := find_differing_figures(tell_report(make_document(case))):
+        return {"figures": figures}
     if is_second and not _are_both_outages_first(case):
         return {"other outage": case.summary.headline}
     after = facts_of(case, episode.fault)

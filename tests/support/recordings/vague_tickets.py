@@ -35,8 +35,7 @@ def _late(case, row):
 
 def _node(case, row):
     """It names the node of the guest."""
-    downtimes = (down for down in case.downtimes if (down.guest, down.start) == (row.subject, row.start))
-    node = next((down.node_before for down in downtimes), None)
+    node = row.facts.node_before
     is_ambiguous = _has_other_outage(case, lambda other: other.subject.endswith(f":{node}"), row.start_us, row.end_us)
     return {"outages": (f"node:{node}",), **_rough_times(row)} if node and not is_ambiguous else None
 

@@ -67,4 +67,4 @@ def test_the_impact_says_why_a_guest_stays_down():
     intervals = [*downtime("vm:101", 600, None, state="node", stays_down="no_onboot"), listing]
     case = account(reset(), intervals=intervals, nodes=[rebooted("alpha")])
     assert [(row.guest, row.ongoing, row.stays_down) for row in case.impact] == [("vm:101", True, "no_onboot")]
-    assert "start at boot" in case.summary.impact.lower()
+    assert "start at boot" in case.impact[0].text

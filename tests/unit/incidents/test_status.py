@@ -134,12 +134,12 @@ def test_a_guest_that_a_finding_only_names_is_listed_without_a_duration():
         class_="task_failure", course=Course.EVENT, guests=("vm:7",), impact=GuestEffect(text="Backup failed")
     )
     (row,) = account(failed).impact
-    assert (row.effect, row.text, row.start, row.duration_s) == ("unknown", "Backup failed", at(660), None)
+    assert (row.effect, row.text, row.start, row.total.seconds) == ("unknown", "Backup failed", at(660), None)
 
 
 def test_a_guest_hangs_until_the_end_of_the_logs_if_its_finding_is_ongoing():
     case = account(finding(end=None, class_="storage_failure", guests=("vm:7",), impact=GuestEffect("hung", "Hung")))
-    assert [(row.ongoing, row.duration_s, row.bound) for row in case.impact] == [(True, 3000, "at_least")]
+    assert [(row.ongoing, row.total.seconds, row.total.bound) for row in case.impact] == [(True, 3000, "at_least")]
     assert states(case.at_end.guests) == ["hung"]
 
 
@@ -196,7 +196,7 @@ def test_each_hung_guest_has_its_own_times():
         interval("guest:vm:7@alpha", "unresponsive", 600, 800, guest="vm:7"),
         interval("guest:vm:8@alpha", "unresponsive", 650, 900, guest="vm:8"),
     ]
-    assert [(row.start_us, row.duration_s) for row in account(hung, intervals=spans).impact] == [
+    assert [(row.start.us, row.total.seconds) for row in account(hung, intervals=spans).impact] == [
         (at(600).us, 200),
         (at(650).us, 250),
     ]

@@ -21,7 +21,8 @@ from pveforensics.timebase import Meaning
 
 
 def add_downtimes(case):
-    return replace(case, downtimes=assess_case(case).table.downtimes)
+    table = assess_case(case).table
+    return replace(case, outages=table.rows, possible_downtimes=table.possible_downtimes)
 
 
 def loaded(case):
@@ -49,7 +50,7 @@ def test_each_downtime_has_its_own_row():
 
 def test_a_report_about_one_guest_has_only_its_rows():
     case = add_downtimes(fenced_twice())
-    assert [row.guest for row in restrict_to_guest(case, assess_case(case), "7").downtimes] == ["ct:7"]
+    assert [row.subject for row in restrict_to_guest(case, assess_case(case), "7").downtimes] == ["ct:7"]
 
 
 def test_a_report_without_the_table_gives_the_same_one():

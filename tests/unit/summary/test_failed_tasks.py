@@ -29,7 +29,7 @@ def analyze(tmp_path, text):
 
 
 def impact(case):
-    return [(row.effect, row.duration_s) for row in case.impact]
+    return [(row.effect, row.total.seconds) for row in case.impact]
 
 
 def test_a_backup_in_stop_mode_is_one_finding_with_its_downtime(tmp_path):

@@ -119,7 +119,7 @@ def test_every_combination_is_well_formed_and_agrees_in_number(size, span, has_c
     intervals = [each for number in range(guests) for each in downtime(f"vm:{100 + number}", 600, 681)]
     case = account(*findings, intervals=intervals)
     table = assess_case(case).table
-    case = replace(case, downtimes=table.downtimes, outages=table.rows)
+    case = replace(case, outages=table.rows)
     assert [fault for check in SUMMARY_CHECKS for fault in check(case)] == []
     if span == (600, None):
         assert (" have had " if size > 1 else " has had ") in case.summary.headline

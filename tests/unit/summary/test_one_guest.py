@@ -205,7 +205,7 @@ def test_a_removal_leads_over_an_earlier_outage_and_names_the_actors():
     keys = {"state": "stopped", "planned": "yes", "actor": "ann@pve", "removed": "yes", "removed_by": "bob@pve"}
     case = after_outage("105", downtime("vm:105", 3000, None, stays_down="removed", **keys))
     assert "was stopped at 02:50 by ann@pve. It was then removed by bob@pve." in case.summary.headline
-    assert (case.downtimes[-1].actor, case.downtimes[-1].text) == ("ann@pve", "Stopped by ann@pve, then removed")
+    assert (case.downtimes[-1].actor, case.downtimes[-1].facts.text) == ("ann@pve", "Stopped by ann@pve, then removed")
 
 
 def test_a_step_that_protects_the_data_of_another_guest_stays():

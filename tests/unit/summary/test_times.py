@@ -3,13 +3,14 @@
 import pytest
 from small_cases import account, finding
 
-from pveforensics.incidents.length_words import describe_length_so_far, joint_duration
-from pveforensics.incidents.totals import total_of_impact
-from pveforensics.model import Course, Event, GuestEffect, ImpactRow
+from pveforensics.case import schema
+from pveforensics.case.restore import restore_total
+from pveforensics.incidents.length_words import describe_length, describe_length_so_far
+from pveforensics.model import Course, Event, GuestEffect
 
 
 def row(seconds, **keys):
-    return ImpactRow("vm:100", "i-1", duration_s=seconds, **keys)
+    return restore_total(schema.ImpactRow(guest="vm:100", duration_s=seconds, **keys))
 
 
 @pytest.mark.parametrize(
@@ -24,16 +25,16 @@ def row(seconds, **keys):
     ],
 )
 def test_a_duration_is_a_bound_or_an_estimate_but_not_both(keys, words):
-    assert describe_length_so_far([total_of_impact(row(81.3, **keys))]) == words
+    assert describe_length_so_far([row(81.3, **keys)]) == words
 
 
 def test_one_duration_for_several_guests_is_true_of_each():
     estimated = {"bound": "at_most", "start_bound": "detected"}
-    assert joint_duration([row(80, **estimated), row(85, **estimated)]) == "about 85 s"
-    assert joint_duration([row(20, **estimated), row(100, **estimated)]) == "20 s to 2 min"
-    assert joint_duration([row(20, **estimated), row(100)]) == "20 s to 2 min"
-    assert joint_duration([row(20, bound="at_least"), row(100)]) == "at least 20 s"
-    assert joint_duration([row(20, bound="at_least"), row(100, bound="at_most")]) == ""
+    assert describe_length([row(80, **estimated), row(85, **estimated)]) == "about 85 s"
+    assert describe_length([row(20, **estimated), row(100, **estimated)]) == "20 s to 2 min"
+    assert describe_length([row(20, **estimated), row(100)]) == "20 s to 2 min"
+    assert describe_length([row(20, bound="at_least"), row(100)]) == "at least 20 s"
+    assert describe_length([row(20, bound="at_least"), row(100, bound="at_most")]) == ""
 
 
 @pytest.mark.parametrize(
@@ -54,12 +55,14 @@ def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys,
 
 def test_the_impact_table_agrees_with_the_headline_on_a_failure_that_was_detected_late():
     case = account(finding(class_="storage_failure", guests=("vm:100",), impact=GuestEffect("hung")))
-    assert [(row.start_bound, joint_duration([row])) for row in case.impact] == [("latest", "at least 60 s")]
+    assert [(row.total.first.start_bound, describe_length([row.total])) for row in case.impact] == [
+        ("latest", "at least 60 s")
+    ]
 
 
 def test_a_failure_that_was_detected_at_its_end_has_no_duration():
     hang = finding(class_="storage_failure", guests=("vm:100",), impact=GuestEffect("hung"), start=600, end=600.1)
-    assert [row.duration_s for row in account(hang).impact] == [None]
+    assert [row.total.seconds for row in account(hang).impact] == [None]
 
 
 @pytest.mark.parametrize(("program", "words"), [("kernel", "since 02:10"), ("smartd", "since at least 02:10")])

@@ -7,7 +7,6 @@ from small_cases import END, account, downtime, finding, interval, rebooted, res
 from pveforensics.incidents.assess import assess_case
 from pveforensics.model import Course, Criticality, Ending, Headline, SourceInfo
 from pveforensics.rulepack.clauses import CausalPath
-from pveforensics.summary.impact import describe_unproven_effects
 
 TASK = {
     "rule": "task",
@@ -31,18 +30,18 @@ def test_a_finished_maintenance_states_its_downtimes_and_is_not_unknown_because_
 
 
 @pytest.mark.parametrize(
-    ("keys", "status", "impact"),
+    ("keys", "status", "observed"),
     [
-        (TASK, "running", "An operation failed."),
-        (TASK | {"needs_working": ("running:vm:101",)}, "stopped", "VM 101 could not be started."),
-        (TASK, "stopped", "VM 101 is stopped, but the logs do not show that this incident stopped it."),
-        ({"class_": "storage_failure"}, "running", "It is unknown whether this incident caused downtime for VM 101."),
+        (TASK, "running", "spared"),
+        (TASK | {"needs_working": ("running:vm:101",)}, "stopped", "not_started"),
+        (TASK, "stopped", "stopped"),
+        ({"class_": "storage_failure"}, "running", ""),
     ],
 )
-def test_downtime_is_in_doubt_only_after_a_failure_that_can_stop_a_guest(keys, status, impact):
+def test_downtime_is_in_doubt_only_after_a_failure_that_can_stop_a_guest(keys, status, observed):
     listing = interval("guest:vm:101", "listed", 3590, 3590, node="alpha", status=status)
     case = account(finding(guests=("vm:101",), **keys), intervals=[listing])
-    assert (" ".join(describe_unproven_effects(case.impact)) or case.summary.impact) == impact
+    assert [(row.effect, row.observed) for row in case.impact] == [("unknown", observed)]
 
 
 @pytest.mark.parametrize(("start", "level"), [(END - 5, "minor"), (600, "major")])
@@ -59,8 +58,8 @@ def test_an_error_that_repeats_up_to_the_last_line_was_still_occurring(last):
     assert ("still occurring" in account(error).at_end.statement) is (last == END)
 
 
-@pytest.mark.parametrize(("basis", "duration"), [("configured", "2 min 20 s"), ("logged", "up to 2 min 20 s")])
-def test_an_outage_begins_when_the_guest_lost_its_network(basis, duration):
+@pytest.mark.parametrize(("basis", "bound"), [("configured", "exact"), ("logged", "at_most")])
+def test_an_outage_begins_when_the_guest_lost_its_network(basis, bound):
     intervals = [
         interval("guest:vm:101", "hosted", None, None, node="alpha", arrived_by="", came_from=""),
         interval("guest:vm:101@alpha", "no_network", 540, 600, basis=basis),
@@ -68,7 +67,7 @@ def test_an_outage_begins_when_the_guest_lost_its_network(basis, duration):
     ]
     link = finding(start=540, end=600, rule="link", class_="network_failure")
     case = account(link, reset(), intervals=intervals, nodes=[rebooted("alpha")])
-    assert case.summary.impact == f"VM 101 was unavailable for {duration}."
+    assert [(row.total.seconds, row.total.bound) for row in case.impact] == [(140, bound)]
 
 
 @pytest.mark.parametrize(

@@ -668,7 +668,7 @@ def test_an_all_clear_names_a_closed_ssh_port_and_a_link_loss_that_no_log_shows(
 def test_the_outage_of_an_uplink_is_still_reported_after_its_repair(tmp_path, lost, back):
     case = report_on(tmp_path, logged(f"10:00:00 kernel: {lost}", f"10:04:00 kernel: {back}"))
     assert case.summary.status == "recovered"
-    assert [(row.guest, row.effect, row.duration_s) for row in case.impact] == [("ct:200", "unreachable", 240)]
+    assert [(row.guest, row.effect, row.total.seconds) for row in case.impact] == [("ct:200", "unreachable", 240)]
 
 
 def test_a_hosts_entry_that_was_removed_after_the_boot_is_a_risk(tmp_path):

@@ -75,7 +75,7 @@ def test_no_outage_is_claimed_without_proof(storage, lines):
 
 def test_the_time_between_two_stalls_is_no_outage():
     (row,) = guest_on("nas", [("05:00", NFS_DOWN), ("06:00", NFS_UP), ("07:00", NFS_DOWN), ("09:00", NFS_UP)]).impact
-    assert (row.outage_count, row.affected_s, row.ongoing) == (2, 180, False)
+    assert (len(row.total.periods), row.total.seconds, row.ongoing) == (2, 180, False)
 
 
 def test_the_status_of_a_full_thin_pool_is_no_second_failure():
