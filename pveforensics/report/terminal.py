@@ -152,6 +152,7 @@ class _Screen(TextScreen):
     def _count_omissions(self, extent: _AnswerExtent) -> dict[str, int]:
         """Return the number of items in each section that the short form leaves out, by their noun."""
         return {
+            "other incident": len(self._remaining),
             "other effect": 0 if extent.impact_rows else len(self.reading.effects),
             "follow-up": 0 if extent.has_follow_up else len(self.reading.goals),
             "known problem": 0 if extent.has_known_problems else sum(each.long_standing for each in self._problems),
@@ -163,6 +164,14 @@ class _Screen(TextScreen):
         stated = {matter.incident for matter in self.reading.other_matters}
         stated.update(entry.incident for entry in self.reading.other_downtime.shown)
         return [problem for problem in list_problems(self.report.doc) if problem.incident not in stated]
+
+    @cached_property
+    def _remaining(self) -> list[tuple[str, str]]:
+        """The headline and the ID of each other incident that is over and has no row in the other downtime."""
+        listed = {problem.incident for problem in list_problems(self.report.doc)} | {self.report.lead_id}
+        listed.update(entry.incident for entries in self.reading.other_downtime for entry in entries)
+        by_rank = sorted(self.report.summaries.values(), key=lambda incident: incident.rank)
+        return [(each.headline, each.incident) for each in by_rank if each.incident not in listed]
 
     def brief_repair(self, extent: _AnswerExtent) -> list[str]:
         """Return the repair of the short form. What follows the end of the outage may be left to the report."""
@@ -287,6 +296,7 @@ class _Screen(TextScreen):
         yield _section("Key facts", self._key_facts())
         groups = (f"{group.title}. {group.describe(_MOST_NAMED_GUESTS)}" for group in self.report.guest_groups)
         yield _section("Affected guests", (line for group in groups for line in self._wrap(group, BULLET)))
+        yield self._list_incidents("Other incidents", self._remaining[:_MOST_PROBLEMS], has_options=True)
         yield _section("Evidence", self._evidence())
         yield self._unrecognized_errors()
         yield self._rule_ids()

@@ -55,7 +55,8 @@ def open_without_failure(
     elif lead and not lead.is_routine_work and opening.incident is None:
         opening = replace(opening, headline=(*opening.headline, headlines.of(lead)[0]), incident=lead)
     remarks = [*_state_known_problem(incidents, headlines, opening), *_state_unjudged(index)]
-    return replace(opening, headline=add_names(index, [*denial, *opening.headline, *remarks[:1]]))
+    headline = [*denial, *opening.headline, *remarks[:1]] or [Sentence("No incident stands out in these logs")]
+    return replace(opening, headline=add_names(index, headline))
 
 
 def _open_with_stop(

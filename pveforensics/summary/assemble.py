@@ -53,7 +53,7 @@ from pveforensics.summary.accepted_findings import (
 from pveforensics.summary.all_clear import open_without_failure
 from pveforensics.summary.explanation.assemble import explain_incident
 from pveforensics.summary.gaps import list_gaps
-from pveforensics.summary.headline import Headlines
+from pveforensics.summary.headline import Headlines, list_stated_effects
 from pveforensics.summary.incident_lines import add_lines_of_state
 from pveforensics.summary.incident_summary import most_severe, summarize_incident
 from pveforensics.summary.missing_logs import ask_for_logs, state_unexplained_boot
@@ -163,7 +163,7 @@ def _write_state(index: CaseIndex, incident: AssessedIncident, status: Status, h
     findings = incident.view.findings
     of_data = find_left_data(findings)
     stated = {failure.id for failure in incident.view.group} if incident.main.last.ongoing else set()
-    stated.update(failure.id for failure in incident.graver_effects)
+    stated.update(failure.id for group in list_stated_effects(incident) for failure in group)
     others = [finding for finding in findings if finding not in of_data]
     state = write_status(index, status, others, headlines.rows_of(incident), stated)
     return [*state_age(index, incident), *state]

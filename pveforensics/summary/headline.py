@@ -11,7 +11,7 @@ from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import as_estimate, sum_by_subject, sum_rows
-from pveforensics.model import LIKELY, Course, Finding, OutageRow, SentenceBasis, SubjectTotal
+from pveforensics.model import LIKELY, Course, Finding, OutageRow, SentenceBasis, SubjectTotal, join_names
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
@@ -32,6 +32,7 @@ _REASONS_TO_STAY_DOWN = {
 }
 """The reasons that the failure itself does not suggest, for one guest and for several."""
 _SAME_LENGTH = 0.1
+_MOST_NAMES = 3
 _REQUESTS = ("planned_shutdown", "guest_stopped")
 # Code, quotations and parentheses come first, so that a guest inside them stays as it is.
 _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmid>\d+)(?![\w'-])(?P<remark> \()?")
@@ -66,7 +67,7 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: Sequence
     is_repeat = is_same and (is_as_long or is_lasting)
     # Two durations of the same outage would read as a contradiction.
     main = _state_main(logs, incident, with_duration=is_repeat or not (is_as_long or is_same))
-    failures = [*_put_in_order(logs, incident, main), *_state_graver_effect(logs, incident)]
+    failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident)]
     on_guests = () if is_repeat else _state_guests(incident, guests)
     return add_names(logs, [*failures, *on_guests, *_state_detail(incident, main)])
 
@@ -112,11 +113,31 @@ def _put_in_order(logs: LogContext, incident: AssessedIncident, main: Sentence) 
     return [first, main._replace(clause=f"During the outage, {in_mid_sentence(main.clause, logs.nodes)}")]
 
 
-def _state_graver_effect(logs: LogContext, incident: AssessedIncident) -> Iterator[Sentence]:
-    """Yield what did more harm than the main failure, or kept its node from returning."""
+def _state_siblings(incident: AssessedIncident) -> Iterator[Sentence]:
+    """Yield the other daemons, disks or jobs of which the title is just as true."""
+    head = incident.view.head
+    if head.headline.about != "thing":
+        return
+
+    def course_of(failure: Finding) -> tuple[object, ...]:
+        return failure.rule, failure.nodes, failure.headline.says, failure.end is None
+
+    named = {failure.headline.subject for failure in incident.view.group}
+    alike = (other for other in incident.view.problems if course_of(other) == course_of(head))
+    if others := {other.headline.subject: other for other in alike if other.headline.subject not in named}:
+        yield Sentence(f"The same happened to {join_names(sorted(others), _MOST_NAMES)}", lines_of(others.values()))
+
+
+def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
+    """Return what did more harm than the main failure, and what kept its node from returning."""
     later = incident.later_fault
-    failures = incident.graver_effects or ([later] if later and later.headline.because else [])
-    if failures and not doubt_about(failures[0]):
+    is_news = later is not None and later.headline.because and later not in incident.graver_effects
+    groups = (incident.graver_effects, [later] if later and is_news else [])
+    return [group for group in groups if group and not doubt_about(group[0])]
+
+
+def _state_effects(logs: LogContext, incident: AssessedIncident) -> Iterator[Sentence]:
+    for failures in list_stated_effects(incident):
         worst = failures[0]
         is_state = worst.course is not Course.EVENT and worst in incident.ongoing
         yield Sentence(describe(failures, logs, is_state=is_state), lines_of(failures), cause=_word_own_cause(worst))

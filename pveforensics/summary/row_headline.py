@@ -16,7 +16,7 @@ def open_with_row(index: CaseIndex, row: OutageRow) -> Opening:
     label = start_with_label(label_subject(row.subject, row.name))
     state = row.effect if row.effect in ("down", "paused") else "unavailable"
     request = describe_request(row) if row.planned else ""
-    state += " on request" if row.planned and not request else ""
+    state = "stopped on request" if row.planned and not request else state
     total = sum_periods([as_estimate(row)])
     if row.ongoing:
         clause, when = f"{label} has been {state}", date_lasting_failure(total)

@@ -23,7 +23,7 @@ def choose_lead(
     else:
         row = max(rows, key=lambda row: (_is_still_out(row), not row.planned, row.start_us), default=None)
         problem = first_ranked(problems)
-        is_superseded = row and row.planned and problem and problem.has_failed and problem.start_us > row.end_us
+        is_superseded = row and row.planned and problem and problem.has_failed and problem.start_us > row.start_us
         row = None if is_superseded else row
     if row is None:
         return problem
@@ -46,12 +46,12 @@ def _choose_in_period(rows: Sequence[OutageRow], asked: AskedPeriod) -> OutageRo
     return min(near, key=lambda row: (distance(row), row.planned, -(row.duration_s or 0)), default=None)
 
 
-def find_loss_of_node(index: CaseIndex, guest: str) -> OutageRow | None:
-    """Return the last outage of a node on which the guest was, if no row of the guest covers it."""
+def find_loss_of_node(index: CaseIndex, rows: Sequence[OutageRow], guest: str, home: str) -> OutageRow | None:
+    """Return the last outage of a node on which the guest was, if no row covers it. Without a move, that is `home`."""
     record = index.record_of(guest)
-    own = [row for row in index.case.outages if row.subject == guest]
-    for loss in reversed(index.case.outages):
-        node = record.node_at(loss.start) if loss.start and record.stays else record.configured_on
+    own = [row for row in rows if row.subject == guest]
+    for loss in reversed(rows):
+        node = record.node_at(loss.start) if loss.start and record.stays else home
         is_covered = any(row.start_us <= loss.end_us and loss.start_us <= row.end_us for row in own)
         if loss.start and loss.subject == f"node:{node}" and not is_covered:
             return loss

@@ -29,15 +29,18 @@ def open_for_guest(
         return open_with_row(index, lead)
     if lead and (lead.tickets or any(row.incident == lead.id for row in rows)):
         return Opening(headlines.of(lead), lead.status, lead)
-    doubts = list(_list_doubts(index, guest, node, asked))[:1]
+    loss = find_loss_of_node(index, headlines.rows, guest, node)
+    doubts = list(_list_doubts(index, guest, node, asked, loss))[:1]
     denial = _deny_downtime(index, guest, asked, has_rows=bool(rows))
     if lead is None:
         headline = [denial, *(doubts or _state_extent(index, node))]
         status = Status.UNKNOWN if doubts else Status.NO_FAILURE
         return Opening(add_names(index, headline), status, findings=() if asked else index.case.counted_findings)
-    is_in_doubt = lead.status is Status.RECOVERED and find_loss_of_node(index, guest) is not None
+    is_in_doubt = lead.status is Status.RECOVERED and loss is not None
     # The title of its own failure says more than that no downtime is logged.
     is_named = any(guest in failure.guests for failure in lead.view.group)
+    if lead.has_failed:
+        denial = Sentence(f"The logs do not show whether {guest_label(guest)} was affected")
     headline = [*(() if is_named else (denial,)), *headlines.of(lead)]
     return Opening(add_names(index, headline), Status.UNKNOWN if is_in_doubt else lead.status, lead)
 
@@ -49,7 +52,9 @@ def _deny_downtime(index: CaseIndex, guest: str, asked: AskedPeriod | None, *, h
     return Sentence(f"The logs show no downtime for {guest_label(guest)}", when=when)
 
 
-def _list_doubts(index: CaseIndex, guest: str, node: str, asked: AskedPeriod | None) -> Iterator[Sentence]:
+def _list_doubts(
+    index: CaseIndex, guest: str, node: str, asked: AskedPeriod | None, loss: OutageRow | None
+) -> Iterator[Sentence]:
     """Yield why the logs cannot rule out a downtime, the gravest reason first."""
     if not node:
         yield Sentence("The bundle does not show which node it runs on")
@@ -61,7 +66,7 @@ def _list_doubts(index: CaseIndex, guest: str, node: str, asked: AskedPeriod | N
     )
     if asked and not is_logged_between(index, record.node_at(asked.start) or node, asked.start, asked.end):
         yield Sentence("The logs do not cover that time")
-    if (loss := find_loss_of_node(index, guest)) and loss.start:
+    if loss and loss.start:
         yield Sentence(
             f"Its node {loss.subject.removeprefix('node:')} was unavailable", loss.proof, at_time(loss.start)
         )

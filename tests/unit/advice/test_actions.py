@@ -203,7 +203,7 @@ def test_a_pacemaker_cluster_gets_no_proxmox_commands(daemon, is_proxmox):
     )
     assert any("pve" in step.remedy.command for step in result.steps) == is_proxmox
     assert any("corosync-" in step.remedy.command for step in result.steps)
-    assert ("not Proxmox VE" in repr(result.summary.facts)) != is_proxmox
+    assert ("not Proxmox VE" in repr(result.summary)) != is_proxmox
 
 
 def test_steps_with_one_goal_are_one_step_with_the_fullest_caution():

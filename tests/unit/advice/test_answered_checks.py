@@ -30,4 +30,4 @@ def test_a_command_whose_output_is_cited_is_not_advised_for_the_diagnosis(comman
     case = recorded_case("shutdown-holds-lock", "during")
     finding = replace(case.findings[0], evidence=(Evidence("pve1/commands/zpool-status.txt", 3, "pve1", "DEGRADED"),))
     step = AdvisedStep(Remedy("Check the pool", "look", command, node=node), "cause", (finding.id,), purpose=purpose)
-    assert bool(without_answered_checks(replace(case, findings=(finding,), steps=(step,)), ())) == stays
+    assert bool(without_answered_checks(replace(case, findings=(finding,), steps=(step,)))) == stays

@@ -79,13 +79,10 @@ def test_a_boot_of_another_day_that_people_quote_keeps_its_time(tmp_path):
     assert [event.at.iso()[:10] for event in case.events if event.kind == "boot_started"] == ["2026-10-03"]
 
 
-@pytest.mark.parametrize(
-    ("window", "says"),
-    [({"since": "2026-05-12"}, "after 12 May 2026 00:00 (--since)"), ({"until": "May 11 08:00"}, "before 11 May")],
-)
-def test_an_empty_window_is_reported_with_the_time_span_of_the_logs(tmp_path, window, says):
+@pytest.mark.parametrize("window", [{"since": "2026-05-12"}, {"until": "May 11 08:00"}])
+def test_an_empty_window_is_reported_with_the_time_span_of_the_logs(tmp_path, window):
     log = tmp_path / "syslog"
     log.write_text("".join(f"{iso(day, time)} kestrel {text}\n" for day, time, text in LINES if day == "2026-05-11"))
     said = " ".join(first_sentence(make_document(analyze([str(log)], PACK, Options(**window)))).split())
-    assert f"There is no log line {says}" in said
-    assert "09:14 to 11 May 2026 09:22" in said
+    assert "There is no log line in the period" in said
+    assert "09:14 to 09:22" in said

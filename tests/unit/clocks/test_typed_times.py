@@ -10,7 +10,6 @@ from pveforensics.errors import UsageError
 from pveforensics.model import Options, WallClock
 from pveforensics.model.wording import full_time_words
 from pveforensics.report.clock import ReportClock
-from pveforensics.summary.times import TimePhrases
 from pveforensics.timebase import Instant, load_zone
 
 
@@ -98,13 +97,6 @@ def test_every_printed_time_is_read_back(zone):
             clock.with_zone(moment.us),
             clock.with_utc(moment.us),
             f"{of_same_day.day_line}, {of_same_day.stamp(moment.us)}",
-            "".join(phrase.text for phrase in TimePhrases(clock.wall, first, last).at("at about", moment)),
         ]
         for text in printed:
             assert read_back(text, zone, first, last) == {moment.iso()}, text
-
-
-def test_a_period_of_several_days_has_no_undated_times_in_utc():
-    first, last = utc("03-01T18:30"), utc("03-03T18:30")
-    times = TimePhrases(WallClock("Asia/Tokyo"), first, last)
-    assert [phrase.text for phrase in times.between(first, last) if phrase.quiet] == [" JST"]

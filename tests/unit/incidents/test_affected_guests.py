@@ -26,14 +26,12 @@ def test_an_isolated_node_does_not_put_the_guests_of_its_peers_into_the_impact()
     assert not with_guests_on(case, _102="beta").impact
 
 
-@pytest.mark.parametrize("is_only_failure", [True, False])
-def test_the_status_line_omits_the_guest_of_an_unrelated_failed_task(is_only_failure):
+def test_the_status_line_omits_the_guest_of_an_unrelated_failed_task():
     keys = {"rule": "backup", "class_": "task_failure", "course": Course.EVENT, "criticality": Criticality.LOW}
     backup = finding("beta", 100, 110, guests=("vm:102",), **keys)
     listing = interval("guest:vm:102", "listed", 3590, 3590, "beta", node="beta", status="stopped")
-    outages = () if is_only_failure else (finding(start=3000, end=None),)
-    at_end = account(backup, *outages, intervals=[listing]).at_end
-    assert ("VM 102" in at_end.statement + at_end.detail) is is_only_failure
+    at_end = account(backup, finding(start=3000, end=None), intervals=[listing]).at_end
+    assert "VM 102" not in at_end.statement + at_end.brief
 
 
 @pytest.mark.parametrize(("planned", "state"), [("no", "down"), ("yes", "stopped")])

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 from small_cases import DAY_S, at, downtime, finding, reset, weeks
-from support.checks.case_facts import explanation_of, missing_from, what_happened
+from support.checks.case_facts import explanation_of, missing_from, other_problems, what_happened
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -66,10 +66,11 @@ HUNG_GUEST = failure("beta", NOW - 2 * DAY_S, None, "storage_failure", guests=("
     ],
 )
 def test_what_leads(leader, other, is_other_listed):
-    summary = weeks(leader, other).summary
+    case = weeks(leader, other)
+    summary = case.summary
     assert summary.findings[0] == leader.id
     assert {incident.head: incident.rank for incident in summary.incidents} == {leader.id: 1, other.id: 2}
-    assert [problem.findings for problem in summary.other_problems] == [(other.id,)] * is_other_listed
+    assert [problem.findings for problem in other_problems(case)] == [[other.id]] * is_other_listed
 
 
 def test_replication_that_is_still_failing_leads_over_a_repaired_crash():
@@ -94,21 +95,21 @@ def test_a_risk_alone_is_no_failure_and_has_no_cause():
 
 
 @pytest.mark.parametrize(
-    ("moment", "wanted", "remark"),
+    ("moment", "wanted", "is_nearest"),
     [
-        (NOW - 5 * DAY_S + 61, LAST_WEEK, "in progress"),
-        (NOW - 5 * DAY_S + 281, LAST_WEEK, "in progress"),
-        (NOW - 3 * DAY_S, OLD_JOB, "in progress"),
-        (DAY_S - HOUR_S, OLD_JOB, "later"),
+        (NOW - 5 * DAY_S + 61, LAST_WEEK, False),
+        (NOW - 5 * DAY_S + 281, LAST_WEEK, False),
+        (NOW - 3 * DAY_S, OLD_JOB, False),
+        (DAY_S - HOUR_S, OLD_JOB, True),
     ],
 )
-def test_a_time_selects_the_same_incident_in_a_case_and_in_its_stored_report(moment, wanted, remark):
+def test_a_time_selects_the_same_incident_in_a_case_and_in_its_stored_report(moment, wanted, is_nearest):
     findings = (OLD_JOB, LAST_WEEK, LAST_NIGHT)
     guest = downtime("vm:100", NOW - 5 * DAY_S, NOW - 5 * DAY_S + 300)
     plain = weeks(*findings, intervals=guest)
     selected = weeks(*findings, intervals=guest, options=Options(at=at(moment).iso())).summary
     assert selected.findings[0] == wanted.id
-    assert remark in selected.selection
+    assert ("nearest incident" in selected.selection) is is_nearest
     assert selected.incidents == plain.summary.incidents
     stored = lead_with_time(make_document(plain), at(moment).iso()).summary
     assert (stored.incident, stored.headline) == (selected.incident, selected.headline)
@@ -121,12 +122,6 @@ def test_a_report_without_ranks_gains_them_and_keeps_its_leader():
     job, outage = complete_summary(older).summary.incidents
     assert (job.rank, outage.rank, outage.category) == (1, 2, "outage")
     assert outage.headline == document.summary.incidents[1].headline
-
-
-def test_the_count_of_outages_is_a_lower_bound_if_a_limit_left_some_out():
-    resets = [replace(outage, omitted_repeats=100) for outage in (LAST_WEEK, LAST_NIGHT)]
-    summary = weeks(*resets).summary
-    assert summary.overview.rows[0].title.endswith("at least 2 times")
 
 
 def test_a_second_fault_that_keeps_a_guest_down_is_named_with_its_reason():
@@ -145,15 +140,15 @@ def test_the_status_below_the_headline_is_that_of_its_incident():
     screen = " ".join(terminal_answer(make_document(case)).split())
     assert (case.summary.incident, case.summary.status) == (lead.incident, "ongoing")
     assert (case.summary.news_status, case.summary.impact_level) == (lead.status, lead.impact_level)
-    assert [problem.findings for problem in case.summary.other_problems] == [(WRONG_CLOCK.id,)]
+    assert [problem.findings for problem in other_problems(case)] == [[WRONG_CLOCK.id]]
     assert OTHER_PROBLEMS in screen
     assert "ongoing" not in screen.lower()
 
 
-def test_the_first_screen_names_the_newer_incident_that_gave_way():
+def test_the_terminal_counts_the_newer_incident_that_gave_way():
     case = weeks(FAILED_BACKUP, LAST_NIGHT)
     screen = terminal_answer(make_document(case))
-    assert FAILED_BACKUP.headline.says in " ".join(screen.split())
+    assert "1 other incident" in " ".join(screen.split())
 
 
 @pytest.mark.parametrize(("earlier_s", "gives_way"), [(500, False), (700, True)])
@@ -166,8 +161,6 @@ def test_an_outage_gives_way_to_an_earlier_one_with_five_times_the_harm(earlier_
     assert summary.findings[0] == (earlier if gives_way else LAST_NIGHT).id
 
 
-def test_an_old_leader_has_its_age_and_a_repeated_one_the_first_date():
-    summary = weeks(LAST_MONTH, LAST_WEEK, failed_task(NOW - HOUR_S)).summary
-    assert missing_from(summary.since_then, "5 days", "1 other") == []
-    assert [incident.head for incident in summary.incidents if "16 Mar" in incident.earlier] == [LAST_WEEK.id]
-    assert weeks(LAST_NIGHT).summary.since_then == ""
+def test_only_an_old_leader_has_its_age():
+    assert "about 5 days before the end of the logs" in weeks(LAST_MONTH, LAST_WEEK).at_end.brief
+    assert "before the end" not in weeks(LAST_NIGHT).at_end.brief

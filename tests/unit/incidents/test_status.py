@@ -8,7 +8,6 @@ from small_cases import (
     account,
     at,
     downtime,
-    fact,
     finding,
     interval,
     line,
@@ -17,10 +16,10 @@ from small_cases import (
     rebooted,
     reset,
 )
-from support.checks.case_facts import leading_incident, missing_from
+from support.checks.case_facts import leading_incident, missing_from, printed_headline
 
 from pveforensics.incidents.impact.impact_level import UNKNOWN_EFFECT
-from pveforensics.model import Benign, Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
+from pveforensics.model import Boot, Change, Course, Criticality, Ending, Event, GuestEffect, Headline, Interval
 from pveforensics.timebase import Meaning
 
 FULL = Headline(subject="Ceph", about="thing", says="blocked writes", now="is blocking writes")
@@ -182,7 +181,7 @@ def test_recent_command_output_shows_a_node_without_a_log_as_online(listed_at, e
 def test_a_node_that_is_cut_off_is_not_called_online():
     at_end = account(finding(end=None)).at_end
     assert NO_QUORUM.now in at_end.statement
-    assert missing_from(at_end.detail, "alpha", "beta", "gamma") == ["alpha"]
+    assert "beta and gamma are online." in at_end.statement
 
 
 def test_a_loss_that_ended_with_its_observer_is_not_a_recovery():
@@ -243,8 +242,8 @@ def test_a_fault_in_undated_log_lines_is_not_ongoing():
 
 
 def test_a_storage_failure_may_be_older_than_its_first_line():
-    assert "since at least 02:10" in account(finding(end=None, class_="storage_failure")).summary.headline
-    assert "since 02:10" in account(finding(end=None)).summary.headline
+    assert "since at least 02:10" in printed_headline(account(finding(end=None, class_="storage_failure")))
+    assert "since 02:10" in printed_headline(account(finding(end=None)))
 
 
 def test_the_timeline_of_a_fence_has_no_step_of_the_fence_before_it():
@@ -281,15 +280,10 @@ def test_the_timeline_reports_the_return_of_quorum_once():
     assert [NO_QUORUM.recovered in row.text for row in case.story if row.at == at(900)] == [True]
 
 
-def test_the_root_cause_names_the_sign_that_points_toward_it():
-    case = account(finding(headline=Headline(says="lost quorum", lead="NIC eno2 lost its link.")))
-    assert fact(case, "root_cause").endswith("NIC eno2 lost its link. The underlying reason was not determined.")
-
-
 def test_a_guest_that_is_down_is_not_followed_by_doubt_that_the_problem_persists():
     failure = finding(class_="resource_exhaustion", guests=("vm:100",), course=Course.EVENT, end=600)
     case = account(failure, intervals=downtime("vm:100", 600, None, state="ended"))
-    assert (case.summary.status, case.at_end.statement) == ("ongoing", "VM 100 is down.")
+    assert (case.summary.status, case.at_end.statement) == ("ongoing", "VM 100 is down. All 3 nodes are online.")
 
 
 def test_a_task_on_a_guest_is_a_candidate_cause_only_for_an_incident_of_that_guest():
@@ -299,30 +293,23 @@ def test_a_task_on_a_guest_is_a_candidate_cause_only_for_an_incident_of_that_gue
     own, other = (replace(finding(guests=(guest,)), class_="task_failure") for guest in ("vm:7", "vm:8"))
     assert [change.role for change in account(other, changes=changes).history.changes] == [""]
     case = account(own, changes=changes)
-    assert missing_from(fact(case, "root_cause"), changes[0].what, "ada@pve", "candidate") == []
+    assert [change.role for change in case.history.changes] == ["candidate"]
 
 
 def test_a_node_whose_pmxcfs_is_offline_is_not_called_online():
     offline = finding(end=None, rule="pmxcfs-offline-by-status", class_="service_failure")
-    assert missing_from(account(offline).at_end.detail, "alpha", "beta", "gamma") == ["alpha"]
-
-
-@pytest.mark.parametrize(("lines", "is_explained"), [(3, True), (500, False)])
-def test_the_benign_messages_of_a_short_excerpt_are_explained(lines, is_explained):
-    source = replace(account().sources[0], lines=lines)
-    case = account(sources=(source,), benign=(Benign("A request was repeated", "The retry is harmless."),))
-    assert ("The retry is harmless." in fact(case, "confidence")) is is_explained
+    assert "beta and gamma are online." in account(offline).at_end.statement
 
 
 def test_a_known_bug_is_not_called_an_undetermined_reason():
     case = account(finding(headline=Headline(says="lost quorum", known="This matches a known bug")))
-    assert fact(case, "root_cause").endswith("This matches a known bug.")
+    assert case.summary.headline.endswith("This matches a known bug.")
 
 
 def test_the_loss_of_a_node_is_not_its_own_root_cause():
     case = account(finding(class_="node_lost", headline=Headline(says="stopped responding", logged=True)))
     assert leading_incident(case).cause.basis == "unknown"
-    assert fact(case, "root_cause").startswith("Unknown")
+    assert "because" not in case.summary.headline
 
 
 @pytest.mark.parametrize(("criticality", "is_major"), [(Criticality.LOW, False), (Criticality.HIGH, True)])

@@ -61,7 +61,9 @@ def migrated(document):
 @pytest.mark.parametrize("age", [as_first_release, as_second_release])
 def test_an_old_report_gets_the_status_impact_and_timeline_of_a_new_analysis(current, age):
     document = migrated(age(current))
-    assert document["summary"]["headline"].startswith("gamma was reset by its watchdog (fenced) at about 02:16")
+    assert document["summary"]["headline"].startswith(
+        "gamma was reset by its watchdog (fenced) at about 2026-03-14 01:16"
+    )
     for key in ("status", "severity", "incident", "root_cause"):
         assert document["summary"][key] == current["summary"][key]
     assert document["impact"] == current["impact"]

@@ -7,7 +7,6 @@ from pathlib import Path
 import msgspec
 import pytest
 from jsonschema import Draft202012Validator
-from pveforensics.summary.rounding import round_durations
 from support.command_line import run
 from support.shared_cases import demo_json
 
@@ -45,8 +44,8 @@ def test_a_report_keeps_its_findings_and_lines(name):
 def test_a_report_gains_what_every_current_one_has(name):
     document = loaded(name).document
     assert document.summary.impact_level
-    assert ToldReport(document).story.statements[0].text in round_durations(document.summary.headline)
-    assert all(incident.rank and incident.headline == incident.opening for incident in document.summary.incidents)
+    assert ToldReport(document).story.statements[0].text in document.summary.headline
+    assert all(incident.rank and incident.headline for incident in document.summary.incidents)
     assert all(incident.head and incident.age for incident in document.incidents)
     assert all(node.periods for node in document.nodes if node.coverage)
 
@@ -96,7 +95,7 @@ def test_a_report_with_two_headlines_takes_that_of_its_story_and_quotes_the_othe
     statements = before["stories"][0]["statements"]
     told = " ".join(each["text"] for each in statements if each["part"] == "title" or each["kind"] == "remark")
     assert document.summary.headline == told != before["summary"]["headline"]
-    assert [passage.text for passage in document.original_summary] == [before["summary"]["headline"]]
+    assert before["summary"]["headline"] in [passage.text for passage in document.original_summary]
 
 
 def test_withdrawn_advice_stays_withdrawn_also_after_saving():
@@ -127,3 +126,12 @@ def test_the_nulls_of_a_report_that_an_earlier_release_saved_again_stand_for_mis
 def test_a_new_report_quotes_nothing():
     assert json.loads(demo_json())["original_summary"] == []
     assert load_document(demo_json()).original_summary == []
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_the_retired_sentences_on_other_incidents_are_quoted(name):
+    summary, document = stored(name).get("summary", {}), loaded(name).document
+    retired = [problem["text"] for problem in summary.get("other_problems", ())]
+    retired += [fact["answer"] for fact in summary.get("facts", ()) if fact["topic"] == "root_cause"]
+    assert [text for text in retired if text not in original_text(document)] == []
+    assert "root_cause" not in {fact.topic for fact in document.summary.facts}

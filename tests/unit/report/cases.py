@@ -41,7 +41,8 @@ from pveforensics.model import (
     RuledOut,
     SourceInfo,
 )
-from pveforensics.report.story.compose import ToldReport, add_stories
+from pveforensics.report.story.compose import tell_report
+from pveforensics.report.text_reading import TextReading
 from pveforensics.timebase import Instant
 from pveforensics.version import __version__
 
@@ -58,7 +59,7 @@ def document(case: Case) -> schema.Document:
 
 def first_sentence(document) -> str:
     """As every output begins."""
-    return add_stories(ToldReport(document).doc).summary.headline
+    return TextReading(tell_report(document)).headline.plain
 
 
 T0 = datetime.datetime(2026, 3, 14, 2, 0, tzinfo=datetime.UTC)

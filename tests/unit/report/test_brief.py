@@ -7,7 +7,6 @@ import cases
 import pytest
 from many_guests import report_with_guests
 from msgspec.structs import replace
-from small_cases import several_outages
 from support.documents.anonymized import BriefWriter
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case
@@ -184,14 +183,6 @@ def test_the_notice_of_a_recording_has_no_other_guest_in_its_source():
     page = pveforensics.analyze(recording_path("power-cut"), guest=own).to_brief()
     assert not mentions.search(page)
     assert own.upper().replace(":", " ") in text_of(page)
-
-
-def test_other_incidents_are_left_out_but_one_that_lasts_is_named():
-    report = ToldReport(make_document(several_outages()))
-    other = next(outage for outage in report.other_outages if outage.nodes != report.lead.nodes)
-    assert other.title not in text_of(brief_html(report))
-    lasting = replace(report.doc, at_end=replace(report.doc.at_end, ongoing=[other.head]))
-    assert other.title in text_of(brief_html(lasting))
 
 
 def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_stated():

@@ -17,6 +17,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.report.editable import pack_activity, story_attributes, title_attributes
 from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
+from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
@@ -32,7 +33,7 @@ MARK = re.compile(
 
 def titles_of(document):
     reading = TeamReading(ToldReport(document))
-    return reading.title.text, *map(title_attributes(reading).get, FORMS)
+    return plain_prose(reading.title.text, reading.headline_clock), *map(title_attributes(reading).get, FORMS)
 
 
 def test_a_headline_has_a_form_without_its_cause_its_status_and_both():

@@ -28,7 +28,6 @@ def test_a_guest_that_a_user_stopped_gets_no_all_clear():
 def test_a_refused_start_is_the_impact_of_a_lock():
     screen = screen_of("lock-left-behind")
     assert "Impact level: Minor. 1 guest could not be started." in screen
-    assert "It blocks starts" in screen
 
 
 def test_an_ongoing_failure_is_not_called_a_risk():
@@ -38,7 +37,7 @@ def test_an_ongoing_failure_is_not_called_a_risk():
 
 
 def test_the_story_does_not_repeat_a_sentence_of_the_headline():
-    assert screen_of("oom-kill").partition("WHAT TO DO")[0].count("no restart of VM 101.") == 1
+    assert screen_of("oom-kill").partition("WHAT TO DO")[0].count("It is unknown whether VM 101 is running.") == 1
 
 
 def test_a_link_to_an_rrd_file_names_what_it_measures():

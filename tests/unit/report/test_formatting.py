@@ -12,7 +12,7 @@ from pveforensics.case import schema
 from pveforensics.case.document import document_json
 from pveforensics.migration.loading import load_document
 from pveforensics.migration.periods import add_periods
-from pveforensics.model import FindingRole, Link, Phrase
+from pveforensics.model import FindingRole, Link
 from pveforensics.report import details
 from pveforensics.report.drawing.lanes import find_lanes
 from pveforensics.report.html import report_html
@@ -71,9 +71,8 @@ def test_every_output_repeats_the_summary_whatever_the_findings_say(fenced):
     changed = with_summary(
         replace(fenced, at_end=replace(fenced.at_end, brief="All is odd. vm:7 floats.")),
         headline=headline,
-        headline_parts=[Phrase(headline)],
     )
-    changed = with_lead(changed, headline=headline, opening="", explanation=explanation)
+    changed = with_lead(changed, headline=headline, explanation=explanation)
     expected = (headline, "All is odd. VM 7 floats.", "The tide came in.", "Still unknown: Why it rose.")
     for output in outputs(changed):
         assert [each for each in expected if each not in output] == []

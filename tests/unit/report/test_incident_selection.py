@@ -2,7 +2,6 @@
 
 import pytest
 from msgspec.structs import replace
-from pveforensics.report.next_incidents import describe_duration
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
@@ -10,11 +9,7 @@ from pveforensics.case.document import make_document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
 from pveforensics.report.downtime_table import downtime_csv
-from pveforensics.report.markdown import MARKDOWN
-from pveforensics.report.phrases import time_us
-from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.terminal import terminal_summary
 from pveforensics.unattended.boot_text import describe_outcome, mail_body
 
 CASE = "qemu-process-killed"
@@ -31,19 +26,6 @@ def past_outages(report):
     outages = [incident for incident in others if incident.category == "outage"]
     assert outages
     return outages
-
-
-def test_every_other_outage_has_its_impact_in_the_postmortem(report, past_outages):
-    others = postmortem_markdown(report).partition("### Other outages")[2].partition("## Impact")[0]
-    for outage in past_outages:
-        assert MARKDOWN.prose(describe_duration(report, outage), report.clock, time_us(outage.start)) in others
-
-
-def test_other_problems_follow_the_story_in_the_terminal(report):
-    problems = [schema.OtherProblem(text=f"Pool tank{number} is full.") for number in range(9)]
-    text = terminal_summary(replace(report.doc, summary=replace(report.summary, other_problems=problems)))
-    parts = ("Status: Ongoing", "WHAT TO DO", "Also wrong now", "Pool tank0 is full.", "4 more problems")
-    assert tuple(sorted(parts, key=text.index)) == parts
 
 
 def test_the_actor_is_the_last_column_of_the_downtimes(report):

@@ -5,8 +5,6 @@ import re
 import cases
 import pytest
 from msgspec.structs import replace
-from small_cases import several_outages
-from support.checks.report_text import report_text
 from support.shared_cases import shared_case
 
 from pveforensics.case import schema
@@ -31,23 +29,12 @@ def test_the_impact_table_has_the_last_backup_only_where_data_was_lost(data_age_
     assert headings(page, "guests unavailable") == ["What", "Effect", "From", "Until", "Duration", *columns]
 
 
-def test_the_outage_table_has_only_columns_with_a_value():
-    page = report_html(make_document(several_outages()))
-    assert headings(page, "outages") == ["Impact", "When", "Outage", "Duration", "Effect on guests"]
-
-
 def test_the_story_comes_first_and_all_else_is_in_one_closed_appendix():
     page = report_html(make_document(shared_case(demo_bundle())))
     top, _, appendix = page.partition('<details id="appendix">')
     titles = [re.sub("<.*?>| of all nodes .*", "", title) for title in re.findall("(?<! hidden>)<h2>(.*?)</h2>", top)]
-    assert titles == ["Impact", "What happened", "Follow-up", "Timeline", "Logs"]
+    assert titles == ["Impact", "What happened", "Follow-up", "Other downtime", "Timeline", "Logs"]
     assert "Findings and evidence" in appendix
-
-
-def test_the_table_of_other_outages_is_in_the_appendix_which_counts_them():
-    page = report_html(make_document(several_outages()))
-    assert page.index('id="appendix"') < page.index('class="outages"')
-    assert "[folded] Appendix 5 other incidents," in report_text(page)
 
 
 def test_a_closed_group_names_unrecognized_errors_and_reading_problems():

@@ -47,7 +47,7 @@ def test_every_postmortem_has_all_sections_and_its_blanks(name):
 def test_an_outage_is_filled_in_from_the_logs():
     document = add_stories(cases.document(cases.fenced()))
     sections = sections_of(cases.fenced())
-    assert document.summary.headline in sections["Summary"]
+    assert cases.first_sentence(document) in sections["Summary"]
     assert "1 guest was unavailable" in sections["Impact"]
     times = re.findall(r"(?m)^\| (\d\d:\d\d:\d\d) \|", sections["Timeline"])
     assert (times, len(times)) == (sorted(times), len(document.story))
@@ -72,24 +72,9 @@ def test_no_failure_is_denied_without_evidence():
     assert not re.search("No (outage|failure)", "".join(sections.values()))
 
 
-def test_each_other_outage_has_one_line_and_no_events():
-    case = cases.many(nodes=4, incidents=5)
-    report = tell_report(cases.document(case))
-    sections = sections_of(case)
-    others = sections["Summary"].partition("### Other outages")[2].strip().splitlines()
-    assert len(others) == len(report.other_outages) > 1
-    assert len(re.findall(r"(?m)^\| \d", sections["Timeline"])) == len(report.sequences[report.lead_id].rows)
-
-
 @pytest.fixture(scope="module")
 def switch_outage():
     return lead_with_time(make_document(recording_case("qemu-process-killed")), "2026-12-27T09:01:20.000Z")
-
-
-def test_a_finding_of_several_nodes_is_summarized_once(switch_outage):
-    root_cause = split_sections(switch_outage)["Root cause"]
-    assert root_cause.count("the evidence points to its HA watchdog") == 1
-    assert re.search(r"self-fence.*\n.*also found on hv0\d and hv0\d", root_cause)
 
 
 def test_a_guest_that_a_user_stopped_has_its_request_as_the_cause():
@@ -104,7 +89,7 @@ def test_a_guest_that_a_user_stopped_has_its_request_as_the_cause():
 
 def test_a_recorded_outage_is_told_without_the_one_before_it(switch_outage):
     sections = split_sections(switch_outage)
-    assert "09:52" in sections.pop("Summary")
+    assert "09:52" in sections.pop("Impact")
     assert not re.search("09:5[2-7]:|pvescheduler|backup of CT 200", "".join(sections.values()))
     assert sections["Action items"].count("Add a redundant corosync link") == 1
 

@@ -6,7 +6,7 @@ import re
 import cases
 import pytest
 from msgspec.structs import replace
-from small_cases import DAY_S, at, several_outages
+from small_cases import DAY_S
 from support.checks.brief_text import brief_text
 from support.checks.report_text import report_text
 from support.recordings.index import recording_bundles
@@ -18,6 +18,7 @@ from pveforensics.model import NotRead, Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
+from pveforensics.report.labels import OTHER_DOWNTIME
 from pveforensics.report.page.incident_parts import list_incidents
 from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import time_us
@@ -71,9 +72,11 @@ def test_the_top_of_the_report_has_every_statement_of_the_brief(name):
     for statement in report.story.statements:
         if statement.is_internal or statement.in_repair:
             continue
-        clock = reading.events_clock if statement.part == "events" else reading.clock
+        clocks = {"events": reading.events_clock, "title": reading.headline_clock}
+        clock = clocks.get(statement.part, reading.clock)
         assert plain_prose(statement.text, clock, reading.near).replace("`", "") in top
-    status_and_rows = [line for line in brief_text(brief_html(report)).splitlines() if " | " in line]
+    impact = brief_text(brief_html(report)).partition(OTHER_DOWNTIME)[0]
+    status_and_rows = [line for line in impact.splitlines() if " | " in line]
     assert [line for line in (reading.status(), *status_and_rows) if line.strip(" |") not in top] == []
 
 
@@ -151,40 +154,12 @@ def test_what_a_required_repair_requires_is_shown_too(fenced):
     assert is_whole(first, top)
 
 
-@pytest.mark.parametrize(
-    ("subject", "is_named"), [("vm:104", True), ("service:pvestatd@beta", True), ("replication:104-0", False)]
-)
-def test_a_later_outage_has_a_line_if_somebody_can_have_noticed_it(subject, is_named):
-    report = ToldReport(make_document(several_outages()))
-    later = max(report.other_outages, key=lambda other: other.start)
-    (earlier,) = (other for other in report.other_outages if other.nodes == ["beta"])
-    moved = replace(later, start=at(18 * DAY_S).iso(), end=at(18 * DAY_S + 60).iso())
-    rows = [
-        schema.OutageRow(subject=name, effect="down", incident=each.incident, start=each.start, end=each.end)
-        for name, each in ((subject, moved), ("vm:104", earlier))
-    ]
-    incidents = [moved if each == later else each for each in report.summary.incidents]
-    document = replace(report.doc, outages=rows, summary=replace(report.doc.summary, incidents=incidents))
-    top, _ = top_and_appendix(document)
-    lines = re.findall(r'<p class="other"[^>]*><span class="words">(.*?):.*?href="#([^"]+)"', top)
-    assert lines == [("A later outage", later.incident)] * is_named
-    assert ("A later outage" in brief_html(document)) == is_named
-
-
 @pytest.mark.parametrize("is_damaged", [True, False])
 def test_the_status_of_an_incomplete_analysis_links_to_the_sources(is_damaged):
     skipped = NotRead("a.tgz", "the archive is cut off", damage=is_damaged)
     top, appendix = top_and_appendix(cases.document(replace(cases.fenced(), not_read=(skipped,))))
     assert ('href="#sources"' in top.partition("</header>")[0]) == is_damaged
     assert 'id="sources"' in appendix
-
-
-def test_the_appendix_has_every_other_problem(fenced):
-    problems = [
-        schema.OtherProblem(text=f"Pool tank{number} is full.", long_standing=number > 4) for number in range(9)
-    ]
-    top, appendix = top_and_appendix(replace(fenced, summary=replace(fenced.summary, other_problems=problems)))
-    assert [problem.text for problem in problems if problem.text not in appendix or problem.text in top] == []
 
 
 def test_events_that_span_days_date_every_time(fenced):

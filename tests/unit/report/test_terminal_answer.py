@@ -5,6 +5,7 @@ import sys
 import cases
 import pytest
 from msgspec.structs import replace
+from support.checks.case_facts import printed_headline
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
@@ -22,10 +23,10 @@ def test_a_recorded_outage_fits_on_one_screen():
     document = make_document(recording_case("qemu-process-killed"))
     answer = terminal_answer(document)
     assert len(answer.splitlines()) <= ANSWER_LINES
-    assert answer.split("\n\n")[0].split() == document.summary.headline.split()
+    assert answer.split("\n\n")[0].split() == printed_headline(recording_case("qemu-process-killed")).split()
     parts = ("Ongoing at 10:", "Times in CET", "qm start 103", "Add -v")
     assert tuple(sorted(parts, key=answer.index)) == parts
-    assert "09:52" in answer or "2 other outages" in answer
+    assert "09:52" in answer or "5 other outages" in answer
     crowded = terminal_answer(document, followed_by="x" * 80 * ANSWER_LINES)
     assert ("\nIMPACT\nWhat " in answer, "\nIMPACT\nWhat " in crowded) == (True, False)
     assert "The report lists 1 impact row" in crowded

@@ -2,6 +2,7 @@
 
 import pytest
 from small_cases import DAY_S, account, at, chain, downtime, finding, meant, weeks
+from support.checks.case_facts import printed_headline
 from support.checks.impact_rows import shown_rows
 
 from pveforensics.model import Course, Ending, GuestEffect, Headline, OutageRow
@@ -34,7 +35,7 @@ def crash(node, last_line, boot):
 @pytest.mark.parametrize(("last_line", "is_bounded_by_first_boot"), [(610, True), (900, False)])
 def test_nodes_that_stopped_together_were_down_by_the_first_boot(last_line, is_bounded_by_first_boot):
     ends = crash("alpha", 600, 780), crash("beta", last_line, 2400)
-    headline = account(*ends, incidents=chain(*ends)).summary.headline
+    headline = printed_headline(account(*ends, incidents=chain(*ends)))
     boot = at(780 if is_bounded_by_first_boot else 2400)
     assert f"and {boot.iso()[11:16]}" in headline
 
@@ -48,9 +49,9 @@ def failed_job(job, start):
 @pytest.mark.parametrize(("second", "is_added"), [("101-0", True), ("100-0", False)])
 def test_the_headline_names_every_replication_job_that_failed(second, is_added):
     jobs = failed_job("100-0", 600), failed_job(second, 601)
-    headline = account(*jobs, incidents=chain(*jobs)).summary.headline
+    headline = printed_headline(account(*jobs, incidents=chain(*jobs)))
     assert second in headline
-    assert ("failed too" in headline) == is_added
+    assert ("The same happened" in headline) == is_added
 
 
 @pytest.mark.parametrize(("down_s", "does_web_lead"), [(60, True), (1200, False)])

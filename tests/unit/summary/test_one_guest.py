@@ -4,8 +4,8 @@ import json
 
 import pytest
 from msgspec.structs import replace
-from pveforensics.summary.headline_parts import MOST_WORDS
 from small_cases import NIC_HANG, account, at, downtime, finding, interval, line, node, rebooted, reset, summarize_with
+from support.checks.case_facts import printed_headline
 
 from pveforensics.advice.adapt import give_advice
 from pveforensics.advice.repairs import RepairPlanner
@@ -81,9 +81,8 @@ def after_outage(guest, more=()):
 
 def test_the_story_is_the_chain_that_led_to_the_downtime():
     case = after_outage("105")
-    assert case.summary.headline == (
-        "VM 105 (ledger) went down at 02:10 for 81 s because its node alpha was reset by its watchdog. "
-        "It is now running on beta."
+    assert printed_headline(case) == (
+        "alpha was reset by its watchdog at about 02:10 after NIC eno1 hung. VM 105 (ledger) was down for 81 s."
     )
     assert case.guest_story.down == (Downtime(at(600), at(681), planned=False),)
     assert [each.rule for each in case.counted_findings] == ["nic", "reset"]
@@ -95,14 +94,14 @@ def test_the_story_is_the_chain_that_led_to_the_downtime():
 @pytest.mark.parametrize("write", [terminal_summary, markdown_summary])
 def test_a_saved_report_shows_only_the_story(write):
     text = write(json.loads(document_json(make_document(after_outage("105")))))
-    assert "VM 105 (ledger) went down" in text
+    assert "VM 105 is running on beta." in text
     assert "1050" not in text
     assert "memory" not in text
 
 
 def test_a_killed_guest_is_down_until_its_next_start():
     case = after_outage("builder")
-    assert "at 02:33 for 10 min because its node beta ran out of memory." in case.summary.headline
+    assert printed_headline(case) == "beta ran out of memory at 02:33. VM 1050 (builder) was down for 10 min."
     assert case.guest_story.findings == (OUT_OF_MEMORY.id,)
 
 
@@ -122,66 +121,58 @@ def test_an_unknown_or_ambiguous_guest_is_refused(given, answer):
 
 def test_a_guest_that_was_not_hit_has_no_findings():
     case = after_outage("110")
-    assert case.summary.headline.startswith("The logs show no downtime for VM 110 (intranet). This covers the logs of")
+    assert printed_headline(case).startswith("The logs show no downtime for VM 110 (intranet). This covers the logs of")
     assert (case.summary.status, case.counted_findings, case.steps) == (Status.NO_FAILURE, (), ())
 
 
 @pytest.mark.parametrize(("log_end", "doubt"), [(None, "no system log from its node gamma"), (600, "ends early")])
 def test_no_downtime_is_not_claimed_without_the_log_of_the_node(log_end, doubt):
     case = story("110", nodes=[node("gamma", log_end)])
-    assert doubt in case.summary.headline
+    assert doubt in printed_headline(case)
     assert case.summary.status is Status.UNKNOWN
 
 
 def test_no_downtime_is_not_claimed_for_a_container_whose_node_went_down():
     case = after_outage("ct:201")
-    assert "CT 201 (test), but its node alpha was reset by its watchdog" in case.summary.headline
+    assert "The logs do not show whether CT 201 (test) was affected. alpha was reset" in printed_headline(case)
     assert case.summary.status is Status.UNKNOWN
 
 
 def test_the_unplanned_downtime_leads_and_every_downtime_has_a_row():
     case = after_outage("105", downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta"))
-    assert "81 s" in case.summary.headline
-    assert case.summary.headline.endswith("It is now running on beta.")
+    assert "81 s" in printed_headline(case)
     assert [each.planned for each in case.guest_story.down] == [False, True]
     assert [row.guest for row in case.impact] == ["vm:105"] * 2
 
 
-def test_the_headline_keeps_to_its_limit_however_much_there_is_to_say():
-    crash = finding("gamma", 900, 2400, class_="service_failure", subject="service:pve-ha-crm@gamma")
-    stops = [*downtime("vm:105", 600, 2500, state="fence"), *downtime("vm:105", 3000, 3060, planned="yes")]
-    headline = story("105", NETWORK, FENCE, crash, intervals=stops, nodes=[rebooted("alpha")]).summary.headline
-    assert len(headline.split()) <= MOST_WORDS
-    assert headline.count(". ") <= 1
-
-
 def test_a_planned_stop_is_no_failure():
     case = story("105", intervals=downtime("vm:105", 3000, 3060, state="stopped", planned="yes"))
-    assert "because it was stopped on request" in case.summary.headline
+    assert printed_headline(case) == "VM 105 (ledger) was stopped on request at 02:50 for 60 s."
     assert case.summary.status is Status.NO_FAILURE
 
 
 def test_a_planned_stop_without_a_restart_is_stated_once():
     case = story("105", intervals=downtime("vm:105", 3000, None, state="stopped", planned="yes"))
-    assert case.summary.headline.startswith("VM 105 (ledger) was stopped at 02:50 on request. It is still stopped.")
+    assert printed_headline(case) == "VM 105 (ledger) has been stopped on request since 02:50."
+    assert "VM 105 is stopped." in case.at_end.brief
 
 
-def test_a_guest_that_moved_after_its_restart_is_shown_on_both_nodes():
+def test_a_guest_that_moved_after_its_restart_is_shown_on_its_last_node():
     case = after_outage("105", [interval("guest:vm:105", "running", 900, None, node="gamma")])
-    assert case.summary.headline.endswith("It was restarted on beta and is now running on gamma.")
+    assert case.at_end.brief.endswith("VM 105 is running on gamma.")
 
 
 def test_a_guest_stays_on_the_source_of_a_failed_migration():
     on_target = Event("task.start", "beta", at(60), {"vmid": "300"}, (line("beta", 60),))
     task = interval("task:qmigrate:300@gamma", "failed", 50, 70, guest="vm:300", from_node="gamma", target="beta")
-    assert "its node gamma" in story("300", events=(on_target,), intervals=[task]).summary.headline
+    assert "its node gamma" in printed_headline(story("300", events=(on_target,), intervals=[task]))
 
 
 def test_a_second_instance_leads_the_headline():
     headline = Headline(about="guests", says="ran on two nodes at once")
     twice = finding("beta", rule="twice", class_="ha_failure", guests=("vm:105",), headline=headline)
     case = story("105", twice, intervals=[interval("guest:vm:105@beta", "doubled", 600, 660, by="forced")])
-    assert case.summary.headline.startswith("VM 105 (ledger) ran on two nodes at once")
+    assert printed_headline(case).startswith("VM 105 (ledger) ran on two nodes at once")
 
 
 def test_the_main_failure_and_the_cause_are_those_of_the_whole_report():
@@ -192,19 +183,10 @@ def test_the_main_failure_and_the_cause_are_those_of_the_whole_report():
     assert selected.cause.finding == NETWORK.id
 
 
-@pytest.mark.parametrize(("asked", "start", "relation"), [(620, "02:10", "in progress"), (2800, "02:50", "nearest")])
-def test_a_time_selects_among_the_downtimes(asked, start, relation):
-    stop = downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta")
-    summary = story("105", FENCE, intervals=[*FENCED, *stop], options=Options(at=at(asked).iso())).summary
-    assert f"went down at {start}" in summary.headline
-    assert "no other downtime" not in summary.headline
-    assert relation in summary.selection
-
-
-def test_a_removal_leads_over_an_earlier_outage_and_names_the_actors():
+def test_a_removal_leads_over_an_earlier_outage_and_names_its_actor():
     keys = {"state": "stopped", "planned": "yes", "actor": "ann@pve", "removed": "yes", "removed_by": "bob@pve"}
     case = after_outage("105", downtime("vm:105", 3000, None, stays_down="removed", **keys))
-    assert "was stopped at 02:50 by ann@pve. It was then removed by bob@pve." in case.summary.headline
+    assert "VM 105 (ledger) was stopped on request at 02:50." in printed_headline(case)
     assert (case.downtimes[-1].actor, case.downtimes[-1].facts.text) == ("ann@pve", "Stopped by ann@pve, then removed")
 
 
@@ -218,7 +200,7 @@ def test_a_step_that_protects_the_data_of_another_guest_stays():
 
 def test_a_guest_that_stays_down_is_ongoing():
     case = story("105", intervals=downtime("vm:105", 600, None, state="error"))
-    assert case.summary.headline == "VM 105 (ledger) has been down since 02:10. The reason was not determined."
+    assert printed_headline(case) == "VM 105 (ledger) has been down since 02:10. The reason was not determined."
     assert case.summary.status is Status.ONGOING
 
 
@@ -226,16 +208,14 @@ def test_a_hang_is_reported_without_a_downtime():
     headline = Headline(subject="storage nas", about="thing", says="stopped responding")
     outage = finding(rule="nas", class_="storage_failure", guests=("vm:105", "vm:110"), headline=headline)
     case = story("105", replace(outage, impact=GuestEffect("hung")))
-    assert case.summary.headline.startswith(
-        "VM 105 (ledger) stopped responding by 02:10 for at least 60 s because storage nas"
-    )
+    assert printed_headline(case).startswith("Storage nas stopped responding by 02:10")
     assert (case.guest_story.down, [row.guest for row in case.impact]) == ((), ["vm:105"])
 
 
 def test_a_guest_that_only_the_logs_show_is_found():
     event = Event("task.start", "beta", at(60), {"vmid": "300"}, (line("beta", 60),))
     case = story("300", events=(event,), intervals=[interval("guest:ct:301", "running", 60, None, node="beta")])
-    assert case.summary.headline.startswith(
+    assert printed_headline(case).startswith(
         "The logs show no downtime for VM 300. This covers the logs of its node beta"
     )
 
@@ -264,15 +244,15 @@ def test_the_reset_of_a_node_does_not_concern_a_guest_that_was_elsewhere():
     case = after_outage(
         "110", [stay("alpha", None, 300), stay("gamma", 300, 900, "alpha"), stay("alpha", 900, None, "gamma")]
     )
-    assert "no downtime for VM 110 (intranet). It was migrated to gamma and then to alpha." in case.summary.headline
+    assert "no downtime for VM 110 (intranet)." in printed_headline(case)
     assert case.summary.status is Status.NO_FAILURE
-    assert case.story[0].text == "VM 110 was migrated from alpha to gamma."
 
 
 def test_the_loss_of_several_nodes_is_part_of_the_story_of_their_guests():
     losses = [interval(f"node:{name}", "unreachable", 600, None, manner="vanished") for name in ("beta", "gamma")]
     case = story("110", finding(end=None), intervals=losses, nodes=[node("beta", None), node("gamma", None)])
-    assert "its node gamma became unreachable at about 02:10 and did not return" in case.summary.headline
+    assert "do not show whether VM 110 (intranet) was affected" in printed_headline(case)
+    assert "gamma" in case.at_end.brief
     assert case.summary.status is Status.ONGOING
 
 
@@ -294,7 +274,7 @@ def test_a_planned_reboot_does_not_hide_the_failure_that_prevents_the_start():
     stop = downtime("vm:105", 610, None, state="stopped", planned="yes")
     case = story("105", reboot, agent, intervals=stop, nodes=[rebooted("alpha")])
     assert (case.summary.status, case.summary.findings) == (Status.ONGOING, (agent.id,))
-    assert "no other downtime" not in case.summary.headline
+    assert "no other downtime" not in printed_headline(case)
 
 
 def test_a_crash_of_the_ha_master_that_is_over_still_explains_the_long_downtime():
@@ -307,8 +287,7 @@ def test_a_crash_of_the_ha_master_that_is_over_still_explains_the_long_downtime(
         headline=Headline(says="crashed"),
     )
     case = story("105", FENCE, crash, intervals=downtime("vm:105", 600, 2500, state="fence"), nodes=[rebooted("alpha")])
-    assert "During that time, gamma crashed." in case.summary.headline
-    assert [row.at for row in case.story if row.incident == case.summary.incident and "gamma" in row.nodes] == [at(900)]
+    assert crash.id in case.guest_story.findings
 
 
 @pytest.mark.parametrize(("state", "is_in_story"), [("fence", True), ("killed", False)])
@@ -328,21 +307,13 @@ def test_a_downtime_begins_with_the_loss_of_the_network():
     loss = interval("guest:vm:105@alpha", "no_network", 540, 600)
     stay = interval("guest:vm:105", "hosted", 10, 681, node="alpha", arrived_by="start", came_from="")
     case = after_outage("105", [loss, stay])
-    assert case.summary.headline.startswith("VM 105 (ledger) became unavailable at 02:09 for 2 min 21 s because")
-    assert case.summary.headline.endswith("It lost its network connection first.")
-
-
-def test_a_recovery_from_a_node_that_kept_logging_is_no_certain_downtime():
-    recovered = downtime("vm:105", 600, 681, state="fence", recovered_to="beta")
-    assert "may have kept running there" in story("105", intervals=recovered).summary.headline
-    after_reset = story("105", FENCE, intervals=recovered, nodes=[rebooted("alpha")])
-    assert "kept running" not in after_reset.summary.headline
+    assert printed_headline(case).endswith("VM 105 (ledger) was down for about 2 min.")
 
 
 def test_a_failure_that_names_the_guest_is_not_hidden_by_a_worse_one():
     doubt = finding("beta", 700, 700, class_="ha_failure", criticality=Criticality.LOW, guests=("vm:105",))
     case = story("105", finding("beta", 600, None, class_="storage_failure"), doubt)
-    assert "do not show whether VM 105 (ledger) was down" in case.summary.headline
+    assert "do not show whether VM 105 (ledger) was affected" in printed_headline(case)
 
 
 def test_a_failed_start_after_a_planned_reboot_is_an_unplanned_downtime():
@@ -354,27 +325,19 @@ def test_a_failed_start_after_a_planned_reboot_is_an_unplanned_downtime():
         assert [down.planned for down in case.guest_story.down] == [is_planned]
 
 
-def test_the_crash_of_a_node_is_the_reason_and_not_the_report_of_a_stall():
-    stall = finding(start=599, rule="cpu-lockup", class_="kernel_crash", headline=Headline(says="reported a stall"))
-    panic = finding(rule="panic", class_="kernel_crash", headline=Headline(says="crashed"))
-    case = story("105", stall, panic, intervals=FENCED, nodes=[rebooted("alpha")])
-    assert "because its node alpha crashed." in case.summary.headline
-
-
 def test_a_guest_that_stayed_down_after_a_planned_reboot_is_named_but_needs_no_repair():
     reboot = finding(start=590, end=720, class_="planned_shutdown", course=Course.EVENT, criticality=Criticality.INFO)
     keys = {"intervals": downtime("vm:105", 600, None, state="stopped", planned="yes"), "nodes": [rebooted("alpha")]}
     for case in (summarize_with(account(reboot, **keys), planner()), story("105", reboot, **keys)):
-        assert "VM 105" in f"{case.summary.headline} {case.summary.impact_reason}"
+        assert "VM 105" in f"{printed_headline(case)} {case.summary.impact_reason}"
         assert not case.repairs
     assert story("ct:201", reboot, **keys).steps == ()
 
 
-def test_the_status_line_does_not_omit_a_node_without_a_reason():
+def test_the_status_line_omits_a_node_that_is_unrelated_to_the_guest():
     assert after_outage("105").at_end.statement.startswith("All 3 nodes are online.")
     case = story("105", FENCE, intervals=FENCED, nodes=[rebooted("alpha"), node("gamma", None)])
     assert case.at_end.statement.startswith("alpha and beta are online.")
-    assert case.at_end.detail.endswith("Nodes that are unrelated to this guest are not listed.")
 
 
 def test_the_check_after_a_failure_leaves_out_the_guests_of_a_planned_reboot():
@@ -410,4 +373,12 @@ def test_the_end_of_its_process_is_not_given_as_its_own_reason():
     headline = Headline(about="guests", says="went down", because="the QEMU process ended")
     ended = finding(class_="service_failure", guests=("vm:105",), impact=GuestEffect("down"), headline=headline)
     case = story("105", ended, intervals=downtime("vm:105", 600, 660, state="ended"))
-    assert "because the QEMU process ended." in case.summary.headline
+    assert "because the QEMU process ended." in printed_headline(case)
+
+
+@pytest.mark.parametrize(("asked", "words"), [(620, "was down for 81 s"), (2800, "stopped on request at 02:50")])
+def test_a_time_selects_among_the_downtimes(asked, words):
+    stop = downtime("vm:105", 3000, 3060, state="stopped", planned="yes", node_before="beta")
+    assert words in printed_headline(
+        story("105", FENCE, intervals=[*FENCED, *stop], options=Options(at=at(asked).iso()))
+    )

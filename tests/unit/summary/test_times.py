@@ -2,6 +2,7 @@
 
 import pytest
 from small_cases import account, finding
+from support.checks.case_facts import printed_headline
 
 from pveforensics.case import schema
 from pveforensics.case.restore import restore_total
@@ -42,14 +43,14 @@ def test_one_duration_for_several_guests_is_true_of_each():
     [
         ({"class_": "storage_failure", "end": None}, "since at least 02:10", " by this time."),
         ({"class_": "storage_failure"}, "by 02:10 for at least 60 s", " by this time."),
-        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min 55 s", " by this time."),
+        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min", " by this time."),
         ({"class_": "hardware_error", "course": Course.EVENT}, "at 02:10", " lost quorum."),
         ({}, "at 02:10 for 60 s", " lost quorum."),
     ],
 )
 def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys, in_headline, in_timeline):
     case = account(finding(**keys))
-    assert in_headline in case.summary.headline
+    assert in_headline in printed_headline(case)
     assert case.story[0].text.endswith(in_timeline)
 
 
@@ -69,4 +70,4 @@ def test_a_failure_that_was_detected_at_its_end_has_no_duration():
 def test_only_a_hardware_fault_that_a_check_found_may_be_older_than_its_line(program, words):
     fault = finding(class_="hardware_error", course=Course.FAULT, end=None)
     event = Event("disk_error", "alpha", fault.start, evidence=fault.evidence, program=program)
-    assert words in account(fault, events=(event,)).summary.headline
+    assert words in printed_headline(account(fault, events=(event,)))

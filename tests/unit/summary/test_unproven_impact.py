@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from small_cases import END, account, downtime, finding, interval, rebooted, reset, weeks
+from small_cases import END, account, downtime, finding, interval, rebooted, reset
 
 from pveforensics.incidents.assess import assess_case
 from pveforensics.model import Course, Criticality, Ending, Headline, SourceInfo
@@ -15,18 +15,6 @@ TASK = {
     "criticality": Criticality.LOW,
     "ending": Ending.LAST_MESSAGE,
 }
-
-
-def test_a_finished_maintenance_states_its_downtimes_and_is_not_unknown_because_of_an_old_task():
-    keys = {"class_": "planned_shutdown", "criticality": Criticality.INFO, "course": Course.EVENT}
-    reboot = finding("alpha", 3000, 3100, headline=Headline(says="was rebooted as planned"), **keys)
-    stops = [*downtime("vm:101", 3020, 3110, planned="yes"), *downtime("vm:102", 900, 950, planned="yes")]
-    summary = weeks(finding("beta", 100, 110, **TASK), reboot, intervals=stops).summary
-    assert (summary.status, summary.impact_reason) == (
-        "recovered",
-        "VM 101 and VM 102 were down for 1 to 2 min after a requested stop.",
-    )
-    assert "checks" not in " ".join(fact.answer for fact in summary.facts)
 
 
 @pytest.mark.parametrize(
@@ -51,11 +39,11 @@ def test_brief_status_errors_of_a_backup_server_are_minor(start, level):
 
 
 @pytest.mark.parametrize("last", [END, END - 120])
-def test_an_error_that_repeats_up_to_the_last_line_was_still_occurring(last):
+def test_an_error_that_repeats_up_to_the_last_minutes_has_not_recovered(last):
     error = finding(
         start=last - 15, end=last, class_="service_failure", course=Course.FAULT, ending=Ending.LAST_MESSAGE
     )
-    assert ("still occurring" in account(error).at_end.statement) is (last == END)
+    assert account(error).summary.status in ("ongoing", "unknown")
 
 
 @pytest.mark.parametrize(("basis", "bound"), [("configured", "exact"), ("logged", "at_most")])

@@ -61,7 +61,6 @@ def test_separate_reboots_are_not_told_as_one(result):
     outcome, summary, _, _ = analyze_reboots(result, (after("gamma", 0), after("alpha", 0)), "")
     assert outcome.index("Cause on gamma: ") < outcome.index("Cause on alpha: ")
     first, second = summary.split("SEPARATE INCIDENT\n")
-    assert "A later outage: alpha was reset" in " ".join(first.split())
     assert "alpha was reset" not in first.partition("\nIMPACT\n")[2]
     assert second.startswith("alpha was reset")
     assert "other outage" not in summary

@@ -1,0 +1,106 @@
+"""The table of other downtime and the totals of each guest, which are both read from the record."""
+
+import pytest
+from msgspec.structs import replace
+from small_cases import DAY_S, at, downtime, finding, reset, weeks
+
+from pveforensics.case.document import make_document
+from pveforensics.incidents.assess import assess_case
+from pveforensics.incidents.availability import sum_availability
+from pveforensics.model import Course, Headline, Options
+from pveforensics.report.availability import write_totals
+from pveforensics.report.brief.html import brief_html
+from pveforensics.report.html import report_html
+from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.story.compose import tell_report
+from pveforensics.report.terminal import terminal_summary
+from pveforensics.report.text_reading import TextReading
+
+HOUR_S = 3600
+LAST_DAY = 20 * DAY_S
+MORNING, NOON, LAST_WEEK = LAST_DAY + HOUR_S, LAST_DAY + 8 * HOUR_S, 14 * DAY_S
+
+
+def stop(guest, start, end):
+    return downtime(guest, start, end, state="stopped", planned="yes", node_before="beta")
+
+
+def month(*more, **keys):
+    """A long outage of beta leads. Alpha was reset on the same day and a week before."""
+    resets = [reset("beta", MORNING, MORNING + 4 * HOUR_S), *(reset("alpha", s, s + 120) for s in (NOON, LAST_WEEK))]
+    intervals = [
+        *downtime("vm:104", MORNING, MORNING + 4 * HOUR_S, node_before="beta"),
+        *downtime("vm:105", NOON, NOON + 300),
+        *downtime("vm:105", LAST_WEEK, LAST_WEEK + 600),
+    ]
+    case = weeks(*resets, intervals=[*intervals, *more], **keys)
+    index, _, table = assess_case(case)
+    return replace(case, outages=table.rows, availability=tuple(sum_availability(index, table.rows, (), None)))
+
+
+def table_of(case):
+    return TextReading(tell_report(make_document(case))).other_downtime
+
+
+def subjects(entries):
+    return [entry.what for entry in entries]
+
+
+def totals_of(case):
+    return {total.guest: total for total in make_document(case).availability}
+
+
+def test_the_last_day_is_shown_and_older_outages_are_folded():
+    table = table_of(month())
+    assert [(entry.what, entry.cells[2]) for entry in table.shown] == [("VM 105", "5 min")]
+    assert [(entry.what, entry.cells[2]) for entry in table.older] == [("VM 105", "10 min")]
+
+
+def test_a_requested_stop_is_shown_only_for_a_guest_of_the_leading_incident():
+    start = LAST_DAY + 12 * HOUR_S
+    table = table_of(month(*stop("vm:104", start, start + 200), *stop("vm:300", start, start + 200)))
+    assert (subjects(table.shown), subjects(table.requested)) == (["VM 105", "VM 104"], ["VM 300"])
+
+
+@pytest.mark.parametrize("write", [terminal_summary, markdown_summary, report_html])
+def test_every_output_has_the_rows(write):
+    rest = write(make_document(month())).partition("Other downtime")[2]
+    assert "VM 105" in rest
+    assert "5 min" in rest
+
+
+def test_the_brief_has_only_rows_of_its_own_guests():
+    start = LAST_DAY + 12 * HOUR_S
+    assert "Other downtime" not in brief_html(make_document(month()))
+    page = brief_html(make_document(month(*stop("vm:104", start, start + 200))))
+    assert "Other downtime" in page
+    assert "VM 105" not in page
+
+
+def test_a_date_means_the_whole_day():
+    options = Options(at=at(LAST_WEEK - 2 * HOUR_S).iso(), day_end=at(LAST_WEEK + 22 * HOUR_S).iso())
+    case = month(options=options)
+    assert "VM 105 was down for 10 min." in case.summary.headline
+    assert (case.summary.selection, table_of(case).shown) == ("", [])
+
+
+def test_an_incident_without_downtime_is_in_the_long_summary():
+    keys = {"class_": "task_failure", "course": Course.EVENT, "headline": Headline(says="lost a task")}
+    case = weeks(reset("beta", MORNING, MORNING + 120), finding("gamma", NOON, NOON, rule="task", **keys))
+    assert "gamma lost a task" in terminal_summary(make_document(case)).partition("Other incidents:")[2]
+
+
+def test_the_totals_sum_the_rows_of_each_guest():
+    total = totals_of(month(*stop("vm:105", DAY_S, DAY_S + 60)))["vm:105"]
+    assert (total.unplanned.count, total.unplanned.duration_s) == (2, 900)
+    assert (total.requested.count, total.requested.duration_s) == (1, 60)
+
+
+def test_a_guest_with_a_row_of_unknown_length_has_no_percentage():
+    case = month(*downtime("vm:300", NOON, None, state="node"))
+    assert totals_of(case)["vm:300"].availability is None
+
+
+def test_a_percentage_is_rounded_up_because_it_is_an_upper_bound():
+    total = replace(totals_of(month())["vm:104"], availability=0.998_01)
+    assert write_totals([total])[0][4] == "at most 99.81%"
