@@ -294,7 +294,7 @@ states:
 
   need:
     unreached: {fields: user needs purpose chain defect expected actual, shown_by: ip_addresses}
-    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar emptied_at_boot vms_run option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied server, shown_by: guest_config}
+    unmet: {fields: user user_kind user_name guest needs purpose chain defect expected actual basis role reported effect host thing resource problem similar alternatives emptied_at_boot vms_run option refers_to indirect storage mount mapping file file_line candidate new_value also_lowered lowered_to removes unapplied server, shown_by: guest_config}
 
   storage:
     offline: {fields: storage lost_by ended_with_edit kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host stopped_server backed_up_server backing_up hung_backup overcommitted size promised busiest warned_at writing guest_io stalled lost_server other_storages paused paused_names unusable error refused named_by lacks data_errors mount_error name unnamed lapsed_at}
@@ -304,7 +304,7 @@ states:
     full: {fields: storage kind source pool ids also holds how devices phase blocked brief dated_by count closed_by guests lying serves server host backing_up name unnamed}
     destroyed: {fields: storage type name actor guests erased_guests closed_by}
     still_full: {fields: storage percent, shown_by: pvesm_status}
-    unmounted: {fields: storage path mount mount_known closed_by, shown_by: df}
+    unmounted: {fields: storage path mount mount_known disabled_job closed_by, shown_by: df}
 
   memory:
     exhausted: {fields: comm pid scope numa guest place unit guest_unit has_log asked victim limit limit_unit dated has_zfs overcommitted promised size raised_to}

@@ -16,6 +16,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject, Quantity
 from pveforensics.model import ClosedBy, Event, Evidence, Interval, Snapshot, cite_sample
 from pveforensics.setup.collected.configuration import Configuration
+from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.timebase import DAY, FOREVER_US, Instant
 
 _SAMPLED_WITHIN_S = 120
@@ -54,10 +55,17 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 "path": path,
                 "mount": mount or path,
                 "mount_known": "yes" if mount else "no",
+                "disabled_job": _find_disabled_job(view, storage.id),
             }
             evidence = distinct_lines(line, *job.evidence[:1], proof, storage.evidence)
             stray = Interval(f"storage:{storage.id}@{node}", "unmounted", since, None, fields, evidence)
             yield _until_space_was_freed(stray, since, intervals)
+
+
+def _find_disabled_job(view: TimelineIndex, storage: str) -> str:
+    """Return the ID of the only backup job of a storage, if it is disabled."""
+    jobs = [job for job in backup_jobs(view) if job.scope.storage == storage]
+    return jobs[0].id if len(jobs) == 1 and not jobs[0].is_enabled else ""
 
 
 def _until_space_was_freed(stray: Interval, since: Instant, intervals: Sequence[Interval]) -> Interval:

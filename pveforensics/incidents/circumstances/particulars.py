@@ -71,7 +71,7 @@ def _is_near(one: Instant | None, other: Instant | None) -> bool:
 
 def _find_server(index: CaseIndex, failure: Finding) -> StorageServer | None:
     """Return the server of the storages that were offline, unless a line says why they were."""
-    if failure.rule != "storage-offline" or failure.headline.because or not failure.nodes:
+    if failure.rule not in ("storage-offline", "nas-not-responding") or failure.headline.because or not failure.nodes:
         return None
     if any(match.first.fields.get("lost_server") for match in failure.facts):
         return None  # Its finding names the server already.

@@ -44,6 +44,9 @@ def has_suspected_change(index: CaseIndex, incident: AssessedIncident, rows: Seq
     """Return whether one of the rows is a change that can explain the first fault, or whose reversal ended it."""
     if incident.trigger or incident.correction or any(row.mark is RowMark.TRIGGER for row in rows):
         return True
+    fixes = (action for row in rows if row.mark in (RowMark.FIX, RowMark.LIKELY_FIX) for action in row.actions)
+    if any(fix.verb in (Verb.CHANGE, Verb.REMOVE) for fix in fixes):
+        return True
     if incident.rests_on_tickets:
         # Only the work on the subject of a ticket is listed, and people state the time of an outage late.
         earlier = (action for row in rows if row.at.us <= onset_us + MINUTE for action in row.actions)

@@ -19,6 +19,7 @@ from pveforensics.timebase import MINUTE, SECOND
 _MOST_OF_EACH = 2
 """So many failures are listed between the first and the main one, and so many after it."""
 _SIGNS_OF_LOST_NODE = frozenset({"network_failure", "quorum_loss", "node_lost"})
+_LASTING_HARM_OF_FULL_DISK = ("pmxcfs-blocked", "scheduled-backup-missed")
 
 
 def choose_failures(logs: LogContext, incident: AssessedIncident) -> list[Finding]:
@@ -67,8 +68,7 @@ def _find_effects(logs: LogContext, incident: AssessedIncident, chain: Sequence[
     view, later = incident.view, incident.later_fault
     effects = reach_all((finding.id for finding in chain), view.effects_of)
     by_jobs = group_by_key((finding.jobs, finding) for finding in view.findings if finding.jobs)
-    in_impact = {row.guest for row in incident.impact if row.data_age_s or row.restart == "doubled"}
-    in_impact |= {known.guest for known in incident.aggravations if known.harm is AddedHarm.SECOND_COPY}
+    in_impact = _find_guests_with_harmed_data(incident)
     candidates = []
     for finding in filter(is_failure, view.findings):
         matters = finding is later or finding.id in logs.ongoing or _is_serious(incident, finding, effects)
@@ -79,6 +79,12 @@ def _find_effects(logs: LogContext, incident: AssessedIncident, chain: Sequence[
             candidates.append(finding)
     candidates.sort(key=lambda each: (each is later, each.id in logs.ongoing, seriousness_of(each)), reverse=True)
     return candidates
+
+
+def _find_guests_with_harmed_data(incident: AssessedIncident) -> set[str]:
+    """Return the guests that came back with old data or ran twice, which the impact states."""
+    guests = {row.guest for row in incident.impact if row.data_age_s or row.restart == "doubled"}
+    return guests | {known.guest for known in incident.aggravations if known.harm is AddedHarm.SECOND_COPY}
 
 
 def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collection[str]) -> bool:
@@ -92,6 +98,8 @@ def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collectio
         return True  # The reset of a node that was cut off is no effect of that, but it stopped its guests.
     if failure.rule == "guest-process-ended" and head.is_node_end:
         return True  # Otherwise, the guest would seem to have gone down with that node.
+    if head.class_ == "resource_exhaustion" and failure.id in effects and failure.rule in _LASTING_HARM_OF_FULL_DISK:
+        return True
     # A node that returns without its services is still out of service, whatever had taken it down.
     has_delayed_return = head.is_node_end and failure.class_ == "service_failure"
     return (failure.id in effects or has_delayed_return) and failure.criticality.rank >= Criticality.HIGH.rank
@@ -103,6 +111,8 @@ def _is_noise(logs: LogContext, view: IncidentView, effect: Finding) -> bool:
     if effect.class_ == head.class_ == "service_failure" and not effect.guests:
         # A daemon that only needed the failed one would read as a second fault, unless it has stayed down alone.
         return head.id in logs.ongoing or effect.id not in logs.ongoing
+    if effect.class_ == head.class_ == "resource_exhaustion":
+        return (effect.start, effect.nodes, effect.guests) == (head.start, head.nodes, head.guests)
     if head.is_node_end and effect.class_ in _SIGNS_OF_LOST_NODE:
         is_on_survivors = set(effect.nodes).isdisjoint(node for lost in view.group for node in lost.nodes)
         return not (effect.class_ == "quorum_loss" and is_on_survivors)

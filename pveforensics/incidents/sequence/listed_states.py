@@ -75,5 +75,6 @@ def _weigh_failure(incident: AssessedIncident, state: Entry, kinds: Container[Ha
     if state.weight is Weight.ESSENTIAL or any(each in main for each in state.findings):
         return Weight.ESSENTIAL
     is_of_guest = finding.class_ == "task_failure" and any(row.subject in finding.guests for row in incident.rows)
-    is_chosen = state.weight is Weight.IMPORTANT and (failure_key(finding) in kinds or finding.class_ == "quorum_loss")
+    is_loss_of_quorum = state.weight is Weight.IMPORTANT and finding.class_ == "quorum_loss"
+    is_chosen = is_loss_of_quorum or (state.weight <= Weight.SUPPORTING and failure_key(finding) in kinds)
     return Weight.IMPORTANT if is_chosen or is_of_guest or finding.class_ == "planned_shutdown" else None

@@ -35,12 +35,19 @@ def find_waits(index: CaseIndex, incident: AssessedIncident, finder: Circumstanc
         for guest in filter(nodes.__contains__, holdup.guests):  # A report on one guest lacks the others.
             yield GuestWait(reason, guest, nodes[guest], holdup.booted, holdup.evidence, obstacle)
     stops = find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else incident.guests
-    is_of_guests = view.head.headline.about == "guests"
+    explained = _find_explained_guests(incident)
     for down in stops:
-        if not (is_of_guests and down.guest in view.head.guests):
+        if down.guest not in explained:
             yield from _find_wait_after_boot(index, down)
     for down in incident.guests:
         yield from _find_missing_failover(index, incident, finder, down)
+
+
+def _find_explained_guests(incident: AssessedIncident) -> set[str]:
+    """Return the guests whose own failure says why they stayed down."""
+    head = incident.view.head
+    missed = [failure for failure in incident.view.group if failure.rule == "guest-missed-boot"]
+    return {guest for each in ([head] if head.headline.about == "guests" else missed) for guest in each.guests}
 
 
 def _reason_of(index: CaseIndex, holdup: Holdup) -> DelayReason:

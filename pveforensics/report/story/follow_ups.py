@@ -9,6 +9,7 @@ from pveforensics.advice.log_collection import is_log_collection
 from pveforensics.advice.states.guests_down import GUEST_STOPPED
 from pveforensics.case import schema
 from pveforensics.model import CauseBasis, ExplanationKind, Purpose, RepairStage, Status
+from pveforensics.model.sequence import RowMark
 from pveforensics.model.summary import QUESTIONS
 from pveforensics.model.wording import list_guests
 from pveforensics.report.content import ReportContent
@@ -147,10 +148,17 @@ def _find_candidates(
     measures = report.doc.prevention_done if incident.status != Status.ONGOING else ()
     done = [measure.text for measure in measures if measure.incident == incident.incident]
     tests = _tests(incident, own, is_open=is_open)
-    if report.sequences.get(incident.incident, schema.EventSequence()).has_suspected_change:
-        # Without a command, a test is general advice, such as to check the switch.
-        tests = (test for test in tests if test.action and test.action.command)
-    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), tests
+    sequence = report.sequences.get(incident.incident, schema.EventSequence())
+    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _without_general(tests, sequence)
+
+
+def _without_general(tests: Iterator[FollowUp], sequence: schema.EventSequence) -> Iterator[FollowUp]:
+    """Return the tests that are still of use if a listed change can explain the outage. After a fix, none is."""
+    if not sequence.has_suspected_change:
+        return tests
+    is_fixed = any(row.mark in (RowMark.FIX, RowMark.LIKELY_FIX) for row in sequence.rows)
+    # Without a command, a test is general advice, such as to check the switch.
+    return (test for test in tests if test.action and test.action.command and not is_fixed)
 
 
 def _find_repairs(report: ReportContent, findings: set[str]) -> list[schema.Repair]:

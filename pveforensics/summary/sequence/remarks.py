@@ -60,7 +60,12 @@ def word_reason(findings: Sequence[Finding]) -> str:
         return ""
     has_several_guests = len({guest for finding in findings for guest in finding.guests}) > 1
     reason = headline.because_many if has_several_guests and headline.because_many else headline.because
-    return f"{hedge(likely_if(headline.inferred), ', {adverb}')} because {name_guests(reason)}"
+    return f"{hedge(likely_if(headline.inferred), ', {adverb}')} because {_without_inner_period(reason)}"
+
+
+def _without_inner_period(reason: str) -> str:
+    """Return a reason with the names of its guests. A quotation at its end leaves the period to the sentence."""
+    return name_guests(f"{reason[:-2]}”" if reason.endswith(".”") else reason)
 
 
 def _word_delay(logs: LogContext, delay: GuestDelay) -> str:

@@ -116,7 +116,7 @@ headline:
   now: "{need.fields.effect}[[ on {need.fields.host}]]"
   because: "{need.fields.thing} {need.fields.problem}"
   reason: "{need.fields.thing} {need.fields.problem}"
-  lead: "[[{need.fields.unapplied}]][[{need.fields.emptied_at_boot} is emptied at every boot.]][[ The closest match on the node is {need.fields.similar}.]]"
+  lead: "[[{need.fields.unapplied}]][[{need.fields.emptied_at_boot} is emptied at every boot.]][[ The node does have {need.fields.alternatives}.]]"
 check: {name: "Requirements of guests, storages and jobs", fallback: true}
 course: fault
 kind: state

@@ -11,6 +11,7 @@ headline:
   recovered: "had free space again"
   because: "backups went to {stray.fields.path}, where no disk was mounted"
   reason: "backups filled the system disk[[ on {elsewhere}]]"
+  consequence: "[[The backup job {stray.fields.disabled_job} has since been disabled, so it creates no backups.]]"
   weight: 6
 check: "Backups written to an unmounted directory"
 criticality: high

@@ -12,7 +12,6 @@ headline:
   now: "is locked"
   recovered: "was no longer locked"
   because: "{lock.fields.why}"
-  mechanism: "While it was locked, the guest could not be {lock.fields.refused}."
   reason: "the {lock.fields.task} task of {guests} kept it locked"
   weight: 45  # The storage of a backup matters less than the guest that it keeps locked.
 phrases:

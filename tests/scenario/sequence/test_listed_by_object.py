@@ -80,7 +80,8 @@ def test_the_list_of_a_dropped_start_at_boot_has_the_change_the_reboot_and_the_r
     assert (time_of_day(change.at), change.actor, change.mark) == ("09:30:43", "priya@pve", "trigger")
     assert (time_of_day(reversal.at), reversal.actor) == ("09:33:51", "root@pam")
     assert time_of_day(listed_row(case, "rebooted banksia").at) == "09:31:10"
-    (at_boot,) = (row for row in listed_rows(case) if row.actor == "Start at boot")
+    at_boot = listed_row(case, "banksia booted")
+    assert "VM 142" not in at_boot.text
     assert set(at_boot.guests) == {"vm:141", "vm:143", "ct:251", "ct:252"}
 
 

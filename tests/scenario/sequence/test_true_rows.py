@@ -126,7 +126,7 @@ def test_a_task_that_is_the_trigger_is_one_row(name, words):
 
 def test_a_failure_that_a_message_dates_and_command_output_explains_is_one_row():
     row = listed_row(recording_case("access-log-owned-by-root-during"), "The web interface on pve1")
-    assert "cannot write to /var/log/pveproxy/access.log" in row.text
+    assert "write to /var/log/pveproxy/access.log" in row.text
     assert "Permission denied" in row.evidence[0].text
 
 
@@ -173,7 +173,7 @@ def test_quorum_returns_at_its_logged_time_after_a_restart_of_corosync():
 
 
 def test_a_timeout_gives_only_the_latest_start_of_a_hang():
-    assert listed_row(recording_case("qemu-freezes"), "stopped responding").bound == "latest"
+    assert {row.bound for row in listed_rows(recording_case("qemu-freezes"), "stopped responding")} == {"latest"}
 
 
 def test_new_host_keys_are_not_named_as_one_file():

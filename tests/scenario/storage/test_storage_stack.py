@@ -79,10 +79,10 @@ def test_a_guest_that_kept_writing_to_a_full_pool_is_not_affected():
 @pytest.mark.parametrize(
     ("name", "rule", "facts"),
     [
-        ("thin-pool-full", "thin-pool-full", ["1 GiB for 4 guest disks", "VM 101 (nextcloud) wrote", "80% full"]),
+        ("thin-pool-full", "thin-pool-full", ["1 GiB for guest disks", "VM 101 wrote", "begun to warn"]),
         ("nic-renamed", "bridge-without-port", ["renamed to enp2s0np0", "kernel 7.2.12-2-pve"]),
-        ("oom-in-container", "guest-out-of-memory", ["limit of 256 MiB", "raised to 512 MiB"]),
-        ("root-full-of-backups", "cfs-lock-timeout", ["root file system", "/mnt/usb"]),
+        ("oom-in-container", "guest-out-of-memory", ["was 256 MiB", "raised to 512 MiB"]),
+        ("root-full-of-backups", "cfs-lock-timeout", ["system disk", "/mnt/usb", "pmxcfs"]),
     ],
 )
 def test_the_story_goes_one_level_below_the_failure(name, rule, facts):
