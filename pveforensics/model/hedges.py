@@ -9,8 +9,6 @@ _RISING = (SentenceBasis.UNKNOWN, *reversed([basis for basis in SentenceBasis if
 # Code and quotations come first, so that a word inside them is matched as a part of them. Names can contain one too.
 _HEDGE = LazyPattern(r"`[^`]*`|“[^”]*”|(?<![\w/.-])([Ll]ikely|[Pp]ossibly)(?![\w/@-])")
 
-GUESSES = frozenset(_WORDS)
-
 
 def hedge(basis: SentenceBasis, form: str = "{adverb} ") -> str:
     """Return the words that mark a guess, or nothing for any other basis.

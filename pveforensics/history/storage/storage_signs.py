@@ -99,11 +99,6 @@ def read_storage_sign(event: Event) -> StorageSign | None:
     return found._replace(how=means, error=unwrap_reason(message)) if means in REFUSALS else found
 
 
-def may_be_storage_trouble(event: Event) -> bool:
-    """Return whether one of `STORAGE_EVENTS` can be an error or follow one. Only zed also logs routine work."""
-    return event.kind != "storage.zed_event" or read_storage_sign(event) is not None
-
-
 def _offline_by_id(storage: str, kind: str = "") -> StorageSign:
     return StorageSign(name=storage, by="id", kind=kind, state="offline")
 

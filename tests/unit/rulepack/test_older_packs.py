@@ -10,10 +10,9 @@ from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.cli.notices import warn_about_pack
 from pveforensics.findings.older_rules import OlderFields
 from pveforensics.model import Cluster, Event, Evidence, Facts, History, Interval, Outcome
-from pveforensics.rulepack import _load_with_shipped, load_pack
+from pveforensics.rulepack import _load_procedures, load_pack
 from pveforensics.rulepack.clauses import EventClause, all_clauses
 from pveforensics.rulepack.older_fields import older_fields
-from pveforensics.rulepack.procedure_files import load_procedures
 from pveforensics.rulepack.single_files import load_consequences
 from pveforensics.rulepack.vocabulary import vocabulary
 
@@ -134,7 +133,7 @@ def test_a_causal_path_from_before_after_recovery_still_reaches_past_the_recover
 
 def test_a_copy_without_repairs_gets_the_shipped_ones(tmp_path):
     shipped = {procedure.id for procedure in load_pack(examples=False).procedures}
-    assert {procedure.id for procedure in _load_with_shipped(load_procedures, tmp_path)} == shipped
+    assert {procedure.id for procedure in _load_procedures(tmp_path)} == shipped
 
 
 def test_an_outdated_copy_and_an_unused_repair_are_named(tmp_path, capsys):
