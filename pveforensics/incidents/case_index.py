@@ -4,7 +4,7 @@ import copy
 from bisect import bisect_right
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import cached_property
-from itertools import accumulate
+from itertools import accumulate, islice
 from operator import itemgetter
 from typing import Self
 
@@ -442,7 +442,11 @@ class CaseIndex:
             for kind in ("pmxcfs_corosync_disconnected", "pmxcfs_quorum_lost")
         )
         stated = losses[0].evidence[:1] if losses and any(lines[0] in error.evidence for error in errors) else ()
-        return [*stated, *lines]
+        rings = self.event_series(lines[0].node, "corosync_members").by_time.around(at, SAME_TIME_US)
+        # The list of the remaining members shows how many votes were left.
+        members = (line for ring in rings if ring.fields.get("n") != "0" for line in ring.evidence[:1])
+        first, *others = (*stated, *lines)
+        return [first, *islice(members, 1), *others]
 
     @cached_property
     def _ends(self) -> Mapping[tuple[str, int], Sequence[Evidence]]:

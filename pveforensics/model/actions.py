@@ -147,6 +147,8 @@ class Action(Struct, frozen=True):
     """The status of a task that failed."""
     result_lines: tuple[Evidence, ...] = ()
     """The line that has the result of a task or of the start of a unit, whether that failed or not."""
+    file_lines: tuple[Evidence, ...] = ()
+    """For the last edit of a file whose content no trace shows, the main settings that the collected file has."""
     logged_options: str = ""
     """The options of an update with their values, as far as these may be shown."""
     is_unconfirmed_reboot: bool = False

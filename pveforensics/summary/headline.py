@@ -11,10 +11,11 @@ from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import as_estimate, sum_by_subject, sum_rows
-from pveforensics.model import LIKELY, Course, Finding, OutageRow, SentenceBasis, SubjectTotal, join_names
+from pveforensics.model import LIKELY, Course, Evidence, Finding, OutageRow, SentenceBasis, SubjectTotal, join_names
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
+from pveforensics.summary.citations import lines_of_reason
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.quotes import quote_error
@@ -82,7 +83,18 @@ def write_onset(logs: LogContext, incident: AssessedIncident) -> Sentence:
 
 def _state_main(logs: LogContext, incident: AssessedIncident, *, with_duration: bool) -> Sentence:
     failure = state_main_failure(logs, incident, with_duration=with_duration)
-    return failure._replace(clause=doubt_about(incident.view.head) + failure.clause, cause=_word_cause(incident))
+    cause = _word_cause(incident)
+    of_cause = _lines_of_cause(incident) if cause else ()
+    of_others = (line for other in incident.view.group for line in lines_of([other])[:1])
+    further = (*of_cause, *of_others, *incident.main.last.proof[1:])
+    return failure._replace(clause=doubt_about(incident.view.head) + failure.clause, cause=cause, further_lines=further)
+
+
+def _lines_of_cause(incident: AssessedIncident) -> Iterator[Evidence]:
+    if incident.trigger:
+        yield from incident.trigger.action.evidence[:1]
+    if reason := incident.cause.reason:
+        yield from lines_of_reason(reason.finding or incident.view.head)
 
 
 def _word_cause(incident: AssessedIncident) -> str:
@@ -172,7 +184,7 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) ->
         alike = by_course[course]
         lines = [line for guest in alike for line in guest.first.proof]
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
-        yield Sentence(describe_guests(alike), lines, when, _explain_downtime(incident, alike))
+        yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), further_lines=lines)
 
 
 def _qualify_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.model import Evidence
 from pveforensics.model.evidence import Citation
-from pveforensics.summary.citations import first_lines
+from pveforensics.summary.citations import MOST_COUNTED, first_lines
 from pveforensics.summary.clauses import as_sentence
 
 
@@ -17,6 +17,8 @@ class Sentence(NamedTuple):
     lines: Sequence[Evidence] = ()
     when: str = ""
     cause: str = ""
+    further_lines: Sequence[Evidence] = ()
+    """Of `lines`, only the first few are cited. These follow them, and show each subject, the cause or the end."""
 
     @property
     def text(self) -> str:
@@ -41,5 +43,6 @@ def cite_sentences(sentences: Iterable[Sentence]) -> tuple[Citation, ...]:
     citations = []
     for sentence in sentences:
         _, *further = find_sentences(sentence.text)
-        citations += [Citation(first_lines(sentence.lines)), *(Citation() for _ in further)]
+        lines = first_lines((*first_lines(sentence.lines), *sentence.further_lines), MOST_COUNTED)
+        citations += [Citation(lines), *(Citation() for _ in further)]
     return tuple(citations)

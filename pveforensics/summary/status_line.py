@@ -5,16 +5,21 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.state_lines import lines_of_guest_state, lines_of_node_state
+from pveforensics.incidents.circumstances.state_lines import (
+    lines_of_guest_state,
+    lines_of_node_state,
+    summarize_listings,
+)
 from pveforensics.incidents.endings.final_state import group_lasting_failures, label_guests, label_nodes
 from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.status import rests_on_partial_export
-from pveforensics.model import Finding, OutageRow, SentenceBasis, Status
+from pveforensics.model import Evidence, Finding, OutageRow, SentenceBasis, Status
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import count_words, list_guests, list_nodes, start_with_nodes
+from pveforensics.summary.citations import MOST_COUNTED
 from pveforensics.summary.clauses import title_of, write_clause
 from pveforensics.summary.incident_lines import lines_of_present
 from pveforensics.summary.sentences import Sentence
@@ -92,8 +97,8 @@ def _state_nodes(index: CaseIndex, labels: Mapping[str, str], patterns: _Pattern
         if names := [node.name for node in by_label[label]]:
             listed = "the node" if names == [UNKNOWN_NODE] else list_nodes(names, index.count_nodes())
             shown = () if label == "unknown" else by_label[label]
-            lines = [line for node in shown for line in lines_of_node_state(index, node)[:1]]
-            yield Sentence(start_with_nodes(forms[len(names) > 1].format(listed)), lines)
+            lines = _one_for_each([lines_of_node_state(index, node) for node in shown])
+            yield Sentence(start_with_nodes(forms[len(names) > 1].format(listed)), further_lines=lines)
 
 
 def _state_guests(index: CaseIndex, labels: Mapping[str, str], patterns: _Patterns) -> Iterator[Sentence]:
@@ -113,7 +118,16 @@ def _state_guests(index: CaseIndex, labels: Mapping[str, str], patterns: _Patter
             if label == "running" and len(hosts) == 1 and hosts.isdisjoint(("", UNKNOWN_NODE))
             else ""
         )
-        yield Sentence(forms[len(guests) > 1].format(listed) + where, [line for proof in proofs for line in proof[:1]])
+        lines = _one_for_each(list(proofs))
+        if len(lines) > MOST_COUNTED and label != "without_storage":
+            counts = summarize_listings(index, states)
+            lines = [*counts, *(line for line in lines if all(line.path != count.path for count in counts))]
+        yield Sentence(forms[len(guests) > 1].format(listed) + where, further_lines=lines)
+
+
+def _one_for_each(proofs: Sequence[Sequence[Evidence]]) -> list[Evidence]:
+    """Return the best line of each subject. If one has none, the others do not show a sentence about all."""
+    return [proof[0] for proof in proofs] if all(proofs) else []
 
 
 def _state_doubt(index: CaseIndex, status: Status, findings: Sequence[Finding]) -> Iterator[Sentence]:

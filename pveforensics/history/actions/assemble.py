@@ -102,7 +102,8 @@ def find_actions(view: TimelineIndex, changes: Sequence[Change]) -> tuple[Action
     traces.sort(key=lambda trace: (_latest_us(trace), trace.trace))
     joined = [tasks.with_refusal(view, action) for action in _join_traces(traces, operations)]
     joined = [with_guests_of_rule(view, action) for action in joined]
-    actions = sorted(_without_side_effects(joined), key=lambda action: action.at.us)
+    in_order = sorted(_without_side_effects(joined), key=lambda action: action.at.us)
+    actions = list(edits.with_file_lines(view, in_order))
     return tuple(_with_inferred_actor(view, action) for action in mark_scheduled(view, actions))
 
 

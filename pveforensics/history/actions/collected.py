@@ -279,8 +279,10 @@ def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:
             node = view.resolve(row.get("node", ""))
             guest = guest_resource(f"{update['type'].lower()}:{update['vmid']}")
             # The values may be secret.
-            cited = tuple(replace(line, text=update[0], at=at, derived=True) for line in lines)
+            shown = shown_options(row["msg"][update.end() :].strip())
+            cited = tuple(replace(line, text=f"{update[0].strip()} {shown}", at=at, derived=True) for line in lines)
             edit = Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""))
             # The names of the options decide whether the edit can bear on a failure.
-            options = with_options(edit, shown_options(row["msg"][update.end() :].strip())).options
-            yield with_answer(view, replace(edit, part=CONFIGURATION, options=options), row.get("tag", ""))
+            options = with_options(edit, shown).options
+            edit = replace(edit, part=CONFIGURATION, options=options, logged_options=shown)
+            yield with_answer(view, edit, row.get("tag", ""))

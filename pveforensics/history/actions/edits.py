@@ -20,7 +20,6 @@ from pveforensics.history.operations.record import ROOT, Channel
 from pveforensics.history.operations.site_units import requester_by_units
 from pveforensics.history.operations.tools import origin_of_tool
 from pveforensics.index.by_node import remembered
-from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import refused_requests, web_requests
@@ -31,7 +30,9 @@ from pveforensics.model.changes import HOST_KEYS, REWRITTEN_FILES, SECTION_KEY
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase, phrase_of
 from pveforensics.model.wording import guest_label
-from pveforensics.setup.versions.file_times import manifests_with_times
+from pveforensics.setup.versions.collected_versions import deciding_lines_of
+from pveforensics.setup.versions.file_times import cite_time, manifests_with_times
+from pveforensics.setup.versions.settings import FileId
 from pveforensics.timebase import HOUR, SECOND, Instant
 
 _CLEANUP_US = 3 * SECOND
@@ -40,6 +41,7 @@ _ANSWER_US = 30 * SECOND
 _CONFIG_PATH = LazyPattern(r"nodes/[^/]+/(?:qemu|lxc)/(?P<vmid>\d+)/config")
 _OPTION = LazyPattern(r"(?:^| )-([a-z][\w-]*) ")
 _BOOKKEEPING_KEYS = frozenset({"digest", "background_delay", "skiplock"})
+_MOST_FILE_LINES = 8
 _LONGEST_VALUE = 60
 _FIELDS_OF_ORIGIN = ("at", "node", "trace", "evidence", "actor", "command", "operands", "end", "has_succeeded")
 _KINDS_OF_SUBJECTS = {
@@ -189,6 +191,19 @@ def with_deleted_images(traces: Iterable[Action], changes: Sequence[Change]) -> 
                 yield trace
 
 
+def with_file_lines(view: TimelineIndex, actions: Sequence[Action]) -> Iterator[Action]:
+    """Yield actions that are in order of time. Only the last edit of a file is known to have left what was collected."""
+    last_actions = {action.resource: action for action in actions}
+    for action in actions:
+        file = action.resource
+        is_last_edit = action.verb is Verb.CHANGE and not action.options and last_actions[file] is action
+        if is_last_edit and file is not None and file.kind is ResourceKind.FILE:
+            lines = deciding_lines_of(view, FileId(file.name, file.node))
+            yield replace(action, file_lines=tuple(lines[:_MOST_FILE_LINES]))
+        else:
+            yield action
+
+
 def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
     """Yield the last write of each guest's configuration, unless a backup, a recovery or a stop can have made it."""
     backups = _backup_jobs(view)
@@ -204,7 +219,7 @@ def find_saved_guest_files(view: TimelineIndex) -> Iterator[Action]:
             is_original = manifest.at is not None and at.us < manifest.at.us
             if guest.kind is not ResourceKind.GUEST or not is_original or backups.around(at, SECOND):
                 continue
-            lines = lines_of_rows(manifest, row)
+            lines = cite_time(manifest, f"/{row['what']}", at)
             save = Action(at, "", Verb.CHANGE, guest, ActionTrace.FILE_TIME, lines, part=CONFIGURATION)
             yield from _edit_behind(view, replace(save, is_inferred=True))
 

@@ -74,7 +74,7 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
 
 
 def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
-    """Return the line that shows a row, or nothing if it only follows from the outage of something else.
+    """Return the lines that show the start and the end of a row, or nothing if it follows from another outage.
 
     A guest that went down with its node logged no stop, so it has two lines: the end of that node, and its own start.
     """
@@ -91,7 +91,18 @@ def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
     elif row.kind == "storage" and row.basis == "inferred":
         storage = row.subject.partition(":")[2].partition("@")[0]
         lines = [line for line in lines if storage in line.text and line not in index.signs_of_polls]
-    return tuple(lines[:1])
+    return tuple(dict.fromkeys((lines[0], *_lines_of_end(index, row)[:1]))) if lines else ()
+
+
+def _lines_of_end(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
+    if row.end is None:
+        return ()
+    if row.kind == "guest":
+        return lines_of_return(index, row, row.end)
+    if row.kind == "node" and row.effect == "down":
+        boots = index.series(row.subject, "running").starts.around(row.end, SAME_TIME_US)
+        return [line for boot in boots for line in boot.evidence]
+    return index.lines_at(row.end, row.evidence[::-1])
 
 
 def _lines_of_end_with_node(index: CaseIndex, row: OutageRow) -> list[Evidence]:

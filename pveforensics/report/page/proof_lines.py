@@ -4,7 +4,10 @@ from collections.abc import Iterable
 from itertools import count
 from typing import NamedTuple
 
+from msgspec.structs import replace
+
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.report.content import ReportContent, location_of
@@ -12,9 +15,12 @@ from pveforensics.report.page.log_pane import LogPane
 from pveforensics.report.page.quotes import has_own_timestamp
 from pveforensics.report.safe_text import shorten
 from pveforensics.report.story.proofs import TASK_FOLDER, common_time_us
+from pveforensics.timebase import SECOND, rfc3339
 
-MOST_LINES = 12
+_MOST_LINES = 16
 _LONGEST_LINE = 600
+_EPOCH_OF_ROW = LazyPattern(r"(?:time|changed)=(\d{10})(?= )")
+"""A row of the lists of `collect` has the time of the collection, but states its own."""
 _ISO_TIMESTAMP = LazyPattern(r"^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\S+(?: UTC)? ")
 
 
@@ -46,18 +52,24 @@ class ProofWriter:
         self._pane = pane
         self._anchors = (f"{prefix}l{number}" for number in count(1))
 
-    def write(self, keys: Iterable[str], most: int = MOST_LINES) -> OpenedProof | None:
+    def write(self, keys: Iterable[str], most: int = _MOST_LINES) -> OpenedProof | None:
         """Return the proof with these lines, or None if the report has none of them."""
         evidence = self._report.doc.evidence
-        lines = [evidence[key] for key in keys if key in evidence]
+        written = (self._write_line(evidence[key]) for key in keys if key in evidence)
+        # Several files can have the same message.
+        copies = group_by_key(((line.time, line.node, line.text), line) for line in written)
+        lines = [max(equal, key=lambda line: bool(line.row)) for equal in copies.values()]
         if not lines:
             return None
-        return OpenedProof(next(self._anchors), list(map(self._write_line, lines[:most])), len(lines[most:]))
+        return OpenedProof(next(self._anchors), lines[:most], len(lines[most:]))
 
     def _write_line(self, line: schema.Evidence) -> ProofLine:
         clock = self._report.clock
-        # A line of a task log has the time at which its task began, which may be hours too early.
-        is_dated = TASK_FOLDER not in line.path or has_own_timestamp(line)
+        if stated := _EPOCH_OF_ROW.match(line.text):
+            line = replace(line, at=rfc3339(int(stated[1]) * SECOND), written=stated[0])
+        # A line about a task inherits the time of its start or of the collection, and either can be hours off.
+        is_of_task = TASK_FOLDER in line.path or "UPID:" in line.text
+        is_dated = not is_of_task or (bool(line.written) and has_own_timestamp(line))
         us = common_time_us(self._report, line) if is_dated else None
         label = "" if line.written or line.derived else "collected "
         time, utc = ("", "") if us is None else (label + clock.stamp(us), label + clock.utc.stamp(us))

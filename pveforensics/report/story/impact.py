@@ -18,6 +18,7 @@ from pveforensics.report.story.rows import select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.unavailable import SharedRow, write_rows
+from pveforensics.summary.citations import MOST_COUNTED
 from pveforensics.timebase import FOREVER_US, SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -69,16 +70,19 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
 
 
 def _prove_row(view: Viewpoint, group: SharedRow) -> list[str]:
-    """Return the line of one of the outages that a row sums up: of the first subject, and the lasting or the first one."""
+    """Return the lines of each subject of a row. They begin with its lasting outage, or else the first one."""
     by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id))
-    for total in group:
+    lines: list[str] = []
+    for total in group[:MOST_COUNTED]:
         spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
         own = [row for row in by_subject[total.first.subject] if _count_overlaps(row, spans)]
         opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
         proven = [row for row in opening if row.proof]
         if proven:
-            return min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned)).proof
-    return []
+            lines += min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned)).proof
+            starts = {period[0].start_us for period in total.periods}
+            lines += (key for row in own if time_us(row.start) in starts for key in row.proof)
+    return list(dict.fromkeys(lines))
 
 
 def _count_overlaps(row: schema.OutageRow, spans: Sequence[tuple[int, int]]) -> int:

@@ -31,6 +31,7 @@ from pveforensics.setup.versions.settings import (
     guest_lines,
     guest_of,
     identify_file,
+    read_deciding_lines,
     read_settings,
 )
 from pveforensics.timebase import SECOND, Instant
@@ -53,6 +54,12 @@ def current_versions(view: TimelineIndex) -> Mapping[FileId, FileVersion]:
     if copies := _corosync_copies(view):
         versions[FileId(COROSYNC_CONF)] = replace(copies[-1], source=ValueSource.FILE)
     return dict(_absent_files(view)) | versions | dict(running_state.list_state(view))
+
+
+def deciding_lines_of(view: TimelineIndex, file: FileId) -> list[Evidence]:
+    """Return the lines that matter most in a file as it was collected."""
+    copies = _copies_by_file(view).get(file)
+    return read_deciding_lines(copies[0]) if copies else []
 
 
 def earlier_versions(view: TimelineIndex) -> Iterator[VersionOfFile]:

@@ -88,7 +88,7 @@ def _copied_files(view: TimelineIndex, manifest: Snapshot) -> Iterator[Change]:
         modified = modification_times(view)[_path_in_bundle(manifest, path)]
         node = "" if path.startswith("etc/pve/") else manifest.node  # Any node can have written a file in /etc/pve.
         if manifest.saved and modified.us < manifest.saved.us:
-            yield _file_change(modified, node, f"/{path}", lines_of_rows(manifest, row))
+            yield _file_change(modified, node, f"/{path}", cite_time(manifest, f"/{path}", modified))
 
 
 def _files_of_plain_copies(view: TimelineIndex) -> Iterator[Change]:
@@ -97,7 +97,7 @@ def _files_of_plain_copies(view: TimelineIndex) -> Iterator[Change]:
     distinct = {(path_on_node(file), file.saved): file for file in reversed(files_with_own_times(view))}
     for (path, modified), file in distinct.items():
         if modified and modified.us > logged_us and _is_setting(path):
-            yield _file_change(modified, "", f"/{path}", _cite_time(file, f"/{path}", modified))
+            yield _file_change(modified, "", f"/{path}", cite_time(file, f"/{path}", modified))
 
 
 def _listed_files(view: TimelineIndex, node: str) -> Iterator[Change]:
@@ -123,10 +123,10 @@ def _files_in_database(view: TimelineIndex) -> Iterator[Change]:
             # config.db records the corosync ID of the writer. 0 is no node's ID, so the copy's own node is assumed.
             writer = view.resolve(row["writer"]) if row["writer"] != "0" else dump.node
             path = f"/etc/pve/{row['path']}"
-            yield _file_change(at, writer, path, _cite_time(dump, path, at))
+            yield _file_change(at, writer, path, cite_time(dump, path, at))
 
 
-def _cite_time(source: Snapshot, path: str, modified: Instant) -> tuple[Evidence, ...]:
+def cite_time(source: Snapshot, path: str, modified: Instant) -> tuple[Evidence, ...]:
     """Return the modification time of a file as evidence. No line of the file shows that it was changed."""
     text = f"{path} has the modification time {modified.utc_words()}"
     return tuple(Evidence(line.path, 0, line.node, text, derived=True) for line in source.evidence[:1])

@@ -27,6 +27,8 @@ _IGNORED_KEY = LazyPattern(
 """Proxmox VE writes these keys by itself, or they hold notes, or they are no settings."""
 _SIZE = LazyPattern(r",size=[\d.]+[KMGT]?(?=,|$)")
 _MOST_REPEATS = 200
+_DECIDING_KEY = LazyPattern(r"enable|policy_(?:in|out)|rules|address|gateway|bridge[-_]ports|bond[-_]slaves")
+"""The settings of a firewall, of the network and of /etc/hosts that decide what can be reached."""
 
 
 class FileId(NamedTuple):
@@ -176,6 +178,12 @@ def identify_file(dump: Snapshot) -> FileId:
     if included := dump.evidence[0].path.partition("/interfaces.d/")[2]:
         path = f"{INTERFACES}.d/{included}"
     return FileId(path, "" if path in SHARED_FILES else dump.node)
+
+
+def read_deciding_lines(dump: Snapshot) -> list[Evidence]:
+    """Return the lines that matter most in a snapshot of one of the `FILE_KINDS`. Most kinds have none."""
+    _, read = _FORMATS[dump.kind]
+    return list(dict.fromkeys(line for _, key, _, line in read(dump) if line and _DECIDING_KEY.fullmatch(key)))
 
 
 def read_settings(dump: Snapshot) -> dict[SettingKey, SettingValue]:

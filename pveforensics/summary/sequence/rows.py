@@ -1,6 +1,6 @@
 """Turns an entry of any kind into a row with its words."""
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
@@ -10,12 +10,13 @@ from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Edge, Entry, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
-from pveforensics.model import Event, SentenceBasis, StoryRow, join_names
+from pveforensics.model import Event, Evidence, SentenceBasis, StoryRow, join_names
 from pveforensics.model.actions import ActionTrace, Delivery, Login, Notification
 from pveforensics.model.changes import Change
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import SequenceRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes, with_actor
+from pveforensics.summary.citations import MOST_COUNTED, lines_of_reason
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.quotes import quote_message
 from pveforensics.summary.sequence.comebacks import word_comebacks
@@ -51,10 +52,21 @@ def _write_row(entry: Entry, wording: RowWords, remarks: str) -> SequenceRow:
         basis="inferred" if _is_inferred(entry) else "logged",
         result=_result_of(entry),
         mark=entry.mark,
-        evidence=entry.evidence,
+        evidence=tuple(dict.fromkeys((*entry.evidence, *_lines_of_content(entry)))),
         bound=_bound_of_row(entry),
         is_key=entry.is_key,
     )
+
+
+def _lines_of_content(entry: Entry) -> Iterator[Evidence]:
+    """Yield the lines that do not date a row: what its files contain, what it stopped, and why something failed."""
+    yield from (line for action in entry.actions for line in action.file_lines)
+    failures = entry.findings if entry.details else ()
+    if isinstance(entry.source, Deeds):
+        failures = entry.source.failures
+        yield from (line for stop in entry.source.stopped_guests[:MOST_COUNTED] for line in stop.evidence[:1])
+    if explained := next((failure for failure in failures if failure.headline.because), None):
+        yield from lines_of_reason(explained)
 
 
 def _result_of(entry: Entry) -> ActionResult:

@@ -320,3 +320,40 @@ def test_a_loss_of_quorum_cites_its_own_message_instead_of_the_error_beside_it(t
     row = next(row for row in report.story.impact if "quorum:alpha" in row.subjects)
     assert first_line(report, row).endswith("node lost quorum")
     assert first_line(report, find_statement(report, "occurrence", "Corosync on alpha failed")).endswith("LIBRARY")
+
+
+def all_text(report, claim):
+    return "\n".join(line.text for line in all_lines(report, claim))
+
+
+def test_a_count_of_guests_cites_a_line_for_each():
+    report = report_of_recording("rack-loses-power")
+    count = find_statement(report, "state", "5 affected guests are running")
+    assert len({line.text for line in all_lines(report, count) if "running" in line.text}) == 5
+
+
+def test_a_headline_cites_its_effect_and_its_cause():
+    report = report_of_recording("fenced-after-corosync-stop")
+    lines = all_text(report, find_statement(report, "failure", "because femi stopped corosync"))
+    assert "watchdog expired" in lines
+    assert "systemctl stop corosync" in lines
+
+
+def test_a_row_of_the_impact_cites_the_stop_and_the_start_of_its_guest():
+    report = report_of("21-vm-sized-beyond-host")
+    row = next(row for row in report.story.impact if "vm:101" in row.subjects)
+    assert re.search(r"(?s):qmshutdown:101:.*:qmstart:101:\S+ OK", all_text(report, row))
+
+
+def test_the_last_edit_of_a_firewall_cites_its_policy_and_its_rules():
+    report = report_of("../customers-3/26-guest-firewall-lacks-port")
+    row = find_statement(report, "step", "120.fw")
+    of_file = [line.text for line in all_lines(report, row) if line.path.endswith("/120.fw")]
+    assert {"policy_in: DROP", "IN ACCEPT -p tcp -dport 443"} <= set(of_file)
+    assert "taken" not in all_text(report, row)
+
+
+def test_an_edit_that_only_the_cluster_log_has_keeps_its_values():
+    report = report_of("../customers-3/01-second-disk-skips-replication")
+    row = find_statement(report, "step", "replicate=0")
+    assert first_line(report, row).endswith("update VM 220: -scsi1 ssd:0.03125,replicate=0")
