@@ -187,7 +187,7 @@ states:
   service:
     listed_failed: {fields: unit}
     running: {fields: unit ended version}
-    down: {fields: unit ended began version restarted restarts own idle reason further_reason status result count closed_by lapsed_at sdn_service sdn_zones sdn_zone_count sdn_users pool pool_use}
+    down: {fields: unit former_name new_name ended began version restarted restarts own idle reason further_reason status result count closed_by lapsed_at sdn_service sdn_zones sdn_zone_count sdn_users pool pool_use}
     flagged: {fields: unit status vmid}
     stopped: {fields: closed_by}
     inactive: {fields: unit how idle maintenance closed_by}

@@ -172,3 +172,16 @@
       Mar 14 02:30:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
       Mar 14 03:17:01 alpha CRON[2201]: (root) CMD (true)
   page: [alpha overheated and shut down, alpha booted]
+- situation: the name of the node does not resolve, because it was changed
+  rule: daemon-crashed
+  lines:
+    alpha: |
+      Mar 14 01:17:01 alpha CRON[2101]: (root) CMD (true)
+      Mar 14 01:59:00 alpha systemd-logind[744]: System is rebooting.
+      Mar 14 01:59:20 alpha systemd[1]: Reached target reboot.target - System Reboot.
+      Mar 14 02:00:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+      Mar 14 02:00:04 image systemd-hostnamed[701]: Hostname set to <image> (static)
+      Mar 14 02:00:07 image pmxcfs[1010]: [main] crit: Unable to resolve node name 'image' to a non-loopback IP address - missing entry in '/etc/hosts' or DNS?
+      Mar 14 02:00:07 image systemd[1]: pve-cluster.service: Failed with result 'exit-code'.
+      Mar 14 02:17:01 image CRON[2201]: (root) CMD (true)
+  page: [The host name had changed from “alpha” to “image”]

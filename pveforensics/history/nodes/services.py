@@ -31,6 +31,7 @@ from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
 from pveforensics.setup.basis import Basis
 from pveforensics.setup.dated import Setup, setup_of
+from pveforensics.setup.dependencies.node_name import find_changed_name
 from pveforensics.setup.service_table import (
     PROXMOX_UNITS,
     RESULTS,
@@ -97,7 +98,7 @@ class _UnitFailure(NamedTuple):
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
     """Return `service:<unit>@<n>` down, blocked and force_restarted, and `modules:<program>@<n>` broken."""
     known = (_with_import_error(view, _with_pmxcfs_error(view, outage)) for outage in _outages(view, node))
-    explained = (_with_last_error(view, outage) for outage in known)
+    explained = (_with_former_name(view, _with_last_error(view, outage)) for outage in known)
     outages = map(_with_further_reason, explained)
     of_pmxcfs = (*_boots_without_pmxcfs(view, node), *blocked_pmxcfs(view, node))
     return (*outages, *of_pmxcfs, *_forced_restarts(view, node), *_broken_modules(view, node))
@@ -217,6 +218,19 @@ def _with_pmxcfs_error(view: TimelineIndex, outage: Interval) -> Interval:
     if not reason:
         return outage
     return replace(outage, fields={**outage.fields, "reason": reason}, evidence=(*outage.evidence, lines[0]))
+
+
+def _with_former_name(view: TimelineIndex, outage: Interval) -> Interval:
+    """Add the old and the new host name if pmxcfs failed because it could not resolve a name that had changed."""
+    if outage.fields["unit"] != PMXCFS or outage.start is None:
+        return outage
+    errors = view.events_between(outage.node, outage.start.us - 5 * SECOND, outage.start.us, "pmxcfs_start_failed")
+    unresolved = next((error for _, error in errors if error.fields.get("node")), None)
+    changed = find_changed_name(view, unresolved) if unresolved else None
+    if changed is None:
+        return outage
+    names = {"former_name": changed.former, "new_name": changed.actual}
+    return replace(outage, fields={**outage.fields, **names}, evidence=(*outage.evidence, *changed.evidence[1:]))
 
 
 def _with_import_error(view: TimelineIndex, outage: Interval) -> Interval:

@@ -12,7 +12,7 @@ headline:
   recovered: "recovered"
   detail: "[[{svc.fields.reason}]]"
   because: "[[a user or script killed {killed.fields.unit}]][[the boot of {skipped.node} had not started it]]"
-  lead: "[[It was sent {killed.fields.signal} with `systemctl kill`.]]"
+  lead: "[[The host name had changed from “{svc.fields.former_name}” to “{svc.fields.new_name}”.]][[It was sent {killed.fields.signal} with `systemctl kill`.]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
   svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed, silent: was not running}

@@ -10,7 +10,7 @@ headline:
   since: "has been in a failed state"
   now: "is in a failed state"
   recovered: "was running again"
-  lead: "systemd refused to start it again after repeated attempts."
+  lead: "[[The host name had changed from “{svc.fields.former_name}” to “{svc.fields.new_name}”. ]]systemd refused to start it again after repeated attempts."
   detail: "[[{svc.fields.reason}]]"
   because: "[[a user or script sent {killed.fields.signal} to {svc.fields.unit} through systemd]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] {svc.fields.began}"
