@@ -18,12 +18,7 @@ if TYPE_CHECKING:
     from pveforensics.report.story.compose import ToldReport
 
 _Written = TypeVar("_Written")
-_OUTAGE_HINT = (
-    "Not the outage on your ticket? Add --outage GUEST --at TIME --ended TIME.",
-    "--outage also takes NODE or web:NODE. Omit --ended if the outage is not over.",
-)
-_ATTACHMENT = "Review the report, finish it in the browser with Edit, and attach it."
-_DESCRIPTION = "To describe an outage yourself, open the report in a browser and press Edit."
+_OUTAGE_HINT = "For an outage that the logs do not show, add --outage GUEST --at TIME."
 
 
 class TextPaths(NamedTuple):
@@ -75,10 +70,8 @@ def print_summary(
     width = shutil.get_terminal_size().columns
     is_terminal = sys.stdout.isatty()
     colour = outputs.wants_colour()
-    hint = _OUTAGE_HINT if offers_ticket and not content.doc.reported else ()
-    next_run = [f"After the repair, run: {show_whole_name(after_repair)}"] if after_repair else []
-    closing = [line for sentence in hint for line in wrap_lines(sentence, width)]
-    closing += (*next_run, *wrap_lines(_choose_last_step(content), width))
+    closing = wrap_lines(_OUTAGE_HINT, width) if offers_ticket and not _has_outage(content) else []
+    closing += [f"After the repair, run: {show_whole_name(after_repair)}"] if after_repair else []
     if verbose or not is_terminal:
         summary = terminal_summary(content, width, colour=colour, wraps_logs=is_terminal)
     else:
@@ -89,12 +82,10 @@ def print_summary(
     print_file_names(report, redaction)
 
 
-def _choose_last_step(content: "ToldReport") -> str:
-    """Return what to do with the report. One that found no outage does not answer a ticket."""
-    story = content.story
-    is_stated = bool(content.quote_statements(content.lead_id))
+def _has_outage(content: "ToldReport") -> bool:
+    """Return whether a report can answer a ticket."""
     is_new_failure = content.is_failure(content.lead_id) and not content.has_found_nothing
-    return _ATTACHMENT if is_new_failure or story.impact or is_stated else _DESCRIPTION
+    return is_new_failure or bool(content.story.impact or content.quote_statements(content.lead_id))
 
 
 def print_file_names(report: str | None, redaction: Redaction) -> None:

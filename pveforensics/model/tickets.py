@@ -46,6 +46,11 @@ class Ticket(Struct, frozen=True):
         return self.fall if self.fall and self.fall.has_edges_of_ticket else None
 
     @property
+    def is_only_day(self) -> bool:
+        """Whether it states nothing but a date."""
+        return self.day_end is not None and not self.has_length
+
+    @property
     def has_length(self) -> bool:
         """Whether it says how long the outage lasted, which the same date for both ends does not."""
         return self.end is not None and (self.day_end is None or self.day_end < self.end)

@@ -46,6 +46,7 @@ _OTHER_NODES = {
 _LIKELY = hedge(SentenceBasis.LIKELY)
 _BAD_GUESTS = {
     "down": ("{} is down", "{} are down"),
+    "down_again": ("{} is down again", "{} are down again"),
     "presumably_down": ("{} is presumably down", "{} are presumably down"),
     "likely_down": (f"{{}} is {_LIKELY}down", f"{{}} are {_LIKELY}down"),
     "without_storage": ("The storage of {} has failed",) * 2,

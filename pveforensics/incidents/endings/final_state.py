@@ -100,7 +100,8 @@ def label_guests(index: CaseIndex, findings: Sequence[Finding], rows: Sequence[O
         is_open = row is not None and not is_back and (row.ongoing or row.effect != "down")
         is_misleading = {"running": is_open or not (row or index.case.guest_story), "unknown": is_back or is_open}
         if not is_misleading.get(label):
-            labels[guest] = label
+            is_down_again = label == "down" and is_back and row is not None and not row.is_reported
+            labels[guest] = "down_again" if is_down_again else label
     return labels
 
 

@@ -35,7 +35,7 @@ def _is_still_out(row: OutageRow) -> bool:
 
 
 def _choose_in_period(rows: Sequence[OutageRow], asked: AskedPeriod) -> OutageRow | None:
-    """Return the nearest row. Of those on one day, the longest failure counts."""
+    """Return the nearest row. Of those on one day, a lasting failure counts, or else the longest."""
     dated = [row for row in rows if row.start or row.end]
 
     def distance(row: OutageRow) -> int:
@@ -43,7 +43,9 @@ def _choose_in_period(rows: Sequence[OutageRow], asked: AskedPeriod) -> OutageRo
         return asked.distance_us(first_us, row.end_us if row.end or row.ongoing else first_us)
 
     near = (row for row in dated if asked.is_near(distance(row)))
-    return min(near, key=lambda row: (distance(row), row.planned, -(row.duration_s or 0)), default=None)
+    return min(
+        near, key=lambda row: (distance(row), row.planned, not row.ongoing, -(row.duration_s or 0)), default=None
+    )
 
 
 def find_loss_of_node(index: CaseIndex, rows: Sequence[OutageRow], guest: str, home: str) -> OutageRow | None:

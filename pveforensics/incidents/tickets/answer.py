@@ -18,7 +18,7 @@ from pveforensics.incidents.linking.order import make_incident
 from pveforensics.incidents.notable import last_round, view_equals
 from pveforensics.incidents.rank import rank_last
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, match_ticket
+from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs, match_ticket
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
 from pveforensics.model.incidents import AFTERWARD
@@ -94,6 +94,8 @@ class _Answers:
         match = match_ticket(ticket, own, self._index.end, old)
         if match.measured:
             return match, self._find_owner(match)
+        if is_outside_logs(self._index, match):
+            match = replace(match, reported=[replace(row, duration_s=None) for row in match.reported])
         return self._find_nearest_incident(match, own)
 
     def _find_nearest_incident(self, match: TicketMatch, own: Sequence[OutageRow]) -> tuple[TicketMatch, str]:

@@ -150,7 +150,8 @@ def is_outside_logs(logs: LogContext, match: TicketMatch) -> bool:
     if logs.end and 0 <= match.start_us - logs.end.us <= LATE_US:
         return False
     spans = (span for node in logs.nodes.values() for span in node.coverage)
-    return not any(first.us <= match.end_us and match.start_us <= last.us for first, last in spans)
+    until_us = match.latest_start_us if match.ticket.is_only_day else match.end_us
+    return not any(first.us <= until_us and match.start_us <= last.us for first, last in spans)
 
 
 def bears_on(row: OutageRow, match: TicketMatch, now_us: int) -> bool:
@@ -250,6 +251,8 @@ def _select_nearest(
         spans = [known_span_us(row, now_us) for row in group]
         distance_us = min(max(0, first_us - until_us, match.start_us - last_us) for first_us, last_us in spans)
         overlap_us = sum(min(last_us, match.end_us) - max(first_us, match.start_us) for first_us, last_us in spans)
+        if match.ticket.is_only_day and any(row.ongoing for row in group):
+            overlap_us = FOREVER_US  # Of the outages of a day, the one that lasts matters most.
         return is_only_step, group[0].incident in old, distance_us // MINUTE, is_requested, -overlap_us
 
     best = min(group_by_key(((row.incident, row.incident or row.planned), row) for row in rows).values(), key=misfit)
@@ -283,6 +286,8 @@ def _with_reported_rows(match: TicketMatch, measured: Sequence[OutageRow], end_o
     whole = OutageRow(ticket.subject, Effect.FAILING.value, REPORTED, match.start, ticket.end or end_of_day)
     if ticket.start is None:
         whole = replace(whole, start_bound="latest")
+    if ticket.is_only_day:
+        whole = replace(whole, start_bound="earliest", end_bound="latest")
     if fall := ticket.dating_fall:
         whole = replace(whole, condition=LITTLE_TRAFFIC, evidence=fall.evidence)
         whole = replace(whole, start=fall.start, start_bound="about", bound="about")
@@ -328,6 +333,8 @@ def _least_rest_us(row: OutageRow) -> int:
 
 
 def _with_duration(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
+    if row.start_bound == "earliest":
+        return replace(row, ongoing=row.end is None)  # A date says nothing about the length.
     if row.end is not None:
         return replace(row, duration_s=(row.end_us - row.start_us) / SECOND or None)
     so_far_s = end_of_logs.seconds_since(row.start) if end_of_logs and row.start else 0

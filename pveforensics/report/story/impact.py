@@ -114,7 +114,7 @@ def _do_seconds_matter(view: Viewpoint, rows: Sequence[schema.StoryImpact]) -> b
 
 def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     """Yield what every output must state: guests that are still affected, and data that is lost or at risk."""
-    lasting = list(filter(keeps_guest_out, view.impact))
+    lasting = [row for row in view.impact if keeps_guest_out(row) and row.incident == view.incident.incident]
     if lasting:
         names = join_names(sort_names(guest_label(row.guest, row.name) for row in lasting), _MOST_NAMED_GUESTS)
         yield _alert("Still affected", StatementKind.STILL_AFFECTED, f"{names}.", _prove_lasting(view, lasting))

@@ -60,7 +60,7 @@ def _date_ticket(logs: LogContext, match: TicketMatch, preposition: str) -> str:
     start, end = match.ticket.start, match.ticket.end
     if start is None:
         return f" as of {match.start.utc_words()}" if match.start else ""
-    if match.ticket.day_end and not match.ticket.has_length:
+    if match.ticket.is_only_day:
         return f" on {date_words(start, logs.clock)}"
     return between_times(start, end) if end and end != start else f" {preposition} {start.utc_words()}"
 
