@@ -18,6 +18,7 @@ from pveforensics.setup.dependencies.build import dependencies_of_view
 from pveforensics.setup.dependencies.disks import is_listed_pool, prove_missing_pool
 from pveforensics.setup.dependencies.jobs import backup_jobs
 from pveforensics.setup.dependencies.network_users import bond_of, is_spare_interface, networks_above
+from pveforensics.setup.dependencies.node_name import ChangedHostName, find_changed_name
 from pveforensics.setup.dependencies.sdn_services import ServedZones, find_served_zones
 from pveforensics.setup.earlier.guests import (
     creation_of,
@@ -88,6 +89,10 @@ class Setup:
     def ids_with_address(self, address: str) -> Sequence[str]:
         """Return the guests that an IP address may stand for."""
         return guests_by_address(self._view).get(address, ())
+
+    def name_change_before(self, error: Event) -> ChangedHostName | None:
+        """Return the change of the host name before pmxcfs logged that it cannot resolve that name."""
+        return find_changed_name(self._view, error)
 
     def name_of(self, guest: str) -> str:
         """Return the configured name of a guest, or an empty string."""

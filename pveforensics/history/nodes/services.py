@@ -31,7 +31,6 @@ from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.reasons import find_last_error, find_reason_around
 from pveforensics.setup.basis import Basis
 from pveforensics.setup.dated import Setup, setup_of
-from pveforensics.setup.dependencies.node_name import find_changed_name
 from pveforensics.setup.service_table import (
     PROXMOX_UNITS,
     RESULTS,
@@ -226,7 +225,7 @@ def _with_former_name(view: TimelineIndex, outage: Interval) -> Interval:
         return outage
     errors = view.events_between(outage.node, outage.start.us - 5 * SECOND, outage.start.us, "pmxcfs_start_failed")
     unresolved = next((error for _, error in errors if error.fields.get("node")), None)
-    changed = find_changed_name(view, unresolved) if unresolved else None
+    changed = setup_of(view).name_change_before(unresolved) if unresolved else None
     if changed is None:
         return outage
     names = {"former_name": changed.former, "new_name": changed.actual}
