@@ -107,11 +107,7 @@ def assess_case(case: Case) -> Assessment:
     """Return the ranked record of every incident. Those with a failure are in order of time."""
     index = CaseIndex(case)
     views = [*view_incidents(index), *view_requested_stops(index)]
-    effects = {view: find_effects(index, view) for view in views}
-    periods = (period for own in effects.values() for effect in own.values() for period in effect.periods)
-    downtimes = list_downtimes(index, periods)
-    table = tabulate_outages(index, views, downtimes)
-    impacts = {view: list_affected_guests(index, view, effects[view], table) for view in views}
+    downtimes, table, impacts = _make_rows(index, views)
     views += view_undone_stops(index)
     incidents = [assess_incident(index, view, table, impact=impacts.get(view)) for view in views]
     is_uneventful = all(incident.category is IncidentCategory.PLANNED for incident in incidents)
@@ -137,6 +133,17 @@ def _without_readings_of_load(incidents: Sequence[AssessedIncident]) -> Sequence
 
 def _is_reading_of_load(view: IncidentView) -> bool:
     return all(finding.reading and finding.class_ == "resource_exhaustion" for finding in view.findings)
+
+
+def _make_rows(
+    index: CaseIndex, views: Sequence[IncidentView]
+) -> tuple[list[OutageRow], OutageTable, dict[IncidentView, list[AffectedGuest]]]:
+    """Return the rows of the guests before they have owners, the whole table, and the guests of each incident."""
+    effects = {view: find_effects(index, view) for view in views}
+    periods = (period for own in effects.values() for effect in own.values() for period in effect.periods)
+    downtimes = list_downtimes(index, periods)
+    table = tabulate_outages(index, views, downtimes)
+    return downtimes, table, {view: list_affected_guests(index, view, effects[view], table) for view in views}
 
 
 def _with_rows_of_work(
@@ -264,7 +271,7 @@ def assess_incident(
         absent_nodes=_absent_nodes(index, view, status),
         risks=risks,
         obstacles=_obstacles(index, impact),
-        planned_downtimes=sum_stops(index, _find_planned_stops(index, view, impact)),
+        planned_downtimes=sum_stops(index, _find_planned_stops(index, view)),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
         milestones=list(find_milestones(index, view)),
@@ -357,17 +364,14 @@ def _categorize(
     return IncidentCategory.OUTAGE if is_outage(view, impact) else IncidentCategory.WARNING
 
 
-def _find_planned_stops(index: CaseIndex, view: IncidentView, impact: Sequence[AffectedGuest]) -> list[GuestOutage]:
-    """Return the stops of requested work, or else the finished ones of the guests that a reboot stopped without harm."""
+def _find_planned_stops(index: CaseIndex, view: IncidentView) -> list[GuestOutage]:
+    """Return the stops of a round of shutdowns, or those that somebody undid. The table has them only after the ranking."""
     if is_orderly_shutdown(view.head):
         return list(find_guest_stops_of_round(index, view.group))
-    if is_undone_stop(view.head):
-        stops = ((undone, stop) for undone in view.group for guest in undone.guests for stop in index.outages_of(guest))
-        return [stop for undone, stop in stops if stop.down_to == undone.end]
-    harmed = {guest.guest for guest in impact if guest.has_known_effect}
-    finished = (stop for stop in index.outages_in(view.incident.id) if stop.planned and stop.down_to)
-    reboots = {finding.id for finding in view.findings if finding.class_ == "planned_shutdown"}
-    return [stop for stop in finished if stop.guest not in harmed and not reboots.isdisjoint(stop.ended_by)]
+    if not is_undone_stop(view.head):
+        return []
+    stops = ((undone, stop) for undone in view.group for guest in undone.guests for stop in index.outages_of(guest))
+    return [stop for undone, stop in stops if stop.down_to == undone.end]
 
 
 def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:

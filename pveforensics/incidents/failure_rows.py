@@ -23,7 +23,7 @@ from pveforensics.model.incidents import ONLY_EDGES
 from pveforensics.model.outages import Aspect, Depth, Effect, Outage
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
-SAME_SPAN_US = 15 * SECOND
+_SAME_SPAN_US = 15 * SECOND
 """Nodes poll in rounds of their own, so they log the edges of one outage up to this far apart."""
 
 
@@ -286,7 +286,7 @@ def _join(rows: Sequence[OutageRow]) -> OutageRow:
     end = last.end or (None if last is first else last.start)
     span = replace(first, end=end, end_bound=last.end_bound, duration_s=None)
     lags_us = (max(row.start_us - span.start_us, span.end_us - row.end_us) for row in rows)
-    are_alike = all(row.duration_s is not None for row in rows) and max(lags_us) <= SAME_SPAN_US
+    are_alike = all(row.duration_s is not None for row in rows) and max(lags_us) <= _SAME_SPAN_US
     if not are_alike or span.end_us - span.start_us < SECOND:
         return span
     longest = max(rows, key=lambda row: row.duration_s or 0)

@@ -7,7 +7,6 @@ from msgspec import Struct
 
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.subjects import aspects_of
-from pveforensics.findings.time_order import end_us
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import CommonPart
@@ -16,7 +15,6 @@ from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
 from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.circumstances.particulars import Particulars
-from pveforensics.incidents.failure_rows import SAME_SPAN_US
 from pveforensics.incidents.failures import (
     has_left_data,
     is_failed_start,
@@ -24,7 +22,6 @@ from pveforensics.incidents.failures import (
     is_lasting_stop,
     is_only_ticket,
     is_orderly_shutdown,
-    is_power_off,
     is_risk,
     is_undone_stop,
     quoted_reason,
@@ -51,7 +48,7 @@ from pveforensics.model.actions import Action, Delivery, Notification
 from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.outages import Outage
 from pveforensics.model.outcomes import IncidentOutcome, service_status
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import Instant
 
 
 class Tier(enum.IntEnum):
@@ -130,7 +127,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()
     planned_downtimes: Sequence[AffectedGuest] = ()
-    """The downtimes of the other guests that a planned shutdown in it stopped."""
+    """The guests that it stopped, if it is routine work."""
     long_standing: bool = False
     """Whether it is a known problem."""
     is_news: bool = False
@@ -213,16 +210,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return [row.start for row in self.main.rows[1:] if row.start]
 
     @property
-    def guests_of_main_rows(self) -> set[str]:
-        """The guests that the main failure is about, and that were out for just as long as it lasted."""
-        seconds = self.main.stated_seconds
-        if not seconds or self.view.head.headline.about != "guests" or self.view.head.impact.effect == "unknown":
-            return set()
-        named = {guest for failure in self.view.group for guest in failure.guests}
-        alike = (guest for guest in self.totals.guests if abs((guest.seconds or 0) - seconds) <= SAME_SPAN_US / SECOND)
-        return named.intersection(guest.first.subject for guest in alike)
-
-    @property
     def has_only_rebooted_guests(self) -> bool:
         """Whether nothing but a reboot of their node during the outage took its guests down."""
         if any(problem.is_node_end for problem in self.view.problems):
@@ -231,21 +218,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         rebooted = {down.guest for down in self.guests if not reboots.isdisjoint(down.ended_by)}
         guests = self.totals.guests
         return bool(guests) and all(guest.is_bystander and guest.first.subject in rebooted for guest in guests)
-
-    @property
-    def is_second_reboot_a_repair(self) -> bool:
-        """Whether its node went down twice: first on request, and then as a repair."""
-        of_nodes = [row for row in self.rows if row.kind == "node"]
-        if len(of_nodes) != 2:
-            return False
-        first, second = of_nodes
-        return first.subject == second.subject and bool(first.planned) and second.during_repair
-
-    @property
-    def are_nodes_back(self) -> bool:
-        """Whether its main failure took nodes down, and all of them have returned."""
-        of_nodes = [row for row in self.rows if row.kind == "node"]
-        return self.view.head.is_node_end and bool(of_nodes) and all(row.end for row in of_nodes)
 
     @property
     def lost_alert(self) -> Notification | None:
@@ -317,13 +289,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def is_routine_work(self) -> bool:
         """Whether it is an orderly round of shutdowns or an undone stop."""
         return self.is_undone_stop or is_orderly_shutdown(self.view.head)
-
-    @property
-    def has_powered_off_guests(self) -> bool:
-        """Whether it is the power-off of a node whose guests stayed down for as long as it was off."""
-        shutdown = self.view.head
-        waiting = (row.end is None or row.end.us >= end_us(shutdown) for row in self.planned_downtimes)
-        return is_power_off(shutdown) and any(waiting)
 
     @property
     def is_led_by_later_fault(self) -> bool:

@@ -18,7 +18,7 @@ from pveforensics.incidents.overlaps import list_free_parts
 from pveforensics.incidents.requested_stops import with_missed_boots
 from pveforensics.model import Evidence, Finding, GuestOutage, GuestState, OutageRow
 from pveforensics.model.incidents import NOT_RESTARTED, SKIPPED_AT_BOOT, STILL_STOPPED
-from pveforensics.model.outages import Aspect, Capability, Effect
+from pveforensics.model.outages import Aspect, Capability, Effect, Outage
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import Instant
 
@@ -72,12 +72,17 @@ def _rows_of_guest(
     rows += (_planned_part(index, stop, stop.unplanned_from) for stop in stops if stop.unplanned_from)
     unavailable = (_with_cause(index, row) for effect in _UNAVAILABLE for row in others if row.effect == effect)
     doubts = filter(None, (_row_of_doubt(index, row, node_outages) for row in others if row.effect == "unknown"))
-    for period in (*unavailable, *pauses, *doubts):
+    rows += _fill_gaps(index, (*unavailable, *pauses, *doubts), taken)
+    return sorted(rows, key=attrgetter("time_order"))
+
+
+def _fill_gaps(index: CaseIndex, periods: Iterable[OutageRow], taken: SpanIndex[OutageRow]) -> Iterator[OutageRow]:
+    """Yield what is left of each period after the times that are taken, and after the periods before it."""
+    for period in periods:
         for part in list_free_parts(period, taken, _SAME_START_S):
-            rows.append(part if part is period else complete_row(index, part))
+            yield part if part is period else complete_row(index, part)
             if part.effect != "unknown" and part.start and (part.end or part.ongoing):
                 taken.add(part)
-    return sorted(rows, key=attrgetter("time_order"))
 
 
 def _requested_pauses(index: CaseIndex) -> Iterator[OutageRow]:
@@ -143,22 +148,32 @@ def _row_of_doubt(index: CaseIndex, row: OutageRow, node_outages: _NodeOutages) 
 def classify_downtime(index: CaseIndex, row: OutageRow) -> OutageRow:
     """Return a row with its basis and its condition. Only its own log would prove that a guest hung or was unreachable."""
     facts = row.facts
-    is_hang = row.effect == "hung" and not facts.disk_access
-    unpaused = Capability(Aspect.UNPAUSED, row.subject)
-    hang = index.outages.during(unpaused, row.start_us) if is_hang and row.start else None
-    is_known_pause = row.planned or (row.ongoing and index.record_of(row.subject).pause is not None)
-    is_pause = is_hang and (is_known_pause or (hang is not None and hang.effect is Effect.PAUSED))
-    is_inferred = facts.presumed or bool(facts.disk_access) or row.effect == "unreachable"
-    is_inferred = is_inferred or (hang is not None and hang.failures[0].is_inferred)
+    hang = _find_hang(index, row)
+    is_inferred_hang = hang is not None and hang.failures[0].is_inferred
+    is_inferred = facts.presumed or bool(facts.disk_access) or row.effect == "unreachable" or is_inferred_hang
     return replace(
         row,
-        effect=Effect.PAUSED.value if is_pause else row.effect,
+        effect=Effect.PAUSED.value if _is_pause(index, row, hang) else row.effect,
         basis="inferred" if is_inferred or row.presumed_running else "logged",
         presumed_running=row.presumed_running and not is_inferred,
         during_repair=row.during_repair or facts.finding in index.during_repair,
         condition=SKIPPED_AT_BOOT if _was_skipped_at_boot(index, row) else _condition_of_stop(row),
         stopped_at=row.stopped_at or _stop_for_failed_reboot(index, row),
     )
+
+
+def _find_hang(index: CaseIndex, row: OutageRow) -> Outage | None:
+    if row.effect != "hung" or row.start is None:
+        return None
+    return index.outages.during(Capability(Aspect.UNPAUSED, row.subject), row.start_us)
+
+
+def _is_pause(index: CaseIndex, row: OutageRow, hang: Outage | None) -> bool:
+    if row.effect != "hung" or row.facts.disk_access:
+        return False
+    if row.planned or (row.ongoing and index.record_of(row.subject).pause):
+        return True
+    return hang is not None and hang.effect is Effect.PAUSED
 
 
 def _was_skipped_at_boot(index: CaseIndex, row: OutageRow) -> bool:
