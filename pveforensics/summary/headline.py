@@ -137,7 +137,8 @@ def _state_siblings(incident: AssessedIncident) -> Iterator[Sentence]:
     named = {failure.headline.subject for failure in incident.view.group}
     alike = (other for other in incident.view.problems if course_of(other) == course_of(head))
     if others := {other.headline.subject: other for other in alike if other.headline.subject not in named}:
-        yield Sentence(f"The same happened to {join_names(sorted(others), _MOST_NAMES)}", lines_of(others.values()))
+        lines = [line for name in sorted(others) for line in lines_of([others[name]])[:1]]
+        yield Sentence(f"The same happened to {join_names(sorted(others), _MOST_NAMES)}", further_lines=lines)
 
 
 def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
@@ -223,7 +224,8 @@ def _state_detail(incident: AssessedIncident, main: Sentence) -> Iterator[Senten
     if known := head.headline.known or (root.headline.known if root else ""):
         yield Sentence(known)
     elif reason and root and root.class_ == "service_failure" and root.headline.because not in reason.clause:
-        yield Sentence("The service failed", lines_of([root]), cause=_word_own_cause(root))
+        lines = sorted(lines_of([root]), key=lambda line: " systemd[" in line.text)  # systemd gives no reason.
+        yield Sentence("The service failed", lines, cause=_word_own_cause(root), further_lines=root.proof)
     elif error and not (main.cause or repeats_error(main.clause, error) or is_shortened_command(error)):
         lines = sorted(lines_of([head]), key=lambda line: error not in line.text)
         yield Sentence(f"The log states: {quote_error(error)}.", lines)

@@ -40,14 +40,14 @@ class CausalLink(NamedTuple):
     why: str
 
 
-class PageLimits(NamedTuple):
+class IncidentLimits(NamedTuple):
     """How many rows a list of guests may have, and how many lines the proof of a row of the other activity."""
 
     guests: int = 100_000
     lines_of_activity: int = 3
 
     @classmethod
-    def shared_by(cls, pages: int) -> "PageLimits":
+    def shared_by(cls, pages: int) -> "IncidentLimits":
         """Return the limits of each of this many further pages, which together must not swell the file."""
         return cls(guests=300 // pages, lines_of_activity=3 if pages <= 3 else 1)
 
@@ -55,7 +55,7 @@ class PageLimits(NamedTuple):
 class IncidentPart:
     """The page of the incident that leads a report, or of a report that has none. `prefix` begins its HTML ids."""
 
-    def __init__(self, report: ToldReport, prefix: str, lead_up: DrawnLeadUp | None, limits: PageLimits) -> None:
+    def __init__(self, report: ToldReport, prefix: str, lead_up: DrawnLeadUp | None, limits: IncidentLimits) -> None:
         self.report = report
         self.id = report.lead_id
         self.anchor = self.id or "result"

@@ -12,7 +12,7 @@ from pveforensics.report.drawing.status_lanes import draw_status
 from pveforensics.report.incidents import Card
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
 from pveforensics.report.page.background import quote_original_summary
-from pveforensics.report.page.incident_parts import IncidentPart, PageLimits, list_incidents
+from pveforensics.report.page.incident_parts import IncidentLimits, IncidentPart, list_incidents
 from pveforensics.report.page.quotes import Quotes
 from pveforensics.report.problems import Problem, list_problems
 from pveforensics.report.repairs import DisplayedRepair
@@ -30,9 +30,9 @@ class Page:
         self._report = report
         self.quotes = Quotes(report.doc.evidence)
         lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *report.pages], report.clock)
-        self.parts = [IncidentPart(report, "", lead_ups.get(report.lead_id), PageLimits())]
+        self.parts = [IncidentPart(report, "", lead_ups.get(report.lead_id), IncidentLimits())]
         self.parts += (
-            IncidentPart(other, f"p{number}-", lead_ups.get(incident), PageLimits.shared_by(len(report.pages)))
+            IncidentPart(other, f"p{number}-", lead_ups.get(incident), IncidentLimits.shared_by(len(report.pages)))
             for number, (incident, other) in enumerate(report.pages.items(), 1)
         )
         self.other_repairs = self._select_other_repairs()

@@ -9,7 +9,7 @@ from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of
 from pveforensics.incidents.outages import keeps_guest_out
-from pveforensics.model import ImpactLevel, OutageRow, Status, join_names
+from pveforensics.model import ImpactLevel, OutageRow, Status, SubjectTotal, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.impact_table import UNKNOWN, has_lost_data, impact_cells
 from pveforensics.report.phrases import known_times, time_us
@@ -70,19 +70,23 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
 
 
 def _prove_row(view: Viewpoint, group: SharedRow) -> list[str]:
-    """Return the lines of each subject of a row. They begin with its lasting outage, or else the first one."""
+    """Return the lines of each subject of a row."""
     by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id))
-    lines: list[str] = []
-    for total in group[:MOST_COUNTED]:
-        spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
-        own = [row for row in by_subject[total.first.subject] if _count_overlaps(row, spans)]
-        opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
-        proven = [row for row in opening if row.proof]
-        if proven:
-            lines += min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned)).proof
-            starts = {period[0].start_us for period in total.periods}
-            lines += (key for row in own if time_us(row.start) in starts for key in row.proof)
+    lines = (key for total in group[:MOST_COUNTED] for key in _prove_total(total, by_subject[total.first.subject]))
     return list(dict.fromkeys(lines))
+
+
+def _prove_total(total: SubjectTotal, rows: Sequence[schema.OutageRow]) -> list[str]:
+    """Return the lines of the lasting or else the first outage of a subject, and then those of each period."""
+    spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
+    own = [row for row in rows if _count_overlaps(row, spans)]
+    opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
+    proven = [row for row in opening if row.proof]
+    if not proven:
+        return []
+    main = min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned))
+    starts = {period[0].start_us for period in total.periods}
+    return [*main.proof, *(key for row in own if time_us(row.start) in starts for key in row.proof)]
 
 
 def _count_overlaps(row: schema.OutageRow, spans: Sequence[tuple[int, int]]) -> int:

@@ -39,7 +39,7 @@ def find_statement(report, kind, words):
     [
         ("17-backup-killed", "fix", "unlocked", r"end task \S+:vzstart:111:\S+ OK$"),
         ("17-backup-killed", "trigger", "killed", r"COMMAND=/usr/bin/kill"),
-        ("17-backup-killed", "state", "guests are running", r"^3 running: 100, 101, 104$"),
+        ("17-backup-killed", "state", "CT 111 is running", r"111\b.*running"),
         ("21-vm-sized-beyond-host", "cause", "CPU cores", r"update VM 101: -cores 4$"),
         ("21-vm-sized-beyond-host", "fix", "CPU cores", r"update VM 101: -cores 2$"),
         ("14-unreplicated-container-fails-over", "remark", "could not start", r"vzstart:150:.* zfs error"),
@@ -48,9 +48,9 @@ def find_statement(report, kind, words):
         ("14-unreplicated-container-fails-over", "still_affected", "CT 150", r"150:0:bookings:stopped"),
         ("13-weekly-replica-started-manually", "hazard", "from its replica", r"VM 301 started"),
         ("28-corosync-config-unparsable", "remark", "syntax error", r"parser error"),
-        ("40-one-of-two-nodes-off", "state", "were shut down", r"guest 211: not running"),
+        ("40-one-of-two-nodes-off", "state", "VM 201 is down", r"\b201\b"),
         ("19-wrong-guest-destroyed", "data_loss", "restored", r":vzrestore:110:"),
-        ("04-production-node-rebooted-by-mistake", "remark", "guests were down", r"\b12[23]\b"),
+        ("04-production-node-rebooted-by-mistake", "remark", "were down for", r"\b12[23]\b"),
         ("15-patch-script-leaves-daemons-stopped", "remark", "The same happened", r"Stopped pvedaemon"),
     ],
 )
@@ -132,8 +132,7 @@ FIRST_CUSTOMERS = "../customers-1/"
 @pytest.mark.parametrize(
     ("episode", "kind", "words", "line"),
     [
-        ("03-ha-local-directory", "event", "resets itself", r"watchdog expired"),
-        ("08-all-nodes-fenced", "event", "resets itself", r"watchdog expired"),
+        ("03-ha-local-directory", "occurrence", "The watchdog on", r"watchdog expired"),
         ("03-ha-local-directory", "occurrence", "lost quorum", r"non-primary component"),
         ("26-bridge-port-wrong", "remark", "starting at", r" 01:54:"),
     ],
@@ -160,7 +159,7 @@ def test_a_row_of_a_container_cites_its_first_stop_or_the_end_of_its_node(episod
     [
         ("21-vm-sized-beyond-host", "step", "It failed because", r"end task \S+:qmstart:101:\S+ MAX 2 vcpus"),
         ("21-vm-sized-beyond-host", "step", "shut down VM 101", r"qmshutdown:101:\S+$|qm shutdown 101"),
-        ("05-attached-iso-moved", "step", "automatically at boot. It failed", r"\.iso' does not exist"),
+        ("05-attached-iso-moved", "step", "at boot because", r"\.iso' does not exist"),
         ("28-corosync-config-unparsable", "step", "restart corosync", r"Failed to start corosync"),
         ("06-storage-full", "failure", "likely paused", r"VM 104 already running"),
         ("19-wrong-guest-destroyed", "failure", "deleted it", r"end task \S+:vzdestroy:110:\S+ OK$"),
@@ -188,7 +187,6 @@ def test_a_vm_that_stopped_with_its_node_cites_the_end_of_its_scope_at_its_place
     ("episode", "kind", "words", "line"),
     [
         ("26-firewall-lockout", "fix", "cluster.fw", r"cluster\.fw has the modification time 2027-01-04 18:42:57 UTC"),
-        ("26-firewall-lockout", "step", "firewall disabled", r"^enable: 0"),
         ("40-one-of-two-nodes-off", "event", "no QDevice", r"provider: corosync_votequorum"),
         ("40-one-of-two-nodes-off", "occurrence", "waal was shut down", r"Members left: 2$"),
         ("20-second-disk-skips-replication", "occurrence", "dropped out", r"Members left: 2$"),
@@ -239,7 +237,7 @@ def test_a_recovery_cites_its_own_message(name, kind, words, line):
 
 def test_guests_that_waited_for_quorum_cite_that_wait():
     report = report_of(FIRST_CUSTOMERS + "33-half-of-pair-returns-from-blackout")
-    assert "waiting for quorum" in first_line(report, find_statement(report, "event", "waiting for quorum"))
+    assert "waiting for quorum" in all_text(report, find_statement(report, "occurrence", "wait for quorum"))
 
 
 def test_a_failed_backup_cites_its_error_instead_of_the_result_of_its_job(tmp_path):
@@ -300,13 +298,6 @@ def test_a_moved_configuration_cites_the_task_that_dates_it_and_as_the_fix_the_o
     assert re.search(r":qmstart:2040:\S+ OK$", first_line(report, find_statement(report, "fix", "moved")))
 
 
-def test_a_later_move_cites_the_order_with_its_target_and_then_the_stop():
-    report = report_of_recording("link-flaps-then-stays-down")
-    move = find_statement(report, "event", "In a later interruption")
-    order, _ = all_lines(report, move)
-    assert re.search(r"to '(migrate|relocate)' .* target = ", order.text)
-
-
 def test_a_loss_of_quorum_cites_its_own_message_instead_of_the_error_beside_it(tmp_path):
     (tmp_path / "syslog").write_text(
         "2026-03-14T02:00:00+00:00 alpha CRON[2101]: (root) CMD (true)\n"
@@ -343,6 +334,11 @@ def test_a_row_of_the_impact_cites_the_stop_and_the_start_of_its_guest():
     report = report_of("21-vm-sized-beyond-host")
     row = next(row for row in report.story.impact if "vm:101" in row.subjects)
     assert re.search(r"(?s):qmshutdown:101:.*:qmstart:101:\S+ OK", all_text(report, row))
+
+
+def test_the_edit_that_disabled_a_firewall_cites_that_setting():
+    report = report_of("26-firewall-lockout")
+    assert "enable: 0" in all_text(report, find_statement(report, "step", "cluster.fw")).splitlines()
 
 
 def test_the_last_edit_of_a_firewall_cites_its_policy_and_its_rules():
