@@ -16,7 +16,7 @@ from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.status import rests_on_partial_export
-from pveforensics.model import Evidence, Finding, OutageRow, SentenceBasis, Status
+from pveforensics.model import Evidence, Finding, GuestAtEnd, OutageRow, SentenceBasis, Status
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import count_words, list_guests, list_nodes, start_with_nodes
 from pveforensics.summary.citations import MOST_COUNTED
@@ -111,19 +111,21 @@ def _state_guests(index: CaseIndex, labels: Mapping[str, str], patterns: _Patter
         counted = f"{'All ' if len(guests) == len(labels) else ''}{len(guests):,} affected guests"
         listed = list_guests(guests) if len(guests) <= _MOST_NAMES else counted
         states = [] if label in ("unknown", "likely_down") else [find_state_of_guest(index, each) for each in guests]
-        # The listing of a guest without its storage shows only that its process exists.
-        proofs = (each.evidence if label == "without_storage" else lines_of_guest_state(index, each) for each in states)
         hosts = {state.node for state in states}
         where = (
             f" on {hosts.pop()}"
             if label == "running" and len(hosts) == 1 and hosts.isdisjoint(("", UNKNOWN_NODE))
             else ""
         )
-        lines = _one_for_each(list(proofs))
-        if len(lines) > MOST_COUNTED and label != "without_storage":
-            counts = summarize_listings(index, states)
-            lines = [*counts, *(line for line in lines if all(line.path != count.path for count in counts))]
-        yield Sentence(forms[len(guests) > 1].format(listed) + where, further_lines=lines)
+        yield Sentence(forms[len(guests) > 1].format(listed) + where, further_lines=_prove_states(index, label, states))
+
+
+def _prove_states(index: CaseIndex, label: str, states: Sequence[GuestAtEnd]) -> list[Evidence]:
+    if label == "without_storage":  # The listing of such a guest shows only that its process exists.
+        return _one_for_each([state.evidence for state in states])
+    lines = _one_for_each([lines_of_guest_state(index, state) for state in states])
+    counts = summarize_listings(index, states) if len(lines) > MOST_COUNTED else []
+    return [*counts, *(line for line in lines if all(line.path != count.path for count in counts))]
 
 
 def _one_for_each(proofs: Sequence[Sequence[Evidence]]) -> list[Evidence]:

@@ -83,7 +83,7 @@ class IncidentPart:
         self.cards_left_out = len(groups[_MOST_CARDS:])
         record = report.incidents.get(self.id)
         self.links = _causal_links(report, record)[:_MOST_LINKS] if record else []
-        self.has_details = bool(self.background or self.cards or self.original_summary.rows or self.pane)
+        self.has_details = any((self.background, self.cards, self.original_summary.rows, self.pane))
 
     def _draw_timeline(self) -> Chart | None:
         """Return the chart. An all-clear has that of its latest activity."""

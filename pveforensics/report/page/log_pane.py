@@ -69,7 +69,7 @@ class LogPane:
             for excerpt in excerpts
         ]
         rows = [row for period in self.periods for row in period.rows]
-        self._linked_rows = {_location_key(row.line): row for row in rows if row.anchor}
+        self._linked_rows = _index_linked_rows(rows)
         self.nodes = sort_names({row.node for row in rows})
         self.focus_at = self._focus.at
         self.focus_anchor = self.anchors[_location_key(self._focus)]
@@ -114,6 +114,10 @@ def make_pane(report: ToldReport, name: str) -> LogPane | None:
 
 def _location_key(line: schema.Evidence | schema.ExcerptLine) -> _Location:
     return line.path, line.line
+
+
+def _index_linked_rows(rows: Sequence[LogRow]) -> dict[_Location, LogRow]:
+    return {_location_key(row.line): row for row in rows if row.anchor}
 
 
 def _incomplete_nodes(excerpts: Sequence[schema.LogExcerpt]) -> str:

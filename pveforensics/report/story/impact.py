@@ -78,8 +78,7 @@ def _prove_row(view: Viewpoint, group: SharedRow) -> list[str]:
 
 def _prove_total(total: SubjectTotal, rows: Sequence[schema.OutageRow]) -> list[str]:
     """Return the lines of the lasting or else the first outage of a subject, and then those of each period."""
-    spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
-    own = [row for row in rows if _count_overlaps(row, spans)]
+    own = _select_rows(total, rows)
     opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
     proven = [row for row in opening if row.proof]
     if not proven:
@@ -87,6 +86,11 @@ def _prove_total(total: SubjectTotal, rows: Sequence[schema.OutageRow]) -> list[
     main = min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned))
     starts = {period[0].start_us for period in total.periods}
     return [*main.proof, *(key for row in own if time_us(row.start) in starts for key in row.proof)]
+
+
+def _select_rows(total: SubjectTotal, rows: Sequence[schema.OutageRow]) -> list[schema.OutageRow]:
+    spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
+    return [row for row in rows if _count_overlaps(row, spans)]
 
 
 def _count_overlaps(row: schema.OutageRow, spans: Sequence[tuple[int, int]]) -> int:
