@@ -15,9 +15,7 @@ def find_interruptions(rows: Sequence[OutageRow], end: Instant | None) -> list[O
         return []
     since_us = end.us - DAY
     measured = (row for row in filter(_was_unavailable, rows) if row.start and not row.is_reported)
-    long = sorted(
-        (row for row in measured if (row.duration_s or 0) * SECOND >= MINUTE), key=lambda row: -(row.duration_s or 0)
-    )
+    long = sorted(filter(_is_noticeable, measured), key=lambda row: -(row.duration_s or 0))
     has_resumed = any(row.planned and row.start_us >= since_us for row in rows)
     began = [row for row in long if row.start_us >= since_us]
     return began if began or has_resumed else [row for row in long if row.end and row.end_us >= since_us]
@@ -26,3 +24,8 @@ def find_interruptions(rows: Sequence[OutageRow], end: Instant | None) -> list[O
 def _was_unavailable(row: OutageRow) -> bool:
     """Return False for a guest or node that kept running despite a fault."""
     return row.kind == "web" or (row.kind in ("guest", "node") and row.effect != "failing")
+
+
+def _is_noticeable(row: OutageRow) -> bool:
+    """Return whether a row lasted a minute. A restore discards data, however fast it is."""
+    return (row.duration_s or 0) * SECOND >= MINUTE or row.request in ("restore", "lossy_restore")

@@ -10,7 +10,8 @@ _WITHOUT_ACTOR = {
     "hibernation": "it was hibernated",
     "migration": "it was migrated",
     "reboot": "it was rebooted",
-    "restore": "it was restored from a backup",
+    "restore": "it was restored from a backup, which replaced its data",
+    "lossy_restore": "it was restored from a backup, which discarded its newer changes",
     "rollback": "it was rolled back to a snapshot",
 }
 _WITH_ACTOR = {

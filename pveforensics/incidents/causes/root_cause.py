@@ -242,7 +242,9 @@ def _can_harm_guests(failure: Finding) -> bool:
 
 
 def _is_failed_recovery(problem: Finding, view: IncidentView) -> bool:
-    """Return whether HA could not start a guest of a node that went down. A start after its boot is no recovery."""
+    """Return whether HA could not start a guest of a lost node, or may have started it twice. A boot is no recovery."""
+    if problem.rule == "recovered-without-majority-unseen":
+        return problem not in view.group
     ended = {node for end in view.group if end.is_node_end for node in end.nodes[:1]}
     is_elsewhere = bool(ended) and ended.isdisjoint(problem.nodes[:1])
     return is_elsewhere and problem.class_ in HA_CLASSES and problem.impact.effect == "down"

@@ -92,9 +92,10 @@ def label_guests(index: CaseIndex, findings: Sequence[Finding], rows: Sequence[O
     ends = {guest for finding in findings if finding.is_node_end for guest in finding.guests}
     down = (state.guest for state in index.case.at_end.guests if state.state in _IMPAIRED)
     impaired = (guest for guest in down if guest in named or not findings)
+    unstarted = sorted(guest for guest in named if _label_guest(index, guest) == "likely_down")
     stranded = _find_stranded_guests(index)
     labels = {}
-    for guest in dict.fromkeys((*impaired, *last_rows, *sorted(ends), *stranded)):
+    for guest in dict.fromkeys((*impaired, *unstarted, *last_rows, *sorted(ends), *stranded)):
         row, label = last_rows.get(guest), _label_guest(index, guest)
         is_back = row is not None and row.end is not None and row.end_bound != "earliest"
         is_open = row is not None and not is_back and (row.ongoing or row.effect != "down")

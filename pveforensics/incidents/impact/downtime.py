@@ -95,7 +95,9 @@ def row_of_stop(index: CaseIndex, stop: GuestOutage) -> OutageRow:
 def _name_request(stop: GuestOutage) -> str:
     if stop.unplanned_from:
         return ""  # Nobody had asked for this part.
-    return "restore" if stop.restore else stop.kind_of_stop
+    if stop.restore:
+        return "lossy_restore" if stop.restore == LOSSY else "restore"
+    return stop.kind_of_stop
 
 
 def _find_facts(index: CaseIndex, stop: GuestOutage) -> GuestFacts:

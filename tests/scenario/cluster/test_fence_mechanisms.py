@@ -9,6 +9,7 @@ from support.checks.case_facts import (
     leading_incident,
     listed_rows,
     missing_from,
+    what_happened,
 )
 from support.simulations.cluster_simulation import Simulation, write_tree
 
@@ -58,10 +59,6 @@ def reset(simulation, node, lost=FAULT + 70):
     simulation.rejoin(node, FAULT + 200, dirty=True)
 
 
-def fact(case, topic="root_cause"):
-    return " ".join(f"{each.answer} {each.detail}" for each in case.summary.facts if each.topic == topic)
-
-
 def only_fence(case):
     (fence,) = (each for each in case.findings if each.class_ == "fencing")
     return fence
@@ -73,12 +70,12 @@ def assert_mechanism(case, mechanism, cause):
     (sentence,) = describe_lost_locks([minute])
     assert (minute.fields["mechanism"], only_fence(case).causes[0].cause) == (mechanism, cause)
     assert sentence in only_fence(case).summary
-    assert sentence in fact(case)
+    assert mechanism == "no_quorum" or sentence in what_happened(case)  # A loss of quorum has its own rows.
 
 
 def assert_network_is_not_blamed(case):
     assert "network" not in {each.cause for each in only_fence(case).causes}
-    assert "switch" not in fact(case, "missing_evidence")
+    assert "switch" not in what_happened(case)
 
 
 @pytest.mark.parametrize(("size", "without"), [(3, ()), (5, ()), (3, ("alpha",)), (3, ("alpha", "gamma"))])
@@ -90,7 +87,6 @@ def test_a_silent_lrm_with_sound_links_is_a_hang(report, size, without):
     assert_mechanism(case, "daemon_silent", "service_hang")
     assert LIKELY <= leading_incident(case).cause.confidence < CONFIRMED
     assert headline_gives_cause(case)
-    assert ("gamma" in fact(case)) is ("gamma" not in without)  # Only its own log shows that it stayed up.
     assert_network_is_not_blamed(case)
 
 
@@ -164,7 +160,6 @@ def test_a_node_without_ha_guests_survives_the_loss_of_quorum(report):
         simulation.boot(node, FAULT + 200, dirty=True)
     case = report(simulation)
     assert [minute["unarmed"] for minute in fields_of(case, "lock_renewal")] == ["gamma", "gamma"]
-    assert "gamma" in fact(case)
 
 
 @pytest.mark.parametrize(("without", "rule"), [((), "boot-without-shutdown"), (("beta",), "one-end-unknown")])

@@ -4,10 +4,10 @@ import pytest
 from support.checks.case_facts import missing_from
 from support.recordings.index import recording_bundles
 
+from pveforensics.incidents.durations import bounded_duration
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.rulepack import load_pack
-from pveforensics.timebase import duration_words
 
 
 def case_about(name, guest):
@@ -27,7 +27,7 @@ def test_the_stop_that_ends_an_outage_is_part_of_it(name, guest, cause):
     rows = [row for row in case.outages if row.subject == guest and row.incident == case.summary.incident]
     assert [row.effect for row in rows] == ["unreachable", "down"]
     seconds = rows[-1].end.seconds_since(rows[0].start)
-    assert missing_from(case.summary.headline, duration_words(seconds), cause) == []
+    assert missing_from(case.summary.headline, bounded_duration(seconds, "exact").removeprefix("about "), cause) == []
     assert case.summary.headline.count("VM ") + case.summary.headline.count("CT ") == 1
     (period,) = (row for row in case.impact if row.incident == case.summary.incident)
     assert (period.start, period.end) == (rows[0].start, rows[-1].end)

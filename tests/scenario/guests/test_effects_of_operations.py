@@ -63,7 +63,7 @@ def test_a_container_that_became_a_template_is_not_to_be_started(tmp_path):
     log.run(200, 202, "vztemplate", 200)
     log.others[CONTAINER_FILE] += "template: 1\n"
     found = case_on_disk(tmp_path, log.files(), outages=("200",), at="2026-03-14T02:05Z")
-    assert "template" in found.summary.headline
+    assert "template" in words_of(found)
     assert "pct start" not in words_of(found)
 
 

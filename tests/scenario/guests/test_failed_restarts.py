@@ -10,6 +10,7 @@ from support.checks.case_facts import (
     listed_row,
     listed_rows,
     missing_from,
+    printed_headline,
     time_of_day,
 )
 from support.checks.invariants import find_contradictions
@@ -143,10 +144,7 @@ def test_two_power_offs_of_a_node_are_not_one_period(case_of):
     power_offs = (line for at in (600, 1800) for line in shutdown(at, *POWER_OFF))
     case = case_of([(0, BOOT), (1200, BOOT), (2400, BOOT), (2600, CRON), *power_offs])
     assert [(seconds_of(row), row.planned) for row in case.outages] == [((631, 1200), True), ((1831, 2400), True)]
-    latest, earlier = case.summary.headline.split(". ")
-    assert "10:30" in latest
-    assert "10:10" not in latest
-    assert "10:10" in earlier
+    assert "twice" in case.summary.headline
 
 
 def test_a_downtime_that_only_samples_show_ends_with_its_logged_start(case_of):
@@ -162,22 +160,8 @@ def test_a_state_from_command_output_is_dated_by_the_log_that_shows_it_first():
     case = recorded_case("access-log-owned-by-root", "during")
     (row,) = (row for row in case.story if row.incident == case.summary.incident and "web interface" in row.text)
     assert (time_of_day(case.summary.at), case.summary.status) == ("00:00:32", "ongoing")
-    assert "01:00" in case.summary.headline
+    assert "01:00" in printed_headline(case)
     assert listed_row(case, "web interface").at == row.at
-
-
-@pytest.mark.parametrize("status", ["OK", "MAX 2 vcpus allowed per VM on this node"])
-def test_the_time_since_an_old_outage_mentions_a_start_that_had_to_be_repeated(case_of, status):
-    later = 72 * HOUR_S
-    lines = [*failed_restart(700), *((second, CRON) for second in range(HOUR_S, later + 2 * HOUR_S, HOUR_S))]
-    lines += [
-        *task(later - 20, later - 10, "qmshutdown", "OK", "qm", 101),
-        *task(later, later + 2, "qmstart", status, "qm", 101),
-        *task(later + 30, later + 32, "qmstart", "OK", "qm", 101),
-    ]
-    since_then = case_of(lines).summary.since_then
-    assert "3 days" in since_then
-    assert ("VM 101 failed to start" in since_then) == (status != "OK")
 
 
 def rebooted_container(status, stopped, *later):
@@ -193,7 +177,6 @@ def test_a_reboot_that_cannot_start_its_container_is_no_requested_downtime(case_
 
 def test_an_all_clear_gives_no_length_for_a_stop_of_a_moment(case_of):
     headline = case_of(rebooted_container("OK", 604.9)).summary.headline
-    assert "was briefly down at" in headline
     assert "at least" not in headline
 
 

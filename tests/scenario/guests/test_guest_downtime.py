@@ -126,7 +126,7 @@ def test_a_guest_without_ha_stays_down_with_its_node(case_of):
     assert [outage.guest for outage in case.guest_outages if outage.may_have_been_off] == ["vm:311"]
     assert (rows["vm:312"].effect, rows["vm:312"].undecided) == ("unknown", True)
     assert "VM 311 (till)" in case.summary.headline
-    assert "VM 312" not in opening_of(case)
+    assert "VM 312" not in case.summary.headline
 
 
 def test_a_node_that_only_vanished_may_still_run_its_guests(case_of):
@@ -134,7 +134,7 @@ def test_a_node_that_only_vanished_may_still_run_its_guests(case_of):
     case = case_of({"birch": lost(3, (1, 2), 2), "cedar": lost(3, (1, 2), 2)}, files)
     assert [(row.subject, row.effect, row.end) for row in case.outages] == [("node:maple", "unreachable", None)]
     assert leading_impact(case) == {}
-    assert "VM 311" not in opening_of(case)
+    assert "It is unknown whether VM 311 is running." in opening_of(case)
 
 
 def test_a_takeover_that_never_ended_is_in_the_headline(case_of):

@@ -8,7 +8,7 @@ from support.bundles.pve import case
 from support.bundles.repair_logs import START
 from support.bundles.storage_logs import END, FILES, analyzed, periods, pool_mode, rules, stamp, task
 from support.checks.brief_text import brief_text
-from support.checks.case_facts import fields_of, headline_rules, leading_incident, leading_rows, missing_from
+from support.checks.case_facts import fields_of, headline_rules, leading_incident, leading_rows
 from support.checks.invariants import find_contradictions
 from support.command_line import run
 from support.recordings.index import recording_file, recording_path
@@ -261,4 +261,4 @@ def test_the_lines_of_a_guest_are_not_counted_as_those_of_its_node():
 def test_the_log_of_a_guest_alone_gives_no_all_clear_for_its_node():
     report = case({**FILES, "inside.log": log_of("b", (BOOT, *started(0), LAST))})
     assert report.history.logged_guests == {"ct:201"}
-    assert not missing_from(report.summary.headline, "logs of guests", "no system logs of a node")
+    assert report.summary.headline == "Without system logs, an outage cannot be judged."

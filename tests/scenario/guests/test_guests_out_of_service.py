@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.collected_state import DAY, case_of, log, output
-from support.checks.case_facts import headline_gives_cause, leading_incident, missing_from
+from support.checks.case_facts import headline_gives_cause, leading_incident, missing_from, other_problems
 from support.checks.invariants import SUMMARY_CHECKS
 
 from pveforensics.case.document import make_document
@@ -97,7 +97,7 @@ def test_an_undone_stop_leads_if_nothing_failed(tmp_path, before):
     assert missing_from(case.summary.headline, "5 min", "ci@pve") == []
     assert "ops@pve" in screen_of(case)
     assert [state.guest for state in case.at_end.guests if state.state != "running"] == []
-    assert case.summary.other_problems == ()
+    assert other_problems(case) == []
     assert (case.repairs, case.summary.status) == ((), "no_failure")
     assert (case.downtimes[-1].planned, case.downtimes[-1].incident) == (True, case.summary.incident)
 
@@ -119,7 +119,7 @@ def test_an_undone_stop_displaces_no_outage_whenever_bundles_were_collected(tmp_
     case = analyzed(tmp_path, sorted([*OUTAGE, *collected, *STOP_AND_START], key=lambda line: line[0]))
     kinds = {incident.rank: incident.kind for incident in case.summary.incidents}
     assert kinds == {1: "guest-start-failed", 2: "guest-started-again"}
-    assert "ci@pve" not in screen_of(case)
+    assert "ci@pve" not in screen_of(case).partition("Other downtime")[0]
 
 
 def test_a_guest_that_the_boot_left_out_leads_after_its_manual_start(tmp_path):

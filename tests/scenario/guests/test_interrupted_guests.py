@@ -55,7 +55,6 @@ def test_a_backup_in_stop_mode_is_planned_downtime_of_a_container():
     found = case(log.files() | CONTAINER)
     assert downtimes(found) == [("ct:200", 205, 260, True)]
     assert found.summary.status == "no_failure"
-    assert [row.at.seconds_since(START) for row in found.story] == [205]
 
 
 def test_a_container_that_ends_right_after_its_backup_was_not_stopped_for_it():

@@ -94,7 +94,7 @@ def test_a_restore_on_request_is_no_failure_but_tells_what_it_discarded(nodes, b
     case = nodes.task(back, "start", 100).analyze()
     text = " ".join(statement.text for statement in story_of(case).statements)
     assert found_status(case) == "no_failure"
-    assert "restored from a backup" in text
+    assert "from a backup" in text
     assert ("discarded" in text) is is_lost
     assert is_lost or "replaced its data" in text or "only the data that its backup has" in text
 

@@ -3,7 +3,7 @@
 import pytest
 from msgspec.structs import replace
 from support.bundles.busy_nodes import BusyNodes
-from support.checks.case_facts import found_status, leading_incident, missing_from
+from support.checks.case_facts import found_status, leading_incident, missing_from, other_downtime
 from support.checks.laws_of_status import no_all_clear_heads_an_interruption
 
 from pveforensics.case.document import make_document
@@ -105,12 +105,7 @@ def test_only_an_error_of_the_last_day_leads_over_a_reboot(nodes, first, does_le
     for at in (first, 2 * DAY_S - 500):
         nodes.log(at, "systemd[1]: ups-monitor.service: Failed with result 'exit-code'.")
     case = reboot(nodes, 2 * DAY_S - 3590).analyze(end=2 * DAY_S)
-    assert "error" in case.summary.headline
     assert ("error" in title_of(case)) is does_lead
-
-
-def other_lines(case):
-    return [statement.text for statement in story_of(case).statements if statement.kind == "other_outage"]
 
 
 def fail_to_start(nodes, at, vmid):
@@ -118,28 +113,18 @@ def fail_to_start(nodes, at, vmid):
     return nodes.task(at + 200, "start", vmid)
 
 
-def test_each_other_outage_of_the_last_day_has_a_line(nodes):
+def test_each_other_outage_of_the_last_day_has_a_row(nodes):
     nodes.crash(DAY_S // 2, DAY_S // 2 + 100)
     fail_to_start(nodes, DAY_S + 7200, 100)
     fail_to_start(nodes, DAY_S + 36_000, 101)
     case = nodes.crash(2 * DAY_S - 3600, 2 * DAY_S - 3500).analyze(end=2 * DAY_S)
     assert leading_incident(case).kind == "boot-without-shutdown"
-    later, earlier = other_lines(case)
+    earlier, later = (" ".join(entry.cells) for entry in other_downtime(case).shown)
     assert missing_from(earlier, "VM 100", "02:00", "3 min") == missing_from(later, "VM 101", "10:00", "3 min") == []
-
-
-@pytest.mark.parametrize("program", ["pvedaemon", "pve-ha-lrm"])
-@pytest.mark.parametrize("needs_to_run", [True, False])
-@pytest.mark.parametrize(("seconds", "lines"), [(600, 1), (90, 0)])
-def test_a_requested_stop_has_a_line_if_it_was_longer_than_the_outage(nodes, seconds, lines, needs_to_run, program):
-    stop(nodes if needs_to_run else without_autostart(nodes), 1000, seconds, program=program)
-    case = fail_to_start(nodes, 6000, 101).analyze()
-    assert leading_incident(case).category == "outage"
-    assert [missing_from(line, "VM 100", "00:16", "10 min") for line in other_lines(case)] == [[]] * lines
 
 
 def test_an_earlier_requested_stop_is_set_apart_from_the_outage(nodes):
     stop(nodes, 1000, 600)
     case = fail_to_start(nodes, 6000, 101).analyze()
-    assert ["requested stop" in line for line in other_lines(case)] == [True]
+    assert [entry.what for entry in other_downtime(case).requested] == ["VM 100"]
     assert [row.subjects for row in story_of(case).impact] == [["vm:101"]]

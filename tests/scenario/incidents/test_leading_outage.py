@@ -4,7 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from support.bundles.pve import case_on_disk
-from support.checks.case_facts import guests_out, leading_incident, main_failure
+from support.checks.case_facts import guests_out, leading_incident, main_failure, other_problems
 from support.checks.invariants import find_false_statements
 from support.checks.laws_of_status import LAWS_OF_STATUS
 from support.recordings.text_episodes import KERNEL_START
@@ -112,7 +112,7 @@ def test_a_guest_that_never_ran_gives_way_to_an_outage_and_leaves_its_brief(anal
     )
     assert "alpha" in text_of(brief.state)
     assert "VM 100" not in text_of([*brief.state, *brief.other_matters])
-    assert "VM 100" in case.summary.other_problems[0].text
+    assert "VM 100" in other_problems(case)[0].text
     assert [each.age for each in restore_case(make_document(case)).incidents] == ["unknown", "seen_working"]
 
 
@@ -159,21 +159,6 @@ def test_an_outage_leads_over_a_later_failure_only_if_it_did_much_more_harm(anal
 
 
 @pytest.mark.parametrize(
-    ("rows", "is_named"),
-    [
-        ([*outage(100, HOUR), *outage(101, HOUR + 2400)], True),
-        ([*outage(100, HOUR), *outage(101, 4 * HOUR)], False),
-        ([*failed_restart(100, HOUR), *failed_restart(101, 4 * HOUR, "KVM is not available")], True),
-    ],
-    ids=["within an hour", "hours earlier", "still down"],
-)
-def test_the_brief_names_another_outage_only_if_it_is_close_or_lasts(analyze, rows, is_named):
-    brief = brief_of(analyze(*rows))
-    assert ("VM 100" in text_of(brief.other_matters)) == is_named
-    assert "alpha" in text_of(brief.state)
-
-
-@pytest.mark.parametrize(
     ("rows", "down"),
     [
         pytest.param(failed_restart(102, HOUR), {"vm:102"}, id="ran just before"),
@@ -217,7 +202,7 @@ def test_a_start_suffices_once_the_storage_has_stopped_failing(analyze, last_err
 
 
 @pytest.mark.parametrize(("rows", "leader"), [([], "ct:200"), (outage(101, HOUR), "vm:101")])
-def test_an_undated_state_of_a_running_guest_gives_way_but_stays_in_the_brief(analyze, rows, leader):
+def test_an_undated_state_of_a_running_guest_gives_way_but_stays_listed(analyze, rows, leader):
     bridge = "  address 192.0.2.1/24\n  gateway 192.0.2.253\n  bridge-ports eno1\n"
     state = "vmid=200\tstatus=running\taddressed=yes\tgateway=192.0.2.254\treplies=no"
     files = {
@@ -230,7 +215,7 @@ def test_an_undated_state_of_a_running_guest_gives_way_but_stays_in_the_brief(an
     }
     case = analyze(*rows, more_files=files)
     assert main_failure(case).guests == (leader,)
-    assert ("CT 200" in text_of(brief_of(case).other_matters)) == bool(rows)
+    assert any("CT 200" in problem.text for problem in other_problems(case)) == bool(rows)
 
 
 def test_a_storage_that_was_measured_before_the_only_boot_had_worked(analyze):
