@@ -13,7 +13,6 @@ from pveforensics.model.availability import GuestAvailability, SummedDowntime
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import MINUTE, SECOND, Instant, merge_spans
 
-_Span = tuple[Instant, Instant]
 _UNCERTAINTY_US = MINUTE
 """An edge that is only close to the true time is within a poll or a watchdog period of it."""
 

@@ -82,14 +82,6 @@ def find_unconfirmed_guests(index: CaseIndex, restart: NetworkRestart) -> list[s
     return _find_detached_guests(index, restart, index.end or restart.at)
 
 
-def find_restarted_guests(index: CaseIndex, restart: NetworkRestart) -> list[str]:
-    """Return the guests that have since been stopped and started again, which attaches their ports."""
-    end = index.end or restart.at
-    detached = _find_detached_guests(index, restart, end)
-    stopped = (guest for guest in restart.guests if _has_stopped(index, guest, restart.at, end))
-    return [guest for guest in stopped if guest not in detached and index.record_of(guest).was_running_at(end)]
-
-
 def _find_detached_guests(index: CaseIndex, restart: NetworkRestart, end: Instant) -> list[str]:
     """Return the guests that have been running since the bridges were last deleted, in this restart or later."""
     unit = Resource(ResourceKind.SERVICE, NETWORKING, restart.node)

@@ -5,8 +5,6 @@ from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 
-from pveforensics.findings.matched_facts import matches_of
-from pveforensics.findings.subjects import aspects_of
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import CommonPart
@@ -16,15 +14,12 @@ from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, 
 from pveforensics.incidents.causes.triggers import Trigger
 from pveforensics.incidents.circumstances.particulars import Particulars
 from pveforensics.incidents.failures import (
-    has_left_data,
-    is_failed_start,
     is_failure,
     is_lasting_stop,
     is_only_ticket,
     is_orderly_shutdown,
     is_risk,
     is_undone_stop,
-    quoted_reason,
 )
 from pveforensics.incidents.impact.impact_level import ImpactRating
 from pveforensics.incidents.impact.lost_uplinks import LostUplink
@@ -45,7 +40,6 @@ from pveforensics.model import (
     SubjectTotal,
 )
 from pveforensics.model.actions import Action, Delivery, Notification
-from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.outages import Outage
 from pveforensics.model.outcomes import IncidentOutcome, service_status
 from pveforensics.timebase import Instant
@@ -188,12 +182,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return () if self.is_over_for_guests else self.ongoing
 
     @property
-    def has_only_precaution(self) -> bool:
-        """Whether it is over for its guests, and that data may be gone. Its box then says all, and the lead nothing."""
-        recoveries = matches_of(list(filter(has_left_data, self.view.findings)), "back")
-        return self.is_over_for_guests and all(each.fields["newer_data"] in IN_DOUBT for each in recoveries)
-
-    @property
     def aftermath(self) -> Sequence[Finding]:
         """The failures that keep it ongoing. There are none while its main failure persists."""
         main = {failure.id for failure in self.view.group}
@@ -276,11 +264,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return is_lasting_stop(self.view.head)
 
     @property
-    def is_stopped_daemon(self) -> bool:
-        """Whether somebody stopped a daemon, and no outage has come of that."""
-        return self.view.head.rule == "inactive-daemon" and not self.is_outage
-
-    @property
     def is_undone_stop(self) -> bool:
         """Whether it is about such a guest that somebody has started again."""
         return is_undone_stop(self.view.head)
@@ -291,12 +274,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
         return self.is_undone_stop or is_orderly_shutdown(self.view.head)
 
     @property
-    def is_led_by_later_fault(self) -> bool:
-        """Whether a node came back with a fault that persists and has a known reason, which the reader must fix."""
-        later = self.later_fault
-        return later is not None and later in self.ongoing and bool(later.headline.because)
-
-    @property
     def has_happened(self) -> bool:
         """Whether it is a failure or a stop at a known time."""
         return self.at is not None and (self.has_failed or self.is_requested_stop or self.is_routine_work)
@@ -305,15 +282,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def start_us(self) -> int:
         """The time of the main failure in microseconds, or 0 if it is unknown."""
         return self.at.us if self.at else 0
-
-    @property
-    def repeat_key(self) -> tuple[object, ...]:
-        """A key that is equal for incidents of the same kind on the same nodes and about the same thing."""
-        head = self.view.head
-        # Any defect of a guest shows as a failed start, so only the reason makes two of them alike.
-        reason = (head.headline.because or quoted_reason(head)) if is_failed_start(head) else ""
-        ended = frozenset(end.nodes[:1] for end in self.view.group if end.is_node_end)
-        return self.view.kind, ended, head.headline.subject, aspects_of(head), reason
 
 
 def findings_of_known_problems(incidents: Iterable[AssessedIncident]) -> set[str]:

@@ -8,7 +8,6 @@ from typing import Any, NamedTuple, Self
 from msgspec import Struct, field
 from msgspec.structs import asdict, replace
 
-from pveforensics.model.actions import HA
 from pveforensics.model.basics import NO_FIELDS, content_id
 from pveforensics.model.evidence import Citation, Evidence, Interval
 from pveforensics.model.history import NodeState
@@ -133,15 +132,6 @@ class GuestOutage(Struct, frozen=True, kw_only=True):
         request = self.interval.fields.get("request", "")
         operation = self.interval.fields.get("operation", "")
         return operation if request == "stop" and operation in ("hibernation", "rollback") else request
-
-    @property
-    def is_for_migration(self) -> bool:
-        """Whether the guest was stopped in order to migrate it, even if it then stayed on its node.
-
-        HA moves a guest with a plain stop, and only its master logs why. A migration during that stop shows it too.
-        """
-        was_migrated_by_ha = self.actor == HA and self.interval.fields.get("moved") == "migration"
-        return self.kind_of_stop == "migration" or was_migrated_by_ha
 
     @property
     def may_have_been_off(self) -> bool:

@@ -191,10 +191,6 @@ class ReportContent:
         quotation = self.quote_statements(incident).get(kind)
         return f"{STATEMENTS[kind]}: {quotation}" if quotation else ""
 
-    def describe_statements(self, incident: str) -> list[str]:
-        """Return each statement about an incident with its label."""
-        return [self.describe_statement(incident, kind) for kind in self.quote_statements(incident)]
-
     @property
     def foreground_findings(self) -> list[schema.Finding]:
         """The findings without the background, which only the list of unrecognized errors has."""

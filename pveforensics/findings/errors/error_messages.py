@@ -41,10 +41,6 @@ class ErrorMessages:
         """Return the errors that their node logged for the first time in a period, in order."""
         return self._errors_among(self._by_first_line.touching(first_us, last_us))
 
-    def logged_since(self, first_us: int) -> list[ErrorMessage]:
-        """Return the errors that were still being logged at a time or later, in the order of their first lines."""
-        return self._errors_among(message for message in self._kinds if message.last.us >= first_us)
-
     @cached_property
     def _kinds(self) -> list[ErrorMessage]:
         kinds = group_by_key(((line.node, line.program, pattern_of(line.text)), line) for line in self._dated_lines())

@@ -111,9 +111,3 @@ def _list_applied_edits(actions: Sequence[Action], since_us: int) -> list[Applie
         elif acts_at_once(action) and action.at.us >= since_us:
             applied.append(AppliedEdit(action))
     return applied
-
-
-def find_network_work(index: CaseIndex, first_us: int, last_us: int) -> list[Action]:
-    """Return what people did to the network or the firewall of any node in a period."""
-    search = ChangeSearch(index, SubjectScope("network", list(index.nodes)), (), first_us, last_us)
-    return [action for action in search.find_all() if not action.is_automatic]

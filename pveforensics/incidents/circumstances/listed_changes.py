@@ -8,7 +8,7 @@ from pveforensics.incidents.assess import list_relevant_changes
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Case, Change
-from pveforensics.timebase import FOREVER_US, Instant
+from pveforensics.timebase import FOREVER_US
 
 
 def mark_relevant_changes(case: Case, index: CaseIndex, incidents: Sequence[AssessedIncident]) -> Case:
@@ -22,8 +22,3 @@ def mark_relevant_changes(case: Case, index: CaseIndex, incidents: Sequence[Asse
     every.sort(key=lambda change: change.at.us if change.at else FOREVER_US)
     changes = tuple(marked.get(change, change) for change in every)
     return replace(case, history=replace(case.history, changes=changes)) if marked else case
-
-
-def find_pending_changes(index: CaseIndex) -> list[tuple[Instant, Change]]:
-    """Return the changes whose old value is still in effect, the newest first."""
-    return [(change.at, change) for change in reversed(index.case.history.changes) if change.at and change.is_pending]

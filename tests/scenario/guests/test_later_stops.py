@@ -1,30 +1,11 @@
 """The purpose of a stop, and the fix before a start by a timer."""
 
 import pytest
-from msgspec.structs import replace
 from support.bundles.repair_logs import TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.case_facts import leading_incident
 
-from pveforensics.model.actions import HA, TIMER
+from pveforensics.model.actions import TIMER
 from pveforensics.model.response import ActionResult
-
-
-@pytest.mark.parametrize(
-    ("purpose", "actor", "moved", "is_for_migration"),
-    [
-        pytest.param("migration", "cy@pve", "", True, id="requested migration that failed"),
-        pytest.param("stop", HA, "migration", True, id="relocation without the log of the master"),
-        pytest.param("stop", HA, "recovery", False, id="recovery after a stop by HA"),
-        pytest.param("stop", "cy@pve", "migration", False, id="migration of a guest that a person had stopped"),
-    ],
-)
-def test_a_later_migration_shows_the_purpose_only_of_a_stop_by_ha(purpose, actor, moved, is_for_migration):
-    log = RepairLog()
-    log.task(20, "qmstart", 100)
-    log.task(180, "qmshutdown", 100)
-    (stop,) = log.analyze().guest_outages
-    interval = replace(stop.interval, fields={"request": purpose, "moved": moved})
-    assert replace(stop, interval=interval, actor=actor).is_for_migration is is_for_migration
 
 
 @pytest.mark.parametrize(("mode", "kind"), [("stop", "backup"), (None, "stop")])

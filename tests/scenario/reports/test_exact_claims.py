@@ -39,13 +39,6 @@ def test_a_stop_is_undone_only_if_the_guest_was_left_running(is_stopped_again):
     assert any(incident.is_undone_stop for incident in incidents) is not is_stopped_again
 
 
-@pytest.mark.parametrize(("error", "kinds"), [(MISSING_ISO, 1), ("bridge 'vmbr9' does not exist", 2)])
-def test_failed_starts_are_alike_only_for_the_same_reason(error, kinds):
-    cases = (analyzed(*failed(5000, "qmstart", text), files=AT_BOOT) for text in (MISSING_ISO, error))
-    failures = [incident for case in cases for incident in assess_case(case).incidents if incident.has_failed]
-    assert (len(failures), len({failure.repeat_key for failure in failures})) == (2, kinds)
-
-
 @pytest.mark.parametrize(
     ("error", "effect", "subject"),
     [(SILENT_QEMU, "hung", "VM 100"), (SILENT_QEMU, "down", RESUME), (REFUSAL, "hung", RESUME)],
