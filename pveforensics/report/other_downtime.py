@@ -78,7 +78,7 @@ class DowntimeEntry(NamedTuple):
 
 
 class OtherDowntime(NamedTuple):
-    """The entries in order of time: those that are shown, the other requested stops, and all that is outside the period."""
+    """The entries that are shown, with the failures first, the other requested stops, and all that is outside the period."""
 
     shown: Sequence[DowntimeEntry]
     requested: Sequence[DowntimeEntry]
@@ -94,7 +94,7 @@ def list_downtime(report: ReportContent) -> list[DowntimeEntry]:
     """Return the entries of the whole report in order of time. A report about one guest has only those of that guest."""
     focus = report.doc.guest_story
     stored = (row for row in report.doc.outages if focus is None or row.subject == focus.guest)
-    rows = [as_estimate(row) for row in join_restarts(restore_rows(stored)) if not row.is_reported]
+    rows = [as_estimate(row) for row in join_restarts(restore_rows(stored)) if _is_out_of_service(row)]
     failures = group_by_key((row.incident, row) for row in rows if not row.planned)
     entries = [DowntimeEntry(sum_by_subject([row]), UNKNOWN) for row in failures.pop(None, ()) if row.start]
     for key, own in failures.items():
@@ -106,6 +106,11 @@ def list_downtime(report: ReportContent) -> list[DowntimeEntry]:
             )
     entries += _list_stops([row for row in rows if row.planned])
     return sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
+
+
+def _is_out_of_service(row: OutageRow) -> bool:
+    """Return whether a row is measured downtime. Users notice neither a lock nor a failed backup."""
+    return not row.is_reported and row.kind not in ("lock", "backup")
 
 
 def _is_downtime(incident: schema.IncidentSummary) -> bool:
@@ -127,8 +132,7 @@ def _list_stops(rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:
         own = [row for row in with_nodes if id(row) not in taken and _spans(row, node)]
         taken.update(map(id, own))
         name = node.subject.removeprefix("node:")
-        actor = next((f" by {row.actor}" for row in own if row.actor), "")
-        reason = f"Requested reboot or shutdown of {name}{actor}"
+        reason = f"Requested reboot or shutdown of {name}"
         yield DowntimeEntry(sum_by_subject(own or [node]), reason, (own or [node])[0].incident or "", [name])
     for row in (row for row in guests if id(row) not in taken):
         is_skipped = row.condition == SKIPPED_AT_BOOT
@@ -152,7 +156,7 @@ def _last_known_us(row: OutageRow) -> int:
 
 
 def select_other_downtime(report: ReportContent, entries: Iterable[DowntimeEntry]) -> OtherDowntime:
-    """Return the table for the page of the leading incident. It shows the stops of the guests in its impact table."""
+    """Return the table for the page of the leading incident. Requested stops are folded, unless they can be what is meant."""
     others = [entry for entry in entries if not entry.incident or entry.incident != report.lead_id]
     period = _find_period(report)
     own = {row.subject for row in report.outages_of(report.lead_id)}
@@ -160,13 +164,14 @@ def select_other_downtime(report: ReportContent, entries: Iterable[DowntimeEntry
     requested: list[DowntimeEntry] = []
     older: list[DowntimeEntry] = []
     for entry in others:
+        may_be_meant = entry.first.start_us >= period[0] and (not own or bool(entry.guests & own))
         if not entry.touches(*period):
             older.append(entry)
-        elif entry.first.planned and not (report.doc.guest_story or entry.guests & own):
+        elif entry.first.planned and not (report.doc.guest_story or may_be_meant):
             requested.append(entry)
         else:
             shown.append(entry)
-    return OtherDowntime(shown, requested, older)
+    return OtherDowntime(sorted(shown, key=attrgetter("first.planned")), requested, older)
 
 
 def _find_period(report: ReportContent) -> tuple[int, int]:

@@ -126,9 +126,9 @@ def _put_in_order(logs: LogContext, incident: AssessedIncident, main: Sentence) 
 
 
 def _state_siblings(incident: AssessedIncident) -> Iterator[Sentence]:
-    """Yield the other daemons, disks or jobs of which the title is just as true."""
+    """Yield the other daemons or replication jobs of which the title is just as true."""
     head = incident.view.head
-    if head.headline.about != "thing":
+    if head.headline.about != "thing" or not (head.jobs or head.subject_kind in ("service", "osd")):
         return
 
     def course_of(failure: Finding) -> tuple[object, ...]:

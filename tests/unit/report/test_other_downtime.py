@@ -3,6 +3,7 @@
 import pytest
 from msgspec.structs import replace
 from small_cases import DAY_S, at, downtime, finding, reset, weeks
+from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.incidents.assess import assess_case
@@ -104,3 +105,19 @@ def test_a_guest_with_a_row_of_unknown_length_has_no_percentage():
 def test_a_percentage_is_rounded_up_because_it_is_an_upper_bound():
     total = replace(totals_of(month())["vm:104"], availability=0.998_01)
     assert write_totals([total])[0][4] == "at most 99.81%"
+
+
+def test_a_stop_that_began_before_the_last_day_is_folded():
+    table = table_of(month(*stop("vm:104", LAST_WEEK, LAST_DAY + 60)))
+    assert (subjects(table.shown), subjects(table.requested)) == (["VM 105"], ["VM 104"])
+
+
+def test_the_actor_of_a_guest_is_not_named_for_the_shutdown_of_its_node():
+    reasons = [entry.reason for entry in table_of(recording_case("qemu-process-killed")).shown]
+    assert "Requested reboot or shutdown of hv02" in reasons
+
+
+def test_a_lock_is_no_downtime():
+    case = month()
+    lock = replace(case.outages[-1], subject="lock:vm:300", effect="locked", incident=None)
+    assert subjects(table_of(replace(case, outages=(*case.outages, lock))).shown) == ["VM 105"]
