@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import is_power_off, lines_of
+from pveforensics.incidents.failures import is_power_off, last_lines_of, lines_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -15,7 +15,7 @@ from pveforensics.model import LIKELY, Course, Evidence, Finding, OutageRow, Sen
 from pveforensics.model.hedges import hedge
 from pveforensics.model.wording import guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
-from pveforensics.summary.citations import lines_of_reason
+from pveforensics.summary.citations import first_lines, lines_of_reason
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.quotes import quote_error
@@ -67,7 +67,7 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: Sequence
     is_lasting = incident.main.last.ongoing and all(guest.last.ongoing for guest in guests)
     is_repeat = is_same and (is_as_long or is_lasting)
     # Two durations of the same outage would read as a contradiction.
-    main = _state_main(logs, incident, with_duration=is_repeat or not (is_as_long or is_same))
+    main = _state_main(logs, incident, rows, with_duration=is_repeat or not (is_as_long or is_same))
     failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident)]
     on_guests = () if is_repeat else _state_guests(incident, guests)
     return add_names(logs, [*failures, *on_guests, *_state_detail(incident, main)])
@@ -81,18 +81,31 @@ def write_onset(logs: LogContext, incident: AssessedIncident) -> Sentence:
     return onset
 
 
-def _state_main(logs: LogContext, incident: AssessedIncident, *, with_duration: bool) -> Sentence:
+def _state_main(
+    logs: LogContext, incident: AssessedIncident, rows: Sequence[OutageRow], *, with_duration: bool
+) -> Sentence:
     failure = state_main_failure(logs, incident, with_duration=with_duration)
     cause = _word_cause(incident)
     of_cause = _lines_of_cause(incident) if cause else ()
     of_others = (line for other in incident.view.group for line in lines_of([other])[:1])
-    further = (*of_cause, *of_others, *incident.main.last.proof[1:])
+    further = (*of_cause, *_lines_of_end(logs, incident, rows)[:1], *of_others)
     return failure._replace(clause=doubt_about(incident.view.head) + failure.clause, cause=cause, further_lines=further)
+
+
+def _lines_of_end(logs: LogContext, incident: AssessedIncident, rows: Sequence[OutageRow]) -> Sequence[Evidence]:
+    """Return what shows the last time that the title states. A row that only the title uses has no proof."""
+    last = incident.main.last
+    if last.end is None or last.end == last.start:
+        return last.proof[1:]
+    of_rows = (line for row in (last, *rows) if row.end == last.end for line in row.proof[1:])
+    return logs.lines_at(last.end, (*of_rows, *last_lines_of(incident.view.group))) or last.proof[1:]
 
 
 def _lines_of_cause(incident: AssessedIncident) -> Iterator[Evidence]:
     if incident.trigger:
         yield from incident.trigger.action.evidence[:1]
+    if lost_votes := incident.fence.lost_votes:
+        yield from first_lines(lost_votes.evidence)
     if reason := incident.cause.reason:
         yield from lines_of_reason(reason.finding or incident.view.head)
 
@@ -183,7 +196,8 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) ->
     by_course = group_by_key(((not guest.last.ongoing, guest.last.end is None), guest) for guest in guests)
     for course in sorted(by_course):
         alike = by_course[course]
-        lines = [line for guest in alike for line in guest.first.proof]
+        proven = (guest for guest in alike if guest.first.proof)
+        lines = [line for guest in proven for line in (*guest.first.proof, *guest.last.proof[-1:])]
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
         yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), further_lines=lines)
 

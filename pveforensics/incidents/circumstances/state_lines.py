@@ -10,6 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.model import Evidence, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
 from pveforensics.model.actions import Action, Verb
@@ -76,13 +77,13 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
 def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
     """Return the lines that show the start and the end of a row, or nothing if it follows from another outage.
 
-    A guest that went down with its node logged no stop, so it has two lines: the end of that node, and its own start.
+    A guest that went down with its node logged no stop, so the end of that node stands in for it.
     """
     lines: Sequence[Evidence] = row.evidence
     if row.kind == "guest":
         if row.effect == "down" and row.end and (end := _lines_of_end_with_node(index, row)):
             own = (*lines_of_return(index, row, row.end), *select_naming(row.subject, row.evidence))
-            return tuple(dict.fromkeys((end[0], *own)))[:2]
+            return tuple(dict.fromkeys((*end[:1], *end[-1:], *own[:1])))
         lines = _lines_of_guest_row(index, row)
     elif row.kind == "node" and row.effect == "down":
         lines = (*_lines_of_shutdown(index, row), *lines)
@@ -94,15 +95,37 @@ def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
     return tuple(dict.fromkeys((lines[0], *_lines_of_end(index, row)[:1]))) if lines else ()
 
 
+def _lines_of_other_edge(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
+    """Return how a guest that is listed as down was stopped, or else the last sign of what has not ended."""
+    if row.kind == "guest" and row.effect == "down":
+        return index.lines_at(row.start, select_naming(row.subject, row.evidence)) if row.start else ()
+    if row.kind == "lock":
+        guest = row.subject.partition(":")[2]
+        locks = [lock for lock in index.findings_of_rules(("lock-without-task",)) if guest in lock.guests]
+        return select_naming(guest, lines_of(locks))
+    return () if row.kind == "guest" else row.evidence[-1:]
+
+
 def _lines_of_end(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
+    """Return what shows the end of a row, or its second edge if it has no end."""
     if row.end is None:
-        return ()
+        return _lines_of_other_edge(index, row)
+    name = row.subject.partition(":")[2]
+    at_end = index.lines_at(row.end, row.evidence[::-1])
+    if row.kind == "lock":
+        actions = index.actions.on_resource(
+            Resource(ResourceKind.GUEST, name), row.end_us - SAME_TIME_US, row.end_us + 1
+        )
+        return [line for action in actions for line in action.evidence] or at_end
+    if row.kind == "quorum":
+        gains = index.event_series(name, "corosync_quorum_gained").by_time.around(row.end, SAME_TIME_US)
+        return [line for gain in gains for line in gain.evidence] or at_end
     if row.kind == "guest":
         return lines_of_return(index, row, row.end)
     if row.kind == "node" and row.effect == "down":
         boots = index.series(row.subject, "running").starts.around(row.end, SAME_TIME_US)
         return [line for boot in boots for line in boot.evidence]
-    return index.lines_at(row.end, row.evidence[::-1])
+    return at_end
 
 
 def _lines_of_end_with_node(index: CaseIndex, row: OutageRow) -> list[Evidence]:

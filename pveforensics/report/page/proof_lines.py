@@ -13,7 +13,6 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.report.content import ReportContent, location_of
 from pveforensics.report.page.log_pane import LogPane
 from pveforensics.report.page.quotes import has_own_timestamp
-from pveforensics.report.safe_text import shorten
 from pveforensics.report.story.proofs import TASK_FOLDER, common_time_us
 from pveforensics.timebase import SECOND, rfc3339
 
@@ -78,9 +77,15 @@ class ProofWriter:
         # The other notes repeat the story.
         note = row.line.note if row and not row.line.note.endswith(".") else ""
         node = "" if line.node == UNKNOWN_NODE else line.node
-        return ProofLine(
-            time, utc, node, shorten(text, _LONGEST_LINE), note, row.anchor if row else "", location_of(line)
-        )
+        return ProofLine(time, utc, node, _without_middle(text), note, row.anchor if row else "", location_of(line))
+
+
+def _without_middle(text: str) -> str:
+    """Shorten a long line. QEMU and others print their whole command first, and the error last."""
+    half = _LONGEST_LINE // 2
+    if len(text) <= _LONGEST_LINE:
+        return text
+    return f"{text[:half]} … [cut: {len(text):,} characters] … {text[-half:]}"
 
 
 def _without_header(line: schema.Evidence) -> str:

@@ -186,7 +186,7 @@ def _tell_rating(view: Viewpoint, table: ImpactTable) -> Iterator[schema.StorySt
     if text := " ".join(dict.fromkeys(sentences)):
         # No line shows that nothing was affected, or that the effect is unknown.
         has_effect = not is_repeat and view.incident.impact_level not in (ImpactLevel.NONE, ImpactLevel.UNKNOWN)
-        lines = view.proof_of([view.incident.head]) if has_effect else []
+        lines = view.proof_of([view.incident.head]) if has_effect and not remarks else []
         yield state(StoryPart.IMPACT, StatementKind.EFFECT, StoryBasis.DERIVED, text, lines)
 
 

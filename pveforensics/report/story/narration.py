@@ -89,4 +89,6 @@ def _tell_fix(view: Viewpoint) -> list[schema.StoryStatement]:
     fix = view.incident.fix
     if not (fix and view.concerns_reader(fix)):
         return []
-    return [state(StoryPart.LEAD, StatementKind.FIX, StoryBasis.DERIVED, fix, view.incident.lines.fix)]
+    lines = view.incident.lines
+    shown = [*lines.fix, *lines.outcome[:1]] if lines.fix else []
+    return [state(StoryPart.LEAD, StatementKind.FIX, StoryBasis.DERIVED, fix, shown)]

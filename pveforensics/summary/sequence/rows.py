@@ -5,13 +5,15 @@ from collections.abc import Iterator, Sequence
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import basis_of_failure
+from pveforensics.incidents.comebacks import ComebackKind
 from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Edge, Entry, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
 from pveforensics.model import Event, Evidence, SentenceBasis, StoryRow, join_names
-from pveforensics.model.actions import ActionTrace, Delivery, Login, Notification
+from pveforensics.model.actions import ActionTrace, Delivery, Login, Notification, Verb
 from pveforensics.model.changes import Change
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import SequenceRow
@@ -26,6 +28,12 @@ from pveforensics.summary.sequence.step_words import RowWords, word_repeats, wor
 from pveforensics.timebase import SECOND
 
 _MOST_PACKAGES = 3
+_MARKS_OF_CHANGES = {
+    "flapping-link": " link: ",
+    "flapping-links-of-one-node": " link: ",
+    "start-without-quorum": "[QUORUM]",
+}
+"""The first line of these failures does not show them. Their later lines with this text do."""
 _LOST_ALERTS = {
     Delivery.FAILED: "{node} could not send a notification.",
     Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced, so the alert may have reached nobody.",
@@ -52,21 +60,34 @@ def _write_row(entry: Entry, wording: RowWords, remarks: str) -> SequenceRow:
         basis="inferred" if _is_inferred(entry) else "logged",
         result=_result_of(entry),
         mark=entry.mark,
-        evidence=tuple(dict.fromkeys((*entry.evidence, *_lines_of_content(entry)))),
+        evidence=() if _is_unlogged(entry) else tuple(dict.fromkeys((*entry.evidence, *_lines_of_content(entry)))),
         bound=_bound_of_row(entry),
         is_key=entry.is_key,
     )
 
 
+def _is_unlogged(entry: Entry) -> bool:
+    """Return whether a row is the return of a QDevice, which follows only from the end of its errors."""
+    return isinstance(entry.source, Comebacks) and entry.source.returns[0].kind is ComebackKind.QDEVICE
+
+
 def _lines_of_content(entry: Entry) -> Iterator[Evidence]:
-    """Yield the lines that do not date a row: what its files contain, what it stopped, and why something failed."""
+    """Yield the lines that do not date a row: its files, its result or repeat, what it stopped, and why it failed."""
     yield from (line for action in entry.actions for line in action.file_lines)
+    yield from _lines_of_second_event(entry)
     failures = entry.findings if entry.details else ()
     if isinstance(entry.source, Deeds):
         failures = entry.source.failures
         yield from (line for stop in entry.source.stopped_guests[:MOST_COUNTED] for line in stop.evidence[:1])
     if explained := next((failure for failure in failures if failure.headline.because), None):
         yield from lines_of_reason(explained)
+
+
+def _lines_of_second_event(entry: Entry) -> Iterator[Evidence]:
+    """Yield the start that completes a restart, the return of a link that flapped, or the end of a wait."""
+    yield from (line for action in entry.actions if action.verb is Verb.RESTART for line in action.result_lines)
+    if entry.edge is Edge.START and (mark := _MARKS_OF_CHANGES.get(entry.findings[0].rule)):
+        yield from [line for line in lines_of(entry.findings) if mark in line.text and line not in entry.evidence][:2]
 
 
 def _result_of(entry: Entry) -> ActionResult:

@@ -11,6 +11,7 @@ from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.html import report_html
+from pveforensics.report.page.proof_lines import _without_middle
 from pveforensics.report.story.compose import ToldReport
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
@@ -132,7 +133,7 @@ FIRST_CUSTOMERS = "../customers-1/"
 @pytest.mark.parametrize(
     ("episode", "kind", "words", "line"),
     [
-        ("03-ha-local-directory", "occurrence", "The watchdog on", r"watchdog expired"),
+        ("03-ha-local-directory", "occurrence", "reset by its watchdog", r"exit watchdog-mux with active"),
         ("03-ha-local-directory", "occurrence", "lost quorum", r"non-primary component"),
         ("26-bridge-port-wrong", "remark", "starting at", r" 01:54:"),
     ],
@@ -353,3 +354,15 @@ def test_an_edit_that_only_the_cluster_log_has_keeps_its_values():
     report = report_of("../customers-3/01-second-disk-skips-replication")
     row = find_statement(report, "step", "replicate=0")
     assert first_line(report, row).endswith("update VM 220: -scsi1 ssd:0.03125,replicate=0")
+
+
+def test_a_guest_that_was_fenced_cites_the_end_of_its_node_and_its_start():
+    report = report_of("14-unreplicated-container-fails-over")
+    row = next(row for row in report.story.impact if "vm:124" in row.subjects)
+    assert re.search(r"(?s)to 'fence'.*(watchdog|Members left).*(qm|vz)start", all_text(report, row))
+
+
+def test_a_long_line_keeps_the_error_at_its_end():
+    text = _without_middle("kvm: -blockdev " + "x" * 2000 + ": Read-only file system")
+    assert re.fullmatch(r"kvm: -blockdev x+ … \[cut: 2,038 characters\] … x+: Read-only file system", text)
+    assert len(text) < 700
