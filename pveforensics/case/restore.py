@@ -118,6 +118,11 @@ def restore_rows(rows: Iterable[schema.OutageRow]) -> list[model.OutageRow]:
     return [restorer.twin(model.OutageRow, row, evidence=(), proof=()) for row in rows]
 
 
+def restore_impact(document: schema.Document) -> tuple[model.AffectedGuest, ...]:
+    """Return the guests of the incidents of a report."""
+    return tuple(map(_Restorer(document.evidence).affected_guest, document.impact))
+
+
 def restore_downtimes(document: schema.Document) -> list[model.OutageRow]:
     """Return the rows behind the downtimes of a report."""
     return list(map(_Restorer(document.evidence).row_of_guest, document.downtimes))

@@ -14,7 +14,7 @@ from msgspec.structs import replace
 from pveforensics.bundle.names import stem
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
-from pveforensics.case.restore import restore_case, restore_excerpts
+from pveforensics.case.restore import restore_case, restore_excerpts, restore_impact
 from pveforensics.case.secrets import remove_secrets, services_in_report
 from pveforensics.common.masking import collect_secrets
 from pveforensics.common.raw_lines import services_in
@@ -156,8 +156,9 @@ class Redactor:
             plain = make_document(case)
         collect_names(self.known_secrets.remove_everywhere(distinct), self.collector)
         document = self.redact_document(plain, events)
-        field_names = ("summary", "at_end", "pages", "impact", "story", "benign", "notes", "options", "next_failure")
+        field_names = ("summary", "at_end", "pages", "story", "benign", "notes", "options", "next_failure")
         parts = {name: self.redact(getattr(case, name)) for name in field_names}
+        parts["impact"] = restore_impact(document)
         parts["log_excerpts"] = restore_excerpts(document)
         parts["options"] = replace(parts["options"], accept=None, guest_logs=(), redact=True)
         parts["events"] = self.redact(events) if keeps_events else ()

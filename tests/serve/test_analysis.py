@@ -23,6 +23,7 @@ from pveforensics.migration.loading import load_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.prose import plain_headline
 from pveforensics.resources import demo_bundle
 from pveforensics.serve import analysis, supervisor
 from pveforensics.serve.messages import ChildOrder
@@ -88,7 +89,7 @@ def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     while (case := client.get(f"{page}?wait=50").json())["exit"] is None:
         pass
     document = load_document(client.get(case["document"]).content, "case.json")
-    assert (case["state"], case["exit"], case["sentence"]) == ("done", 0, document.summary.headline)
+    assert (case["state"], case["exit"], case["sentence"]) == ("done", 0, plain_headline(document.summary))
     assert (case["cluster"], case["severity"]) == (document.cluster.name, document.summary.severity)
     assert client.get(case["report"]).text == report_html(document)
     ticket = client.get(case["ticket"]).text

@@ -40,7 +40,7 @@ def list_downtimes(index: CaseIndex, periods: Iterable[OutageRow]) -> list[Outag
     """Return the logged stops of all guests and these other `periods` of incidents, sorted by guest and time."""
     others = group_by_key((period.subject, period) for period in periods)
     pauses = group_by_key((pause.subject, pause) for pause in _requested_pauses(index))
-    guests = sort_names({*others, *pauses, *(guest for guest, record in index.guests.items() if record.downtimes)})
+    guests = sort_names({*others, *pauses, *(stop.guest for stop in index.case.guest_outages)})
     node_outages = group_by_key((outage.evidence, outage) for outage in find_node_outages(index))
     rows = (row for guest in guests for row in _rows_of_guest(index, guest, others[guest], pauses[guest], node_outages))
     return [classify_downtime(index, row) for row in rows]

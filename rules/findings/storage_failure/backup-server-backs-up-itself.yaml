@@ -10,7 +10,7 @@ headline:
   now: "is unavailable"
   recovered: "became available again"
   nodes_after: to
-  because: "it runs in {store.fields.backed_up_server}, which was being backed up"
+  because: "the server runs in {store.fields.backed_up_server}, which was being backed up"
   inferred: true
   consequence: "A backup freezes its guest until the backup server responds."
   reason: "the backup server[[ {store.fields.ids}]] runs in {store.fields.backed_up_server}, which was being backed up"

@@ -133,8 +133,7 @@ def test_a_single_new_line_does_not_head_the_report_of_a_working_node(at):
     case = analyze((7100, "frobd[77]: cannot frob the widget"), at=at)
     assert case.summary.status == "no_failure"
     assert list(map(has_no_effect, case.unexplained)) == [True]
-    leads = [fact for fact in case.summary.facts if fact.topic == "requested_time" and fact.evidence]
-    assert len(leads) == bool(at)
+    assert "frob" not in case.summary.headline
 
 
 @pytest.mark.parametrize(

@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.collected_state import case_of, log, manifest, output
 from support.bundles.pve import case
+from support.checks.case_facts import other_problems
 
 from pveforensics.case.document import make_document
 from pveforensics.compare.document import make_comparison
@@ -82,7 +83,7 @@ def test_a_lock_of_unknown_age_is_listed_below_a_recent_outage(lock, tmp_path):
     case = analyzed(tmp_path, [*FAILED_START, *STARTED], files)
     rules = {finding.id: finding.rule for finding in case.findings}
     assert rules[case.summary.findings[0]] == "ha-start-without-disk"
-    assert [rules[problem.findings[0]] for problem in case.summary.other_problems] == ["lock-without-task"]
+    assert [rules[problem.findings[0]] for problem in other_problems(case)] == ["lock-without-task"]
 
 
 def test_a_comparison_calls_the_failure_resolved_only_after_the_repair(tmp_path):

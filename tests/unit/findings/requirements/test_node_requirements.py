@@ -6,6 +6,7 @@ from datetime import datetime
 import pytest
 from support.bundles.collected_state import DAY, PACK, log, manifest, output
 from support.bundles.query_outputs import query_output
+from support.checks.case_facts import other_problems
 from support.checks.invariants import find_contradictions
 from support.simulations.cluster_simulation import write_tree
 
@@ -488,7 +489,7 @@ FAULTS = {
 def test_the_headline_names_the_broken_part_and_one_repair_corrects_it(tmp_path, changes, cause, corrections):
     case = report_on(tmp_path, changes)
     assert cause in case.summary.headline
-    assert (case.summary.status, case.summary.other_problems) == ("ongoing", ())
+    assert (case.summary.status, list(other_problems(case))) == ("ongoing", [])
     (repair,) = case.repairs
     remaining = "\n".join(f"{step.text} {step.command}" for step in repair.steps)
     for correction in corrections:
@@ -625,7 +626,7 @@ def test_a_restart_of_the_network_is_blamed_only_for_the_ports_that_it_detached(
     headline = report_on(tmp_path, restarted_network(*lines, links=("veth200i0 ", "vmbr0 "))).summary.headline
     assert "ports were detached" in headline
     assert ("restart of networking.service" in headline) == is_blamed
-    assert ("since 10:10" in headline) == is_blamed
+    assert ("since 2026-05-04 10:10" in headline) == is_blamed
 
 
 def test_a_bridge_that_outlived_a_restart_of_the_network_has_lost_no_guest(tmp_path):
@@ -832,4 +833,4 @@ def test_a_time_server_that_lost_its_route_dates_a_bridge_that_was_created_again
     links = ("nic0 master vmbr0", "veth200i0 ", "vmbr0 ")
     headline = report_on(tmp_path, lines | network(stanza, links=links)).summary.headline
     assert "ports were detached" in headline
-    assert ("since at least 10:10" in headline) == is_dated
+    assert ("since at least 2026-05-04 10:10" in headline) == is_dated

@@ -5,6 +5,7 @@ from datetime import UTC, datetime
 import pytest
 from support.bundles.pve import case, corosync
 from support.bundles.query_outputs import query_output
+from support.checks.case_facts import printed_headline
 
 LAST_NIGHT = int(datetime(2026, 3, 14, 1, tzinfo=UTC).timestamp())
 DAY_S = 86_400
@@ -53,11 +54,11 @@ def failures(result):
     return {finding.rule: finding for finding in result.findings if finding.class_ == "task_failure"}
 
 
-def test_a_job_that_stopped_months_ago_leads_with_the_age_of_its_backups():
+def test_a_job_that_stopped_months_ago_leads_with_the_date_of_its_first_missed_run():
     result = case(bundle(run(94)))
     assert backups(result) == [("not_run", "12-10")] * 3
     assert result.summary.status == "ongoing"
-    assert "94 d" in result.summary.headline
+    assert "has not run since 2025-12-11" in result.summary.headline
 
 
 def test_a_backup_from_before_the_collected_logs_is_known_from_the_query():
@@ -190,7 +191,7 @@ def test_the_lock_of_a_killed_job_is_dated_by_that_job():
     files = bundle(run(1), killed)
     files["alpha/var/log/pve/tasks/active"] = f"{killed[0]} 1 {killed[1]}\n"
     files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "lock: backup\n"
-    assert "stale backup lock since at least 01:05" in case(files).summary.headline
+    assert "stale backup lock since at least 01:05" in printed_headline(case(files))
 
 
 def test_a_killed_run_also_skipped_the_member_of_its_pool_that_another_node_backed_up_the_night_before():
