@@ -33,7 +33,7 @@ def _as_steps(lead: AssessedIncident, texts: Iterable[str]) -> list[AdvisedStep]
 
 def _correct_cron_job(lead: AssessedIncident) -> Iterator[str]:
     """Yield the correction of a job that stopped guests. The stop may be wanted, so the step has a condition."""
-    run = lead.particulars.cron_run
+    run = lead.details.cron_run
     if run is None:
         return
     guests = list_guests(run.guests, _MOST_NAMED)
@@ -77,7 +77,7 @@ def _bond_uplinks(lead: AssessedIncident) -> Iterator[str]:
 
 
 def _add_to_ha(lead: AssessedIncident) -> Iterator[str]:
-    if guests := {down.guest for down in lead.particulars.unmanaged}:
+    if guests := {down.guest for down in lead.details.unmanaged}:
         names = list_guests(guests, _MOST_NAMED)
         pronoun = "it" if len(guests) == 1 else "them"
         yield f"If {names} should fail over too, put {pronoun} on shared or replicated storage, and then add {pronoun} to HA"

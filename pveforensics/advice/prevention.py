@@ -56,14 +56,14 @@ def _choose_for_outage(
     """Return the measures against the cause and against what prolonged the outage, or else against lost data."""
     measures = _choose_measures(of_rules, lead)
     if of_cause:
-        measures = [*of_cause, *(step for step in measures if _is_against_holdup(step, lead))]
+        measures = [*of_cause, *(step for step in measures if _is_against_start_delay(step, lead))]
     measures += _measures_for_failed_starts(of_rules, lead)
     return measures or _measures_for_lost_data(of_rules, lead)
 
 
-def _is_against_holdup(step: AdvisedStep, lead: AssessedIncident) -> bool:
+def _is_against_start_delay(step: AdvisedStep, lead: AssessedIncident) -> bool:
     """Return whether a measure removes a risk that let the outage last, such as two nodes without a QDevice."""
-    return lead.holdup is not None and any(risk.id in step.findings for risk in lead.risks)
+    return lead.start_delay is not None and any(risk.id in step.findings for risk in lead.risks)
 
 
 def _choose_measures(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> list[AdvisedStep]:

@@ -6,10 +6,10 @@ from msgspec import Struct
 from msgspec.structs import replace
 
 from pveforensics.findings.matched_facts import matches_of
-from pveforensics.incidents.bearing import VERBS_OF_JOBS, Bearing
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start
+from pveforensics.incidents.relevance import VERBS_OF_JOBS, Relevance
 from pveforensics.model import Finding
 from pveforensics.model.actions import NETWORKING, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -41,7 +41,7 @@ class JudgedAction(Struct, frozen=True):
 
     action: Action
     disruption: Disruption
-    bearing: Bearing = Bearing.DIRECT
+    relevance: Relevance = Relevance.DIRECT
     result: ActionResult = ActionResult.UNKNOWN
     is_final_change: bool = False
     """Whether it changed something that was needed, and the next use succeeded. That alone earns no credit."""
@@ -65,10 +65,10 @@ class JudgedAction(Struct, frozen=True):
         return not (self.action.is_automatic or self.action.verb is Verb.BOOT or is_anonymous_task)
 
 
-def list_action(action: Action, disruption: Disruption, bearing: Bearing) -> JudgedAction:
+def list_action(action: Action, disruption: Disruption, relevance: Relevance) -> JudgedAction:
     """Return an action with no other result than that of its own task."""
     result = ActionResult.NO_EFFECT if action.has_succeeded is False else ActionResult.UNKNOWN
-    return JudgedAction(action, disruption, bearing, result)
+    return JudgedAction(action, disruption, relevance, result)
 
 
 def grade_actions(disruption: Disruption, steps: Sequence[JudgedAction], first_sign: Instant) -> Iterator[JudgedAction]:
@@ -77,7 +77,7 @@ def grade_actions(disruption: Disruption, steps: Sequence[JudgedAction], first_s
     failed_us = max((attempt.at.us for attempt in tries if attempt.has_succeeded is False), default=0)
     last_error_us = max(failed_us, disruption.last_failure_us)
     ending = _find_ending(disruption, tries, failed_us, first_sign)
-    restarts = [step.action for step in steps if step.action.verb in RESTARTS and step.bearing >= Bearing.NEEDED]
+    restarts = [step.action for step in steps if step.action.verb in RESTARTS and step.relevance >= Relevance.NEEDED]
     for step in steps:
         action = step.action
         if action.has_succeeded is False:
@@ -224,7 +224,7 @@ def is_change(action: Action) -> bool:
 def _is_final_change(step: JudgedAction, restarts: Sequence[Action]) -> bool:
     """Return whether the next use after a change succeeded. Errors can continue until a restart applies it."""
     change, disruption = step.action, step.disruption
-    if not is_change(change) or step.bearing < Bearing.NEEDED or disruption.end is None:
+    if not is_change(change) or step.relevance < Relevance.NEEDED or disruption.end is None:
         return False
     applied = next((restart for restart in restarts if restart.at >= change.at), None)
     if applied is None:

@@ -12,7 +12,6 @@ from pveforensics.incidents.causes.aggravations import find_aggravations
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import find_common_part
 from pveforensics.incidents.causes.fences import find_fence_facts
-from pveforensics.incidents.causes.holdups import find_holdup, with_risks_of_holdup
 from pveforensics.incidents.causes.repaired_causes import explain_by_repair
 from pveforensics.incidents.causes.root_cause import (
     decide_cause,
@@ -21,8 +20,9 @@ from pveforensics.incidents.causes.root_cause import (
     find_later_fault,
     find_risks,
 )
+from pveforensics.incidents.causes.start_delays import find_start_delay, with_risks_of_start_delay
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
-from pveforensics.incidents.circumstances.particulars import find_particulars
+from pveforensics.incidents.circumstances.details import find_details
 from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, decide_outcome
 from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
 from pveforensics.incidents.failures import (
@@ -220,8 +220,8 @@ def assess_incident(
     category, missed = _categorize_with_tickets(index, view, impact, stored_status, tickets)
     outages = outages_of_incident(index, view)
     cause = decide_cause(index, view, outages)
-    holdup = find_holdup(index, view)
-    risks = () if is_only_ticket(view.head) else with_risks_of_holdup(index, holdup, find_risks(index, view))
+    start_delay = find_start_delay(index, view)
+    risks = () if is_only_ticket(view.head) else with_risks_of_start_delay(index, start_delay, find_risks(index, view))
     rows = [*table.rows_of(view.incident.id), *filter(attrgetter("is_reported"), missed)]
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
     main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
@@ -280,8 +280,8 @@ def assess_incident(
         trigger=origin.trigger,
         correction=origin.correction,
         common_part=find_common_part(view, cause, origin),
-        holdup=holdup,
-        particulars=find_particulars(index, view, cause),
+        start_delay=start_delay,
+        details=find_details(index, view, cause),
         aggravations=find_aggravations(index, view, impact),
         long_standing=view.incident.long_standing,
         tickets=tickets,

@@ -7,11 +7,11 @@ from pveforensics.history.actions.nodes import LONGEST_BOOT_US
 from pveforensics.history.storage.storages import QUIET_US
 from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.action_results import REACTION_US, STOPS, JudgedAction, is_change, list_action, tries_again
-from pveforensics.incidents.bearing import Bearing, BearingTest, is_restart_of_daemon
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.relevance import Relevance, RelevanceTest, is_restart_of_daemon
 from pveforensics.model import Finding
 from pveforensics.model.actions import JOBS, SHUTDOWN_TIMEOUT_US, START_AT_BOOT, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
@@ -29,7 +29,7 @@ class ActionSelection:
     """Finds what was done during the disruptions of one incident, and between them."""
 
     def __init__(
-        self, index: CaseIndex, view: IncidentView, test: BearingTest, first_sign: Instant, *, is_ongoing: bool
+        self, index: CaseIndex, view: IncidentView, test: RelevanceTest, first_sign: Instant, *, is_ongoing: bool
     ) -> None:
         self._index = index
         self._view = view
@@ -50,11 +50,11 @@ class ActionSelection:
             if not self._is_step(action) or self._is_beside_guest(action, disruption):
                 continue
             has_brought_it_back = action.change is not None and action.at.us == disruption.start_us
-            least = Bearing.POSSIBLE if action.at.us <= out_until_us else Bearing.NEEDED
-            bearing = self._test.bearing_of(action, disruption)
-            is_foreign = bearing is Bearing.POSSIBLE and self._repairs_other_incident(action)
-            if bearing >= least and not (has_brought_it_back or is_foreign or has_begun_downtime(action, disruption)):
-                yield list_action(action, disruption, bearing)
+            least = Relevance.POSSIBLE if action.at.us <= out_until_us else Relevance.NEEDED
+            relevance = self._test.relevance_of(action, disruption)
+            is_foreign = relevance is Relevance.POSSIBLE and self._repairs_other_incident(action)
+            if relevance >= least and not (has_brought_it_back or is_foreign or has_begun_downtime(action, disruption)):
+                yield list_action(action, disruption, relevance)
 
     def around(self, disruptions: Sequence[Disruption]) -> Iterator[JudgedAction]:
         """Yield what people did to guests, daemons and nodes while the incident was open, whether or not these were out.
@@ -74,8 +74,8 @@ class ActionSelection:
         for action in chain(stops, restarts):
             if self._is_step(action) and not self._repairs_other_incident(action):
                 own_outage = affected.get(action.guest)
-                bearing = Bearing.NONE if self._is_chore(action, own_outage) else Bearing.POSSIBLE
-                yield list_action(action, own_outage or outages[0], bearing)
+                relevance = Relevance.NONE if self._is_chore(action, own_outage) else Relevance.POSSIBLE
+                yield list_action(action, own_outage or outages[0], relevance)
 
     def _without_everyday_work(self, actions: Sequence[Action], affected: Container[str]) -> Sequence[Action]:
         """Return the actions, without those on bystanders if these are so many that they would bury the incident."""
@@ -86,7 +86,7 @@ class ActionSelection:
         for action in filter(self._is_step, self._operations_on(outage, first_us, last_us)):
             is_needless = action.verb is Verb.START and action.has_succeeded is False and action.at.us > outage.end_us
             is_response = action.at.us >= first_us and not (is_needless or self._is_chore(action, outage))
-            yield list_action(action, outage, Bearing.DIRECT if is_response else Bearing.NONE)
+            yield list_action(action, outage, Relevance.DIRECT if is_response else Relevance.NONE)
 
     def _is_chore(self, action: Action, own_outage: Disruption | None) -> bool:
         """Return whether a guest was stopped or started that the failure had not affected, and that had no part in it."""

@@ -78,7 +78,7 @@ def find_milestones(index: CaseIndex, view: IncidentView) -> Iterator[Milestone]
             steps = _NodeSteps(index, finding, node, finding.start)
             if finding.class_ == "fencing":
                 yield from steps.fence()
-            yield from steps.comeback()
+            yield from steps.recovery()
     yield from _guest_network_losses(index, view)
     yield from _guest_stops(index, view)
     yield from _guest_starts(index, view)
@@ -163,7 +163,7 @@ class _NodeSteps:
                 if event.fields.get("node") == self.node:
                     yield event
 
-    def comeback(self) -> Iterator[Milestone]:
+    def recovery(self) -> Iterator[Milestone]:
         """Yield the milestones of the node's return: its next boot, and then its return to the cluster.
 
         The return is when the node regained quorum in that boot, or else when its peers saw it rejoin. If no boot

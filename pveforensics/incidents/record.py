@@ -9,10 +9,10 @@ from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.common_parts import CommonPart
 from pveforensics.incidents.causes.fences import FenceFacts
-from pveforensics.incidents.causes.holdups import Holdup
 from pveforensics.incidents.causes.root_cause import RootCause, find_ancestors, has_disrupted_cluster
+from pveforensics.incidents.causes.start_delays import StartDelay
 from pveforensics.incidents.causes.triggers import Trigger
-from pveforensics.incidents.circumstances.particulars import Particulars
+from pveforensics.incidents.circumstances.details import IncidentDetails
 from pveforensics.incidents.failures import (
     is_failure,
     is_lasting_stop,
@@ -113,8 +113,8 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """The edit after which its first fault was over."""
     common_part: CommonPart | None = None
     aggravations: Sequence[Aggravation] = ()
-    holdup: Holdup | None = None
-    particulars: Particulars = Particulars()
+    start_delay: StartDelay | None = None
+    details: IncidentDetails = IncidentDetails()
     restarted_guests: frozenset[str] = frozenset()
     """The guests that it stopped, and that are running at the end of the logs."""
     is_unconfirmed: bool = False

@@ -16,9 +16,7 @@ from pveforensics.incidents.action_results import (
     tries_again,
 )
 from pveforensics.incidents.alerts import find_notification
-from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.comebacks import Comeback, find_comebacks, find_ended_instances
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption, find_disruptions
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.fix.conclusion import IncidentFix, conclude_fix
@@ -30,6 +28,8 @@ from pveforensics.incidents.implied_actions import find_ended_processes, find_re
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.listed_actions import ActionSelection, has_begun_downtime
 from pveforensics.incidents.option_effects import is_beside_failure
+from pveforensics.incidents.recoveries import RecoveryStep, find_ended_instances, find_recoveries
+from pveforensics.incidents.relevance import Relevance, RelevanceTest
 from pveforensics.model import Finding, OutageRow, Status
 from pveforensics.model.actions import (
     Action,
@@ -57,19 +57,19 @@ class IncidentResponse(Struct, frozen=True):
     actions: Sequence[JudgedAction] = ()
     disruptions: Sequence[Disruption] = ()
     notification: Notification | None = None
-    comebacks: Sequence[Comeback] = ()
+    recoveries: Sequence[RecoveryStep] = ()
     fix: IncidentFix = IncidentFix()
 
     @property
     def steps(self) -> list[JudgedAction]:
         """The actions that can have been meant as a repair."""
-        return [judged for judged in self.actions if judged.bearing is not Bearing.NONE]
+        return [judged for judged in self.actions if judged.relevance is not Relevance.NONE]
 
     @property
     def opening_stop(self) -> Action | None:
         """The last stop or reboot of an affected guest that began the outage, unless that is what failed."""
         sign = self.milestones.first_sign
-        others = (judged for judged in self.actions if judged.bearing is Bearing.NONE)
+        others = (judged for judged in self.actions if judged.relevance is Relevance.NONE)
         openings = [
             stop.action
             for stop in others
@@ -88,7 +88,7 @@ def find_response(
     if first_sign is None or status is Status.NO_FAILURE or not has_read_logs:
         return None
     disruptions = find_disruptions(view, first_sign, outages, rows)
-    test = BearingTest(failures, index.case.history)
+    test = RelevanceTest(failures, index.case.history)
     selection = ActionSelection(index, view, test, first_sign, is_ongoing=status is Status.ONGOING)
     graded = list(selection.around(disruptions))
     for disruption in disruptions:
@@ -98,8 +98,8 @@ def find_response(
     graded += find_ended_processes(index, rows, disruptions)
     graded = with_evident_repairs(index, failures, graded)
     graded = [mark_futile_rejoin(index, mark_futile_reboot(failures, step)) for step in graded]
-    comebacks = find_comebacks(index, failures, disruptions, graded, rows)
-    actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, comebacks, test)))
+    recoveries = find_recoveries(index, failures, disruptions, graded, rows)
+    actions = _one_result_each(filter(_is_worth_listing, mark_fixes(index, graded, recoveries, test)))
     actions = _without_chores(_without_other_edits(actions, test), test)
     actions = _without_repeated_values(index, actions)
     actions = [mark_idle_stop(index, name_repair_of_path(index, failures, step)) for step in actions]
@@ -111,8 +111,8 @@ def find_response(
         actions=list(map(with_return_of_link, actions)),
         disruptions=disruptions,
         notification=notification,
-        comebacks=sorted([*comebacks, *find_ended_instances(index, failures)], key=lambda back: back.at.us),
-        fix=conclude_fix(view, status, actions, comebacks),
+        recoveries=sorted([*recoveries, *find_ended_instances(index, failures)], key=lambda back: back.at.us),
+        fix=conclude_fix(view, status, actions, recoveries),
     )
 
 
@@ -157,7 +157,7 @@ def _find_milestones(
 
 def _is_response_of_person(known: ActionIndex, judged: JudgedAction) -> bool:
     """Return False for a restart during an upgrade, unless it names somebody or concerns what failed."""
-    if judged.action.actor or judged.bearing >= Bearing.NEEDED:
+    if judged.action.actor or judged.relevance >= Relevance.NEEDED:
         return judged.is_by_person
     at_us = judged.action.at.us
     nearby = known.on_resource(None, at_us - _LONGEST_UPGRADE_US, at_us + _LONGEST_UPGRADE_US)
@@ -174,7 +174,7 @@ def _apart_from_later_lock(head: Finding, step: JudgedAction) -> JudgedAction:
     verbs_of_setters = {look_up_task(lock.fields["task"]).verb for lock in matches_of([head], "lock")}
     is_setter = has_ended_then and action.verb in verbs_of_setters
     is_earlier_unlock = action.verb is Verb.UNLOCK and action.at.us < head.start.us
-    return replace(step, bearing=Bearing.NONE) if is_setter or is_earlier_unlock else step
+    return replace(step, relevance=Relevance.NONE) if is_setter or is_earlier_unlock else step
 
 
 def _is_worth_listing(judged: JudgedAction) -> bool:
@@ -184,7 +184,7 @@ def _is_worth_listing(judged: JudgedAction) -> bool:
     return judged.is_final_change or judged.result.is_credited or not is_doubtful
 
 
-def _without_other_edits(steps: Sequence[JudgedAction], test: BearingTest) -> list[JudgedAction]:
+def _without_other_edits(steps: Sequence[JudgedAction], test: RelevanceTest) -> list[JudgedAction]:
     """Return the steps without the edits that were no attempts, if the fix of a failed start is a known option."""
     if not any(map(_is_fix_of_option, steps)) or not any(map(is_failed_start, test.failures)):
         return list(steps)
@@ -194,7 +194,7 @@ def _without_other_edits(steps: Sequence[JudgedAction], test: BearingTest) -> li
     return [step for step in steps if step.action not in unrelated]
 
 
-def _without_chores(steps: Sequence[JudgedAction], test: BearingTest) -> list[JudgedAction]:
+def _without_chores(steps: Sequence[JudgedAction], test: RelevanceTest) -> list[JudgedAction]:
     """Return the steps without the edits that cannot bear on the failure, unless somebody tried whether they helped."""
     taken_back = {step.action for pair in pairwise(steps) if _is_taken_back(*pair) for step in pair}
     chores = set()
@@ -228,7 +228,7 @@ def _repeats_value(index: CaseIndex, edit: Action) -> bool:
     return (previous.verb, previous.options, previous.detail) == (edit.verb, edit.options, edit.detail)
 
 
-def _is_unrelated_edit(step: JudgedAction, test: BearingTest) -> bool:
+def _is_unrelated_edit(step: JudgedAction, test: RelevanceTest) -> bool:
     edit = step.action
     if step.result is not ActionResult.UNKNOWN or edit.resource != step.disruption.resource:
         return False
@@ -272,7 +272,7 @@ def _precedence(judged: JudgedAction) -> tuple[int, ...]:
     return (
         _RESULTS.index(judged.result),
         judged.is_final_change,
-        judged.bearing,
+        judged.relevance,
         -disruption.start_us,
         disruption.end_us,
     )

@@ -38,9 +38,9 @@ from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.recent_changes import name_candidate_cause, name_cause_briefly, name_revealed_cause
 from pveforensics.summary.times import opening_time
 from pveforensics.summary.triggers import (
-    deed_as_reason,
+    action_as_reason,
     describe_trigger,
-    suspected_deed,
+    suspected_action,
     told_trigger,
 )
 
@@ -92,7 +92,7 @@ def tell_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Explana
 
 def name_change(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change or action that caused the failure, unless it is the reason in the headline."""
-    is_in_headline = deed_as_reason(incident) or (suspected_deed(incident) and not incident.cause.reason)
+    is_in_headline = action_as_reason(incident) or (suspected_action(incident) and not incident.cause.reason)
     if is_in_headline or incident.view.failures_under_repair:
         return ""
     if action := told_trigger(incident):
@@ -138,7 +138,7 @@ def _is_earlier_fault(incident: AssessedIncident) -> bool:
 
 def _name_origin(logs: LogContext, incident: AssessedIncident) -> str:
     """Return a sentence on the change that caused the first fault, or on the part to which that fault points."""
-    server = incident.particulars.server
+    server = incident.details.server
     at_address = f" at {server.address}" if server else ""
     common_part = _COMMON_PARTS[incident.common_part].format(at_address=at_address) if incident.common_part else ""
     return name_revealed_cause(logs, incident) or common_part

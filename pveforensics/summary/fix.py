@@ -7,7 +7,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.fix.conclusion import FixKind, IncidentFix
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.sequence.steps import key_of_deed
+from pveforensics.incidents.sequence.steps import key_of_action
 from pveforensics.model import Evidence, join_names
 from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, ActionTrace, Verb
@@ -16,7 +16,7 @@ from pveforensics.model.wording import list_guests
 from pveforensics.summary.citations import first_lines
 from pveforensics.summary.sequence.step_words import in_brief
 
-_MOST_DEEDS = 3
+_MOST_LISTED_ACTIONS = 3
 
 
 class FixWords(NamedTuple):
@@ -34,8 +34,8 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     # It ended only an earlier period. The list has it at its time.
     if any(relapse > fix.changes[-1].action.at for relapse in incident.relapses):
         return FixWords()
-    groups = _group_by_deed(fix.changes)[-_MOST_DEEDS:]
-    lines = first_lines(line for group in groups for line in _lines_of_deed(group[0]))
+    groups = _group_by_action(fix.changes)[-_MOST_LISTED_ACTIONS:]
+    lines = first_lines(line for group in groups for line in _lines_of_action(group[0]))
     deeds = _describe_changes(fix.changes, groups)
     if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
         deeds += " again"
@@ -46,8 +46,8 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     return FixWords(f"The fault was {likely}{result} when {deeds}.", lines)
 
 
-def _group_by_deed(changes: Sequence[JudgedAction]) -> list[list[Action]]:
-    return list(group_by_key((key_of_deed(action), action) for action in map(in_brief, changes)).values())
+def _group_by_action(changes: Sequence[JudgedAction]) -> list[list[Action]]:
+    return list(group_by_key((key_of_action(action), action) for action in map(in_brief, changes)).values())
 
 
 def _describe_changes(changes: Sequence[JudgedAction], shown: Sequence[Sequence[Action]]) -> str:
@@ -87,7 +87,7 @@ def _with_pronouns(deed: str, guest: str, parts: Iterable[str]) -> str:
     return deed if f"of {guest}" in deed else deed.replace(guest, "it")
 
 
-def _lines_of_deed(action: Action) -> tuple[Evidence, ...]:
+def _lines_of_action(action: Action) -> tuple[Evidence, ...]:
     """Return the command with which something was done, or else the result of its task, or else its first line."""
     is_shown_by_result = bool(action.guest and action.has_succeeded) and not (action.command or action.is_inferred)
     is_shown_by_result |= action.trace is ActionTrace.EFFECT

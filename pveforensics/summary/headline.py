@@ -23,7 +23,7 @@ from pveforensics.summary.sentences import Sentence
 from pveforensics.summary.tickets.headline import state_tickets
 from pveforensics.summary.times import at_time
 from pveforensics.summary.total_words import describe_guests, has_stated_duration
-from pveforensics.summary.triggers import deed_as_reason, suspected_deed
+from pveforensics.summary.triggers import action_as_reason, suspected_action
 from pveforensics.timebase import MINUTE
 
 _REASONS_TO_STAY_DOWN = {
@@ -114,12 +114,12 @@ def _word_cause(incident: AssessedIncident) -> str:
     """Return the words from the conjunction on, or nothing if the cause is unknown."""
     reason = incident.cause.reason
     if reason is None:
-        action = suspected_deed(incident)
+        action = suspected_action(incident)
         return f", {hedge(SentenceBasis.LIKELY)}because {action}" if action else ""
     # A qualifier at the start covers the whole sentence.
     is_qualified = bool(doubt_about(incident.view.head)) and (reason.confidence or 0) >= LIKELY
     conjunction = " because" if is_qualified else reason.conjunction
-    return f"{conjunction} {name_guests(deed_as_reason(incident) or reason.clause)}"
+    return f"{conjunction} {name_guests(action_as_reason(incident) or reason.clause)}"
 
 
 def _word_own_cause(failure: Finding) -> str:

@@ -2,12 +2,12 @@
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.comebacks import ComebackKind
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.recoveries import RecoveryKind
 from pveforensics.incidents.response import IncidentResponse
-from pveforensics.incidents.sequence.entries import Comebacks, Entry
-from pveforensics.incidents.sequence.logged_events import find_comeback_entries
+from pveforensics.incidents.sequence.entries import Entry, ListedRecoveries
+from pveforensics.incidents.sequence.logged_events import find_recovery_entries
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US, entry_of_step, group_into_steps
 from pveforensics.incidents.totals import Totals
 from pveforensics.model import IncidentSummary
@@ -53,8 +53,8 @@ def add_response(
 def _write_steps(logs: LogContext, response: IncidentResponse) -> tuple[ResponseStep, ...]:
     """Return the rows of the judged actions and of the returns, in order of time."""
     steps = group_into_steps(response.steps, (_MOST_SINGLE_STEPS, _MOST_STEPS))
-    ranked = sorted(steps, key=lambda step: (not step[0].result.is_credited, -step[0].bearing))
-    entries = [*map(entry_of_step, ranked[:_MOST_STEPS]), *find_comeback_entries(response.comebacks)]
+    ranked = sorted(steps, key=lambda step: (not step[0].result.is_credited, -step[0].relevance))
+    entries = [*map(entry_of_step, ranked[:_MOST_STEPS]), *find_recovery_entries(response.recoveries)]
     rows = write_rows(logs, entries, response.fix)
     written = [_as_step(entry, row) for entry, row in zip(entries, rows, strict=True)]
     if omitted := [judged.action for step in ranked[_MOST_STEPS:] for judged in step]:
@@ -66,8 +66,8 @@ def _write_steps(logs: LogContext, response: IncidentResponse) -> tuple[Response
 
 def _as_step(entry: Entry, row: SequenceRow) -> ResponseStep:
     step = ResponseStep(row.at, row.node, row.actor, row.text, row.result, row.basis, row.evidence, bound=row.bound)
-    if isinstance(entry.source, Comebacks):
-        return replace(step, automatic=True, routine=entry.source.returns[-1].kind is ComebackKind.NODE)
+    if isinstance(entry.source, ListedRecoveries):
+        return replace(step, automatic=True, routine=entry.source.returns[-1].kind is RecoveryKind.NODE)
     first = entry.actions[0]
     return replace(step, automatic=first.is_automatic, routine=_is_routine(first), short=row.short or row.text)
 

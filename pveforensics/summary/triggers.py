@@ -14,7 +14,7 @@ def told_trigger(incident: AssessedIncident) -> Action | None:
     return action if action.command or not is_edit else None
 
 
-def suspected_deed(incident: AssessedIncident) -> str:
+def suspected_action(incident: AssessedIncident) -> str:
     """Return the clause for a trigger to which only the order of events points, such as an edit that the repair undid."""
     trigger = incident.trigger
     if trigger is None or trigger.is_certain or not trigger.action.author:
@@ -22,7 +22,7 @@ def suspected_deed(incident: AssessedIncident) -> str:
     return describe_deed(trigger.action, is_earlier=True, names_node=False)
 
 
-def deed_as_reason(incident: AssessedIncident) -> str:
+def action_as_reason(incident: AssessedIncident) -> str:
     """Return the trigger as the reason of a failure that a stop explains, such as `kofi stopped corosync`."""
     action, trigger, reason = told_trigger(incident), incident.trigger, incident.cause.reason
     if action is None or trigger is None or reason is None or not action.author:

@@ -15,9 +15,9 @@ from pveforensics.history.actions.network_edits import (
     lifts_block,
     reads_interfaces,
 )
-from pveforensics.incidents.bearing import Bearing, belongs_to
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.prerequisites import PARTS
+from pveforensics.incidents.relevance import Relevance, belongs_to
 from pveforensics.model.actions import Action
 from pveforensics.model.dependencies import Resource
 from pveforensics.resources import read_table
@@ -26,9 +26,9 @@ _SETTINGS = read_table(__file__, "subject_settings.toml")
 
 
 class ChangeScope(Protocol):
-    """What some changes are sought for. That of a failure is its `BearingTest`."""
+    """What some changes are sought for. That of a failure is its `RelevanceTest`."""
 
-    def bearing_of(self, action: Action) -> Bearing:
+    def relevance_of(self, action: Action) -> Relevance:
         """Return what an action has to do with it."""
 
 
@@ -44,9 +44,9 @@ class SubjectScope:
         self._commands = tuple(pattern.format(vmid=vmid) for pattern in entry.get("commands", ()))
         self._parts = [PARTS[name] for name in entry.get("parts", ())]
 
-    def bearing_of(self, action: Action) -> Bearing:
+    def relevance_of(self, action: Action) -> Relevance:
         """Return POSSIBLE for an action that touches any of this. Without an error, nothing shows more."""
-        return Bearing.POSSIBLE if self._is_touched_by(action) else Bearing.NONE
+        return Relevance.POSSIBLE if self._is_touched_by(action) else Relevance.NONE
 
     def _is_touched_by(self, action: Action) -> bool:
         if action.node in self._nodes and PARTS["network"] in self._parts and is_network_edit(action):
@@ -76,25 +76,25 @@ class ChangeSearch:
         self._scope = scope
         self._actions = index.actions.around_resources(resources, first_us, last_us)
 
-    def find_all(self) -> dict[Action, Bearing]:
+    def find_all(self) -> dict[Action, Relevance]:
         """Return those that bear on the scope, in order of time."""
-        bearings = ((action, self._scope.bearing_of(action)) for action in self._actions)
-        return {action: bearing for action, bearing in bearings if bearing is not Bearing.NONE}
+        relevances = ((action, self._scope.relevance_of(action)) for action in self._actions)
+        return {action: relevance for action, relevance in relevances if relevance is not Relevance.NONE}
 
-    def find_last_of_each(self) -> Iterator[tuple[Action, Bearing]]:
+    def find_last_of_each(self) -> Iterator[tuple[Action, Relevance]]:
         """Yield the last action that was carried out on each resource, if the scope needs that resource."""
         done = (action for action in self._actions if action.has_succeeded is not False)
         # The shutdown of a guest does not replace an edit of its configuration.
         by_target = group_by_key(((action.resource, action.part if action.guest else ""), action) for action in done)
         for *_, last in by_target.values():
-            if (bearing := self._scope.bearing_of(last)) >= Bearing.NEEDED:
-                yield last, bearing
+            if (relevance := self._scope.relevance_of(last)) >= Relevance.NEEDED:
+                yield last, relevance
 
     def find_applied_network_edits(self, since_us: int) -> Iterator[AppliedEdit]:
         """Yield the last network edit of each node that took effect after a time, if the scope needs that network."""
         for actions in group_by_key((action.node, action) for action in self._actions).values():
             edits = (applied for applied in _list_applied_edits(actions, since_us) if not lifts_block(applied.edit))
-            needed = [applied for applied in edits if self._scope.bearing_of(applied.edit) >= Bearing.NEEDED]
+            needed = [applied for applied in edits if self._scope.relevance_of(applied.edit) >= Relevance.NEEDED]
             yield from needed[-1:]
 
 

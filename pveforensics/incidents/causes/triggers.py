@@ -7,11 +7,11 @@ from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.actions.network_edits import is_network_edit
-from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.causes.change_search import ChangeSearch
 from pveforensics.incidents.failures import failure_time, is_failed_start, is_failure
+from pveforensics.incidents.relevance import Relevance, RelevanceTest
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.model import Change, Finding
 from pveforensics.model.action_wording import describe_edit
@@ -122,7 +122,7 @@ class _TriggerSearch:
         self._index = index
         self._root = root
         self._failed_us = failed_us
-        self._test = BearingTest([root], index.case.history)
+        self._test = RelevanceTest([root], index.case.history)
 
     def is_bystander(self, candidate: CandidateChange) -> bool:
         """Return whether a mere candidate for this fault is the work on a guest that does not bear on it."""
@@ -132,7 +132,7 @@ class _TriggerSearch:
         guest = Resource(ResourceKind.GUEST, change.guest)
         recent = self._index.actions.on_resource(guest, candidate.at.us - MINUTE, candidate.at.us + SECOND)
         own = [action for action in recent if not set(action.evidence).isdisjoint(change.evidence)]
-        return bool(own) and not any(map(self._test.bearing_of, own))
+        return bool(own) and not any(map(self._test.relevance_of, own))
 
     def find_explanations(self) -> Iterator[Trigger]:
         """Yield the last action on each resource, if it accounts for the failure."""
@@ -141,9 +141,9 @@ class _TriggerSearch:
         search = ChangeSearch(
             self._index, self._test, own, self._failed_us - _LONGEST_DELAY_US, self._failed_us + SECOND
         )
-        for action, bearing in search.find_last_of_each():
+        for action, relevance in search.find_last_of_each():
             if not _is_only_cron_line(action):
-                yield from self._as_trigger(action, bearing)
+                yield from self._as_trigger(action, relevance)
         yield from self._find_cron_triggers(own)
         if self._test.has_lost_connection:
             edits = search.find_applied_network_edits(self._failed_us - NOTICED_US)
@@ -153,9 +153,9 @@ class _TriggerSearch:
         """Yield the commands of cron that would be triggers if a person had typed them, except for harmless habits."""
         recent = self._index.actions.around_resources(own, self._failed_us - NOTICED_US, self._failed_us + SECOND)
         for action in (action for action in recent if action.actor == CRON_JOB and action.command):
-            bearing = self._test.bearing_of(replace(action, actor=""))
-            if bearing >= Bearing.NEEDED and not self._has_run_without_effect(action):
-                yield from self._as_trigger(action, bearing)
+            relevance = self._test.relevance_of(replace(action, actor=""))
+            if relevance >= Relevance.NEEDED and not self._has_run_without_effect(action):
+                yield from self._as_trigger(action, relevance)
 
     def _has_run_without_effect(self, action: Action) -> bool:
         """Return whether an earlier run of a command on its node was not followed by a failure of this kind."""
@@ -168,14 +168,14 @@ class _TriggerSearch:
         following = self._index.dated_findings.touching(run_us, run_us + NOTICED_US)
         return not any(finding.rule == self._root.rule for finding in following)
 
-    def _as_trigger(self, action: Action, bearing: Bearing) -> Iterator[Trigger]:
+    def _as_trigger(self, action: Action, relevance: Relevance) -> Iterator[Trigger]:
         is_untried = not self._has_started_since(action)
         if self._test.has_closed_firewall(action) or (is_untried and self._has_taken_away(action)):
             yield Trigger(action, is_certain=True)
-        elif self._has_interrupted(action, bearing):
+        elif self._has_interrupted(action, relevance):
             is_immediate = self._failed_us - action.at.us <= _IMMEDIATE_US
-            is_certain = bearing is Bearing.DIRECT or self._is_subject(action) or is_immediate
-            yield Trigger(action, is_certain, is_interruption=bearing is Bearing.NEEDED)
+            is_certain = relevance is Relevance.DIRECT or self._is_subject(action) or is_immediate
+            yield Trigger(action, is_certain, is_interruption=relevance is Relevance.NEEDED)
         elif (is_untried and action.verb in _EDITS and self._is_edit_in_error(action)) or (
             is_untried and action.is_deletion and is_failed_start(self._root) and self._test.is_named(action)
         ):
@@ -227,12 +227,12 @@ class _TriggerSearch:
         work = [later for later in own if later.is_of_snapshot and first_us <= later.at.us <= self._failed_us]
         return bool(work) and not any(later.verb is Verb.CREATE for later in work)
 
-    def _has_interrupted(self, action: Action, bearing: Bearing) -> bool:
+    def _has_interrupted(self, action: Action, relevance: Relevance) -> bool:
         """Return whether an action stopped something that was missed at once. A bare stop is the failure itself."""
         resource = action.resource
         if resource is None or resource.kind is ResourceKind.NODE or self._failed_us - action.at.us > NOTICED_US:
             return False
-        if bearing is Bearing.DIRECT or self._is_subject(action):
+        if relevance is Relevance.DIRECT or self._is_subject(action):
             return action.verb in _INTERRUPTIONS and (bool(action.command) or bool(action.author))
         is_disruptive_restart = action.verb is Verb.RESTART and resource.name in _DISRUPTIVE_UNITS
         is_own_node = action.node in self._test.nodes or resource.kind is not ResourceKind.SERVICE
@@ -246,7 +246,7 @@ class _TriggerSearch:
         steps = response.actions if response and self._root.start else ()
         credited = (judged.action for judged in steps if judged.is_final_change and judged.result.is_credited)
         edits = filter(self._is_later_edit, credited)
-        fixes = [edit for edit in edits if self._test.bearing_of(edit) >= Bearing.NEEDED and not edit.is_deletion]
+        fixes = [edit for edit in edits if self._test.relevance_of(edit) >= Relevance.NEEDED and not edit.is_deletion]
         for fix in reversed(fixes):
             undone = self._find_undone(fix)
             if undone and not (is_failed_start(self._root) and self._has_started_since(undone)):
@@ -268,7 +268,7 @@ class _TriggerSearch:
             has_worked = action.verb in (Verb.START, Verb.REBOOT) and action.has_succeeded
             if has_worked and failed_us - action.at.us > settling_us:
                 return None
-            if _edits_same_part(action, fix) and self._test.bearing_of(action) and self._can_be_blamed(action):
+            if _edits_same_part(action, fix) and self._test.relevance_of(action) and self._can_be_blamed(action):
                 is_same_value = bool(fix.detail) and action.detail == fix.detail
                 # The API attaches only a volume that exists, so it was lost afterward.
                 return None if is_same_value or (fix.guest and _VOLUME.search(action.detail)) else action

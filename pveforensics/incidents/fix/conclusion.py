@@ -6,10 +6,10 @@ from enum import Enum, auto
 from msgspec import Struct
 
 from pveforensics.incidents.action_results import JudgedAction, restarts_with_node, tries_again
-from pveforensics.incidents.bearing import Bearing
-from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.failures import is_failed_start, is_failure
 from pveforensics.incidents.incident_view import IncidentView
+from pveforensics.incidents.recoveries import RecoveryStep
+from pveforensics.incidents.relevance import Relevance
 from pveforensics.model import Status
 from pveforensics.model.actions import Verb
 from pveforensics.model.response import ActionResult
@@ -56,22 +56,24 @@ class IncidentFix(Struct, frozen=True):
 
 
 def conclude_fix(
-    view: IncidentView, status: Status, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]
+    view: IncidentView, status: Status, steps: Sequence[JudgedAction], recoveries: Sequence[RecoveryStep]
 ) -> IncidentFix:
     """Return the fix of an incident whose steps have their final results."""
     prepared = [step for step in steps if step.result is ActionResult.PREPARED]
     changes = [step for step in prepared if step.action.can_be_repair]
     if not changes:
-        return IncidentFix(FixKind.RETURN if prepared else _kind_without_change(view, status, steps, comebacks))
+        return IncidentFix(FixKind.RETURN if prepared else _kind_without_change(view, status, steps, recoveries))
     if status is Status.ONGOING:
         return IncidentFix(FixKind.PARTIAL, changes)
-    return _fix_by_changes(view, changes, comebacks)
+    return _fix_by_changes(view, changes, recoveries)
 
 
-def _fix_by_changes(view: IncidentView, changes: Sequence[JudgedAction], comebacks: Sequence[Comeback]) -> IncidentFix:
+def _fix_by_changes(
+    view: IncidentView, changes: Sequence[JudgedAction], recoveries: Sequence[RecoveryStep]
+) -> IncidentFix:
     # Jobs fail because something else is out, and what failed first is nearest to the cause.
     main = min(changes, key=lambda step: (step.disruption.is_of_job, step.disruption.start_us))
-    has_other_return = bool(main.action.guest and comebacks)
+    has_other_return = bool(main.action.guest and recoveries)
     if view.head.is_node_end or has_other_return or view.failures_under_repair:
         return IncidentFix(FixKind.AFTERMATH, [step for step in changes if _is_same_work(step, main)])
     return IncidentFix(FixKind.CHANGE, [step for step in changes if _belongs_with(step, main)])
@@ -100,13 +102,13 @@ def _belongs_with(step: JudgedAction, main: JudgedAction) -> bool:
 
 
 def _kind_without_change(
-    view: IncidentView, status: Status, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]
+    view: IncidentView, status: Status, steps: Sequence[JudgedAction], recoveries: Sequence[RecoveryStep]
 ) -> FixKind:
     endings = [step for step in steps if step.result is ActionResult.ENDED]
     is_forced = any(step.action.verb is Verb.FORCE for step in endings)
-    if is_forced or any(not back.kind.is_only_start for back in comebacks):
+    if is_forced or any(not back.kind.is_only_start for back in recoveries):
         return FixKind.RETURN
-    has_come_back = bool(endings or comebacks) and status is Status.RECOVERED
+    has_come_back = bool(endings or recoveries) and status is Status.RECOVERED
     futile = _verbs_of_futile_attempts(steps)
     if any(map(is_failed_start, filter(is_failure, view.problems))) or not futile.isdisjoint(_STARTS):
         return _kind_after_refusal(view, steps) if has_come_back else FixKind.UNKNOWN
@@ -124,7 +126,7 @@ def _find_cleared_obstacles(steps: Sequence[JudgedAction]) -> list[JudgedAction]
     last_us = max((action.at.us for action in futile), default=0)
     # A mount that had failed before is only another try.
     verbs = {Verb.MOUNT, Verb.ABORT} - {action.verb for action in futile}
-    direct = (step for step in steps if step.is_by_person and step.bearing is Bearing.DIRECT)
+    direct = (step for step in steps if step.is_by_person and step.relevance is Relevance.DIRECT)
     return [step for step in direct if step.action.verb in verbs and step.action.at.us > last_us]
 
 

@@ -6,25 +6,25 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import STARTUP_US, JudgedAction
-from pveforensics.incidents.bearing import BearingTest
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import ROUNDING_US
 from pveforensics.incidents.fix.search import NOTICED_US, Credit, CreditSearch
 from pveforensics.incidents.option_effects import EditFit
+from pveforensics.incidents.recoveries import RecoveryKind, RecoveryStep
+from pveforensics.incidents.relevance import RelevanceTest
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.response import ActionResult
 
 
 def mark_fixes(
-    index: CaseIndex, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback], test: BearingTest
+    index: CaseIndex, steps: Sequence[JudgedAction], recoveries: Sequence[RecoveryStep], test: RelevanceTest
 ) -> list[JudgedAction]:
     """Return the graded steps of all disruptions with those marked that prepared a recovery or put that into effect."""
-    search = CreditSearch(index, steps, comebacks, test)
+    search = CreditSearch(index, steps, recoveries, test)
     endings = {step.action for step in steps if step.result is ActionResult.ENDED}
     found = group_by_key((credit.action, credit) for credit in search.find_all() if credit.action not in endings)
     marked = [_with_credit(step, found[step.action]) if step.action in found else step for step in steps]
-    return list(_with_restarts_judged(marked, comebacks))
+    return list(_with_restarts_judged(marked, recoveries))
 
 
 def with_return_of_link(step: JudgedAction) -> JudgedAction:
@@ -41,13 +41,13 @@ def _with_credit(step: JudgedAction, found: Sequence[Credit]) -> JudgedAction:
     return replace(step, result=ActionResult.PREPARED, repaired=repaired, is_likely_fix=is_likely)
 
 
-def _with_restarts_judged(steps: Sequence[JudgedAction], comebacks: Sequence[Comeback]) -> Iterator[JudgedAction]:
+def _with_restarts_judged(steps: Sequence[JudgedAction], recoveries: Sequence[RecoveryStep]) -> Iterator[JudgedAction]:
     """Yield the steps with credit for the boots that applied a fix or brought back a vote, and for no earlier reboot."""
     fixes = [step for step in steps if step.result is ActionResult.PREPARED and not step.action.is_automatic]
     boots = sorted(filter(_is_boot_of_node, steps), key=lambda step: step.action.at.us)
     applying = {_boot_that_applied(fix, boots) for fix in fixes}
-    for back in comebacks:
-        applying.update(_boots_before_join(back, boots) if back.kind is ComebackKind.NODE else ())
+    for back in recoveries:
+        applying.update(_boots_before_join(back, boots) if back.kind is RecoveryKind.NODE else ())
     for step in steps:
         if step.action in applying and step.result is ActionResult.UNKNOWN:
             yield replace(step, result=ActionResult.ENDED)
@@ -71,7 +71,7 @@ def _boot_that_applied(fix: JudgedAction, boots: Sequence[JudgedAction]) -> Acti
     return boot if any(subject.end_us <= boot.last_us + STARTUP_US for subject in fix.repaired) else None
 
 
-def _boots_before_join(back: Comeback, boots: Sequence[JudgedAction]) -> Iterator[Action]:
+def _boots_before_join(back: RecoveryStep, boots: Sequence[JudgedAction]) -> Iterator[Action]:
     """Yield the last boot of each node that was off while a vote was missing, and was starting up when it returned."""
     since_us = max(back.disruption.start_us, back.at.us - STARTUP_US)
     recent = (step.action for step in boots if since_us <= step.action.at.us <= back.at.us + NOTICED_US)

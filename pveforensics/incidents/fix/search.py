@@ -15,13 +15,13 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.network_edits import is_network_edit
 from pveforensics.history.actions.resources import CONFIGURATION
 from pveforensics.incidents.action_results import RESTARTS, STARTUP_US, STOPS, JudgedAction, is_change, tries_again
-from pveforensics.incidents.bearing import Bearing, BearingTest, belongs_to
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.prerequisites import PARTS
-from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.failures import is_failed_start, runs_twice
 from pveforensics.incidents.option_effects import EditFit, fit_of_options, is_against_error, is_made_by
+from pveforensics.incidents.recoveries import RecoveryKind, RecoveryStep
+from pveforensics.incidents.relevance import Relevance, RelevanceTest, belongs_to
 from pveforensics.model import Change
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -37,9 +37,9 @@ _ASPECTS_OF_STORAGES = (Aspect.STORAGE, Aspect.IO)
 _NETWORK_PARTS = ("network", "nic", "sdn", "firewall")
 _CLUSTER_PARTS = (*_NETWORK_PARTS, "cluster", "cluster_key")
 _PARTS_OF_CONNECTIONS = {
-    ComebackKind.UPLINK: _NETWORK_PARTS,
-    ComebackKind.LINK: _CLUSTER_PARTS,
-    ComebackKind.QDEVICE: _CLUSTER_PARTS,
+    RecoveryKind.UPLINK: _NETWORK_PARTS,
+    RecoveryKind.LINK: _CLUSTER_PARTS,
+    RecoveryKind.QDEVICE: _CLUSTER_PARTS,
 }
 """Only an edit of these parts can bring each connection back."""
 
@@ -56,15 +56,15 @@ class CreditSearch:
     """Tests the changes of one incident against everything that recovered in it."""
 
     def __init__(
-        self, index: CaseIndex, steps: Sequence[JudgedAction], comebacks: Sequence[Comeback], test: BearingTest
+        self, index: CaseIndex, steps: Sequence[JudgedAction], recoveries: Sequence[RecoveryStep], test: RelevanceTest
     ) -> None:
         self._index = index
         self._steps = sorted(steps, key=lambda step: step.action.at.us)
-        self._comebacks = comebacks
+        self._recoveries = recoveries
         self._failures = test.failures
         self._test = test
         self._by_subject = group_by_key((step.disruption, step) for step in self._steps)
-        self._needed = [step.action for step in self._steps if step.bearing >= Bearing.NEEDED]
+        self._needed = [step.action for step in self._steps if step.relevance >= Relevance.NEEDED]
         stops = (step.action for step in self._steps if step.action.verb in STOPS and step.action.guest)
         victims = {subject.guest for subject in self._by_subject}
         self._named_stops = [stop for stop in stops if stop.guest not in victims and test.names_guest(stop.guest)]
@@ -86,7 +86,7 @@ class CreditSearch:
                 edits = list(self._choose([*changes, *self._stops_of_rivals(subject)], subject))
                 yield from edits or self._find_started_units(subject)
         # An uplink or a full storage can have a row without being a subject of any step.
-        for back in self._comebacks:
+        for back in self._recoveries:
             if back.disruption not in self._by_subject:
                 yield from self._find_for_row(back.disruption, {credit.action for credit in proven})
 
@@ -126,7 +126,7 @@ class CreditSearch:
 
     def _find_started_units(self, subject: Disruption) -> Iterator[Credit]:
         """Yield the last start of a unit that a subject needs, if the subject came back after that."""
-        needed = (step.action for step in self._by_subject[subject] if step.bearing is Bearing.NEEDED)
+        needed = (step.action for step in self._by_subject[subject] if step.relevance is Relevance.NEEDED)
         starts = [action for action in needed if _is_start_of_unit(action) and action not in self._ended_units]
         for start in starts[-1:]:
             has_failed_since = self._last_refusal_us(subject) > start.at.us
@@ -135,7 +135,7 @@ class CreditSearch:
                 yield Credit(start, EditFit.CLOSE if is_immediate else EditFit.OPEN, subject)
 
     def _find_for_row(self, subject: Disruption, proven: Container[Action]) -> Iterator[Credit]:
-        needed = (step.action for step in self._steps if step.bearing >= Bearing.NEEDED and not step.action.guest)
+        needed = (step.action for step in self._steps if step.relevance >= Relevance.NEEDED and not step.action.guest)
         edits = [action for action in needed if is_change(action) and action.at.us <= subject.end_us]
         if not any(edit in proven for edit in edits):
             yield from self._choose(edits, subject)
@@ -249,7 +249,7 @@ class CreditSearch:
 
     def _has_other_recovery(self, edit: Action, since_us: int, until_us: int) -> bool:
         """Return whether something came back in a period that the edit cannot have brought back."""
-        for back in self._comebacks:
+        for back in self._recoveries:
             if since_us <= back.at.us <= until_us + ROUNDING_US and not self._has_brought_back(edit, back):
                 return True
         returns = (step.action for step in self._returns if since_us <= step.action.at.us <= until_us)
@@ -264,11 +264,11 @@ class CreditSearch:
         outages = filter(None, (self._index.outages.latest(capability, until_us) for capability in lost))
         return any(outage.restored_at and since_us <= outage.restored_at.us <= until_us for outage in outages)
 
-    def _has_brought_back(self, edit: Action, back: Comeback) -> bool:
-        if back.kind is ComebackKind.NODE or not edit.at.us - ROUNDING_US <= back.at.us <= self._due_us(edit):
+    def _has_brought_back(self, edit: Action, back: RecoveryStep) -> bool:
+        if back.kind is RecoveryKind.NODE or not edit.at.us - ROUNDING_US <= back.at.us <= self._due_us(edit):
             return False
         if edit.guest:
-            return edit.has_freed_space and back.kind in (ComebackKind.SPACE, ComebackKind.WRITES)
+            return edit.has_freed_space and back.kind in (RecoveryKind.SPACE, RecoveryKind.WRITES)
         parts = _PARTS_OF_CONNECTIONS.get(back.kind)
         if parts is None or is_network_edit(edit):
             return True

@@ -10,7 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.incidents.sequence.entries import Entry, ListedActions, Weight
 from pveforensics.incidents.sequence.steps import actions_between, entry_of_step, group_into_steps, without_verdict
 from pveforensics.incidents.sequence.subjects import LOOK_BACK_US, IncidentSubjects, is_lasting_change
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
@@ -193,4 +193,6 @@ def _finish(
     is_incidental = _is_incidental(step[0], entry.guests, incident)
     weight = Weight.ESSENTIAL if is_decisive else Weight.SUPPORTING if is_incidental else entry.weight
     is_key = bool(stopped or aggravation)
-    return replace(entry, source=Deeds(step, stopped, aggravation=aggravation), mark=mark, weight=weight, is_key=is_key)
+    return replace(
+        entry, source=ListedActions(step, stopped, aggravation=aggravation), mark=mark, weight=weight, is_key=is_key
+    )

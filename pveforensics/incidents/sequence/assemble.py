@@ -16,15 +16,15 @@ from pveforensics.incidents.sequence.boots import add_delays, join_boots
 from pveforensics.incidents.sequence.change_entries import find_boot_entries, find_upgrade_entries
 from pveforensics.incidents.sequence.context_entries import find_context_entries, find_unrequested_stops
 from pveforensics.incidents.sequence.effects import join_with_actions, without_effects, without_listed
-from pveforensics.incidents.sequence.entries import Deeds, Entry, Upgrade, Weight
+from pveforensics.incidents.sequence.entries import Entry, ListedActions, Upgrade, Weight
 from pveforensics.incidents.sequence.equal_states import condense_restarts, join_neighbors, join_returns
 from pveforensics.incidents.sequence.listed_failures import choose_failures
 from pveforensics.incidents.sequence.listed_states import choose_states
 from pveforensics.incidents.sequence.logged_events import (
     LOGGED_EVENTS,
     add_incident_events,
-    find_comeback_entries,
     find_logged_events,
+    find_recovery_entries,
     find_restored_links,
 )
 from pveforensics.incidents.sequence.logins import add_logins, name_logins_once
@@ -145,7 +145,7 @@ class SequenceBuilder:
 
     def _find_other_states(self, incident: AssessedIncident, subjects: IncidentSubjects) -> Iterator[Entry]:
         """Yield the stops and returns that no finding has, and the lines about a service that a ticket names."""
-        yield from find_comeback_entries(incident.response.comebacks if incident.response else ())
+        yield from find_recovery_entries(incident.response.recoveries if incident.response else ())
         yield from find_unrequested_stops(incident)
         yield from find_restored_links(self._index, incident.faults, subjects.end_us + SECOND)
         for match in incident.tickets if incident.rests_on_tickets else ():
@@ -207,5 +207,5 @@ def _lines_in(rows: Iterable[Entry]) -> Iterator[Evidence]:
         yield from row.evidence
         if isinstance(row.source, Upgrade):
             yield from (line for change in row.source.changes for line in change.evidence)
-        stops = row.source.stopped_guests if isinstance(row.source, Deeds) else ()
+        stops = row.source.stopped_guests if isinstance(row.source, ListedActions) else ()
         yield from (line for action in (*row.actions, *stops) for line in action.evidence)

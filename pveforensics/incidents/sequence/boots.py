@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.action_results import STARTUP_US
-from pveforensics.incidents.sequence.entries import Deeds, DelayReason, Entry, GuestDelay, Milestones, Weight
+from pveforensics.incidents.sequence.entries import DelayReason, Entry, GuestDelay, ListedActions, Milestones, Weight
 from pveforensics.incidents.sequence.steps import entry_of_step
 from pveforensics.incidents.sequence.waits import GuestWait
 from pveforensics.index.evidence import distinct_lines
@@ -55,7 +55,7 @@ def join_boots(entries: Sequence[Entry]) -> list[Entry]:
 
 
 def _is_start_at_boot(entry: Entry) -> bool:
-    if not isinstance(entry.source, Deeds):
+    if not isinstance(entry.source, ListedActions):
         return False
     first = entry.source.steps[0].action
     return first.verb is Verb.START and first.actor == START_AT_BOOT and first.has_succeeded is not False
@@ -73,7 +73,7 @@ def _join_starts(entries: Sequence[Entry]) -> Iterator[Entry]:
             runs.setdefault(first, []).append(entry)
     for entry in entries:
         if len(run := runs.get(entry, ())) > 1:
-            steps = [step for each in run if isinstance(each.source, Deeds) for step in each.source.steps]
+            steps = [step for each in run if isinstance(each.source, ListedActions) for step in each.source.steps]
             steps.sort(key=lambda step: step.action.at.us)
             yield replace(entry_of_step(steps), weight=min(each.weight for each in run))
         elif run or not _is_start_at_boot(entry):

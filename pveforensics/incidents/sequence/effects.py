@@ -11,8 +11,8 @@ from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.sequence.entries import (
     TOGETHER_US,
-    Deeds,
     Entry,
+    ListedActions,
     Milestones,
 )
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
@@ -30,7 +30,9 @@ def join_with_actions(states: Sequence[Entry], deeds: Sequence[Entry]) -> list[E
     """Return all rows, without the changes of state that are the very effect of a listed action."""
     own = list(_without_boots(deeds, states))
     work = _WorkByObject(deeds)
-    failed = {each.id: deed for deed in deeds if isinstance(deed.source, Deeds) for each in deed.source.failures}
+    failed = {
+        each.id: deed for deed in deeds if isinstance(deed.source, ListedActions) for each in deed.source.failures
+    }
     carriers = {state: _find_failed_task(state, failed) or work.carrier_of(state) for state in states}
     carried = group_by_key((carrier, state) for state, carrier in carriers.items() if carrier)
     return [*(_with_effects(deed, carried[deed]) for deed in own), *(each for each in states if not carriers[each])]
@@ -101,7 +103,7 @@ class _WorkByObject:
 
 
 def _actions_of(deed: Entry) -> list[Action]:
-    return [*deed.actions, *(deed.source.stopped_guests if isinstance(deed.source, Deeds) else ())]
+    return [*deed.actions, *(deed.source.stopped_guests if isinstance(deed.source, ListedActions) else ())]
 
 
 def _objects_of(state: Entry) -> list[Sequence[str]]:

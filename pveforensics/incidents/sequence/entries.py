@@ -9,8 +9,8 @@ from msgspec import Struct
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.causes.aggravations import Aggravation
-from pveforensics.incidents.comebacks import Comeback
 from pveforensics.incidents.milestones import Milestone
+from pveforensics.incidents.recoveries import RecoveryStep
 from pveforensics.model import Event, Evidence, Finding, StoryRow
 from pveforensics.model.actions import Action, Login, Notification, Verb
 from pveforensics.model.changes import Change
@@ -64,7 +64,7 @@ class Milestones(NamedTuple):
     reached: Sequence[Milestone]
 
 
-class Deeds(NamedTuple):
+class ListedActions(NamedTuple):
     """The actions that one sentence describes."""
 
     steps: Sequence[JudgedAction]
@@ -92,10 +92,10 @@ class Upgrade(NamedTuple):
     changes: Sequence[Change]
 
 
-class Comebacks(NamedTuple):
+class ListedRecoveries(NamedTuple):
     """The returns of a kind that no action brought about."""
 
-    returns: Sequence[Comeback]
+    returns: Sequence[RecoveryStep]
 
 
 class FailureDetails(NamedTuple):
@@ -126,7 +126,7 @@ class GuestDelay(NamedTuple):
 
 
 _Record = Event | Change | Login | Notification | ErrorMessage
-EntrySource = FailureEdge | Milestones | Deeds | Upgrade | Comebacks | _Record | StoryRow
+EntrySource = FailureEdge | Milestones | ListedActions | Upgrade | ListedRecoveries | _Record | StoryRow
 """A `StoryRow` has its words already. It is about a ticket, or heads a report without an incident."""
 
 
@@ -174,12 +174,12 @@ class Entry(Struct, frozen=True, kw_only=True, eq=False):
         """Whether nodes booted, as a milestone or an action shows."""
         if isinstance(self.source, Milestones):
             return self.source.reached[0].is_boot
-        return isinstance(self.source, Deeds) and self.source.steps[0].action.verb is Verb.BOOT
+        return isinstance(self.source, ListedActions) and self.source.steps[0].action.verb is Verb.BOOT
 
     @property
     def actions(self) -> list[Action]:
         """The actions that it describes."""
-        return [step.action for step in self.source.steps] if isinstance(self.source, Deeds) else []
+        return [step.action for step in self.source.steps] if isinstance(self.source, ListedActions) else []
 
 
 def group_simultaneous(

@@ -6,13 +6,13 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex
-from pveforensics.incidents.comebacks import ComebackKind
 from pveforensics.incidents.incident_view import is_same_failure
+from pveforensics.incidents.recoveries import RecoveryKind
 from pveforensics.incidents.sequence.entries import (
     TOGETHER_US,
-    Comebacks,
     Entry,
     FailureEdge,
+    ListedRecoveries,
     Milestones,
     group_simultaneous,
 )
@@ -24,7 +24,7 @@ from pveforensics.timebase import MINUTE, Meaning
 _CLASSES_OF_CONNECTIONS = ("network_failure", "node_lost", "quorum_loss")
 _MOST_SINGLE_RESTARTS = 3
 _MOST_ROWS_BETWEEN = 10
-_TOLD_BY_NO_OTHER_ROW = (ComebackKind.ONE_INSTANCE, ComebackKind.QDEVICE)
+_TOLD_BY_NO_OTHER_ROW = (RecoveryKind.ONE_INSTANCE, RecoveryKind.QDEVICE)
 
 
 def condense_restarts(entries: Sequence[Entry]) -> list[Entry]:
@@ -49,16 +49,18 @@ def join_returns(entries: Sequence[Entry]) -> list[Entry]:
 
 
 def _find_covered_returns(ends: Sequence[Entry]) -> Iterator[Entry]:
-    """Yield the comebacks that the end of a finding or a milestone reports too, unless they say more."""
-    others = SpanIndex((end for end in ends if not isinstance(end.source, Comebacks)), lambda end: (end.at.us,) * 2)
+    """Yield the recoveries that the end of a finding or a milestone reports too, unless they say more."""
+    others = SpanIndex(
+        (end for end in ends if not isinstance(end.source, ListedRecoveries)), lambda end: (end.at.us,) * 2
+    )
     for end in ends:
-        if not isinstance(end.source, Comebacks):
+        if not isinstance(end.source, ListedRecoveries):
             continue
         back = end.source.returns[-1]
         simultaneous = others.around(end.at, TOGETHER_US if back.missing_port else STEP_PAUSE_US)
         if back.missing_port:
             yield from (other for other in simultaneous if _stage_of_return(other))
-        elif back.kind is ComebackKind.SERVICES or (simultaneous and back.kind not in _TOLD_BY_NO_OTHER_ROW):
+        elif back.kind is RecoveryKind.SERVICES or (simultaneous and back.kind not in _TOLD_BY_NO_OTHER_ROW):
             yield end
 
 

@@ -6,7 +6,6 @@ from itertools import chain, zip_longest
 
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.incidents.action_index import INTERRUPTIONS
-from pveforensics.incidents.bearing import BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
@@ -14,6 +13,7 @@ from pveforensics.incidents.causes.prerequisites import full_storage_of
 from pveforensics.incidents.failed_objects import is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.relevance import RelevanceTest
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.subjects import period_of
@@ -77,13 +77,13 @@ def _select_actions(
     index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry], failed_us: int
 ) -> Iterator[Entry]:
     """Yield the work that bears on the fault. What was done about an earlier sign of it belongs to the response."""
-    test = BearingTest([incident.cause.finding], index.case.history)
+    test = RelevanceTest([incident.cause.finding], index.case.history)
     responses = {judged.action for judged in incident.response.actions} if incident.response else set()
     for row in rows:
         work = (action for action in _select_work(index, row.actions, failed_us) if action not in responses)
-        bearing = list(filter(test.bearing_of, work))
+        relevance = list(filter(test.relevance_of, work))
         # A program that saves dozens of files at once touches a relevant one by chance.
-        if bearing and (row.weight is not Weight.ROUTINE or bearing == row.actions):
+        if relevance and (row.weight is not Weight.ROUTINE or relevance == row.actions):
             yield row
 
 

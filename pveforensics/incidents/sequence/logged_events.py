@@ -10,34 +10,34 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.move_lines import list_ha_events
-from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.sequence.entries import Comebacks, Entry, Weight, group_simultaneous
+from pveforensics.incidents.recoveries import RecoveryKind, RecoveryStep
+from pveforensics.incidents.sequence.entries import Entry, ListedRecoveries, Weight, group_simultaneous
 from pveforensics.model import Event, Finding
 from pveforensics.model.sequence import RowKind
 from pveforensics.resources import read_table
 from pveforensics.timebase import MINUTE, Instant
 
 LOGGED_EVENTS = read_table(__file__, "logged_events.toml")
-_MOST_COMEBACKS = 6
+_MOST_RECOVERIES = 6
 
 
-def find_comeback_entries(comebacks: Sequence[Comeback]) -> Iterator[Entry]:
+def find_recovery_entries(recoveries: Sequence[RecoveryStep]) -> Iterator[Entry]:
     """Yield one row for the returns of a kind within a minute. Of a long series, the last ones matter."""
-    groups: list[list[Comeback]] = []
-    latest: dict[tuple[ComebackKind, str], list[Comeback]] = {}
-    for back in comebacks:
+    groups: list[list[RecoveryStep]] = []
+    latest: dict[tuple[RecoveryKind, str], list[RecoveryStep]] = {}
+    for back in recoveries:
         key = back.kind, back.ended_on
         if key not in latest or back.at.us - latest[key][0].at.us > MINUTE:
             latest[key] = []
             groups.append(latest[key])
         latest[key].append(back)
-    for group in groups[-_MOST_COMEBACKS:]:
+    for group in groups[-_MOST_RECOVERIES:]:
         last = group[-1]
-        own_node = last.evidence[0].node if last.kind is ComebackKind.ONE_INSTANCE else last.name
+        own_node = last.evidence[0].node if last.kind is RecoveryKind.ONE_INSTANCE else last.name
         nodes = (last.disruption.resource.node or own_node,)
-        source = Comebacks(group)
+        source = ListedRecoveries(group)
         yield Entry(at=last.at, kind=RowKind.RECOVERY, source=source, evidence=last.evidence, nodes=nodes)
 
 

@@ -5,7 +5,7 @@ from enum import IntEnum, auto
 
 from msgspec.structs import replace
 
-from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Entry, Weight
+from pveforensics.incidents.sequence.entries import Entry, ListedActions, ListedRecoveries, Weight
 from pveforensics.incidents.sequence.state_entries import order_of
 from pveforensics.model import Event
 from pveforensics.model.actions import HA, SYSTEMD, Verb
@@ -41,7 +41,7 @@ def _turn_of(entry: Entry) -> _Turn:
     if entry.kind is RowKind.ACTION:
         return _turn_of_actions(entry)
     is_stage_of_node = entry.weight is Weight.SUPPORTING and not entry.guests
-    is_implied_return = isinstance(entry.source, Comebacks) and entry.at.meaning.is_latest
+    is_implied_return = isinstance(entry.source, ListedRecoveries) and entry.at.meaning.is_latest
     is_link = isinstance(entry.source, Event) and entry.kind is RowKind.RECOVERY
     is_precondition = entry.is_boot or is_link or is_stage_of_node or is_implied_return
     return _Turn.PRECONDITION if is_precondition else _Turn.EFFECT
@@ -57,7 +57,7 @@ def mark_key_rows(rows: Sequence[Entry]) -> list[Entry]:
     """Return the rows with the trigger and the fix marked like the onsets. Without a fix, the last return stands for it."""
     key = {row for row in rows if row.is_key or row.mark}
     if all(row.mark in (RowMark.NONE, RowMark.TRIGGER) for row in rows):
-        repairs = [row for row in rows if isinstance(row.source, Deeds) and row.source.result.is_credited]
+        repairs = [row for row in rows if isinstance(row.source, ListedActions) and row.source.result.is_credited]
         returns = [row for row in rows if row.kind is RowKind.RECOVERY or row.after_boot]
         key.update((repairs or returns)[-1:])
     return [replace(row, is_key=True) if row in key else row for row in rows]

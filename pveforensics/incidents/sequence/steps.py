@@ -4,11 +4,11 @@ from bisect import bisect_left, bisect_right
 from collections.abc import Collection, Hashable, Sequence
 
 from pveforensics.incidents.action_results import JudgedAction, list_action
-from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.impact.idle_stops import mark_idle_stop
-from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.incidents.relevance import Relevance
+from pveforensics.incidents.sequence.entries import Entry, ListedActions, Weight
 from pveforensics.incidents.sequence.rolling_restarts import join_rolling_restarts
 from pveforensics.model.actions import HA, Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -34,7 +34,7 @@ def actions_between(index: CaseIndex, first_us: int, last_us: int) -> Sequence[A
 
 def without_verdict(index: CaseIndex, action: Action) -> JudgedAction:
     """Return an action that no response has judged. An idle stop needs no outage to show, so it is still marked."""
-    return mark_idle_stop(index, list_action(action, _NO_DISRUPTION, Bearing.NONE))
+    return mark_idle_stop(index, list_action(action, _NO_DISRUPTION, Relevance.NONE))
 
 
 def group_into_steps(
@@ -77,7 +77,7 @@ def _group_actions(actions: Sequence[JudgedAction], pause_us: int, apart: Collec
     return steps
 
 
-def key_of_deed(action: Action) -> Hashable:
+def key_of_action(action: Action) -> Hashable:
     """Return a key that is equal for the actions that one clause can describe."""
     kind = action.resource.kind if action.resource else None
     quoted = action.command if action.verb is Verb.RUN else ""
@@ -91,7 +91,7 @@ def key_of_step(judged: JudgedAction) -> Hashable:
     has_failed = action.has_succeeded is False
     outcome = (has_failed, action.is_unconfirmed_migration, action.is_unconfirmed_start, action.is_idle_stop)
     content = (action.command, action.logged_options) if action.verb is Verb.CHANGE else None
-    return judged.result, key_of_deed(action), content, origin, outcome
+    return judged.result, key_of_action(action), content, origin, outcome
 
 
 def entry_of_step(step: Sequence[JudgedAction]) -> Entry:
@@ -107,7 +107,7 @@ def entry_of_step(step: Sequence[JudgedAction]) -> Entry:
     return Entry(
         at=first.at,
         kind=RowKind.ACTION,
-        source=Deeds(step),
+        source=ListedActions(step),
         evidence=tuple(dict.fromkeys(lines))[:_LINES_PER_STEP],
         weight=Weight.ESSENTIAL if step[0].result.is_credited else Weight.IMPORTANT,
         nodes=tuple(dict.fromkeys(action.node for action in actions if action.node)),

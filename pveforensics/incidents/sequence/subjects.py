@@ -9,13 +9,13 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span
 from pveforensics.history.actions.resources import METADATA
 from pveforensics.incidents.action_index import INTERRUPTIONS
-from pveforensics.incidents.bearing import Bearing, BearingTest
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.triggers import NOTICED_US
 from pveforensics.incidents.disruptions import ROUNDING_US
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_orderly_shutdown, nodes_of
 from pveforensics.incidents.notable import find_final_stops, find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.relevance import Relevance, RelevanceTest
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.incidents.tickets.actions import find_actions_on_subject
 from pveforensics.model import AffectedGuest, GuestOutage, OutageRow, Status
@@ -73,7 +73,7 @@ class IncidentSubjects:
         self._incident = incident
         self.onset_us, self.end_us = period_of(index, incident)
         failures = [fault for fault in incident.faults if is_failure(fault) or fault.class_ == "guest_stopped"]
-        self._test = BearingTest(failures, index.case.history)
+        self._test = RelevanceTest(failures, index.case.history)
         own = (failure for failure in failures if failure.headline.about == "guests" and failure.class_ != _CUT_OFF)
         guests = (Resource(ResourceKind.GUEST, guest) for failure in own for guest in failure.guests)
         self._failed = list(dict.fromkeys((*self._test.failed, *guests)))
@@ -186,7 +186,7 @@ class IncidentSubjects:
     def _precedes_on_guest(self, action: Action, failed_us: int) -> bool:
         """Return whether work on a guest failed or lasted until it failed, or changed it after its last start."""
         if action.resource not in self._failed:
-            return self._test.bearing_of(action) >= Bearing.NEEDED
+            return self._test.relevance_of(action) >= Relevance.NEEDED
         if action.verb in _WORK or action.is_of_snapshot:
             recent_us = max(failed_us - NOTICED_US, self._last_start_us(action.guest, failed_us))
             has_just_failed = action.has_succeeded is False and action.last_us >= recent_us
@@ -219,7 +219,7 @@ class IncidentSubjects:
         # The task that deletes a volume names only its storage.
         removes_volume = action.verb is Verb.REMOVE and action.resource in self._test.storages_of_volumes
         is_own = is_of_whole_storage or removes_volume or action.resource in self._failed
-        is_needed = is_own or self._test.bearing_of(action) >= Bearing.NEEDED
+        is_needed = is_own or self._test.relevance_of(action) >= Relevance.NEEDED
         if not is_needed or action.part == METADATA or action.verb in _POWER_VERBS:
             return False
         if is_only_file_time(action):

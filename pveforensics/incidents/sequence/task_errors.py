@@ -10,7 +10,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.disruptions import ROUNDING_US
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.incidents.sequence.entries import Deeds, Entry, Weight
+from pveforensics.incidents.sequence.entries import Entry, ListedActions, Weight
 from pveforensics.index.evidence import distinct_lines, pid_of_line
 from pveforensics.model import Evidence, Finding
 from pveforensics.model.actions import Action, Verb
@@ -19,7 +19,7 @@ from pveforensics.model.actions import Action, Verb
 def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessages | None, entry: Entry) -> Entry:
     """Return a row with the findings and the output of its first attempt, whose error it then cites first."""
     task = next(iter(entry.actions), None)
-    if task is None or task.has_succeeded is not False or not task.guest or not isinstance(entry.source, Deeds):
+    if task is None or task.has_succeeded is not False or not task.guest or not isinstance(entry.source, ListedActions):
         return entry
     # A backup job has one result, although each of its guests has a reason of its own.
     of_job = (other for other in entry.actions[1:] if other.verb is Verb.BACK_UP and other.guest != task.guest)

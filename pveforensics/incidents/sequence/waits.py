@@ -4,7 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.causes.holdups import Holdup
+from pveforensics.incidents.causes.start_delays import StartDelay
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.failures import is_failed_start, is_orderly_shutdown, lines_of
 from pveforensics.incidents.notable import find_guest_stops_of_round
@@ -27,13 +27,13 @@ class GuestWait(NamedTuple):
 
 def find_waits(index: CaseIndex, incident: AssessedIncident, finder: CircumstanceFinder) -> Iterator[GuestWait]:
     """Yield the waits. The row of a failed start has its own reason, and so has that of the main failure."""
-    view, holdup = incident.view, incident.holdup
-    if holdup and not is_failed_start(holdup.obstacle):
-        reason = _reason_of(index, holdup)
-        obstacle = holdup.obstacle if reason is DelayReason.OBSTACLE else None
+    view, start_delay = incident.view, incident.start_delay
+    if start_delay and not is_failed_start(start_delay.obstacle):
+        reason = _reason_of(index, start_delay)
+        obstacle = start_delay.obstacle if reason is DelayReason.OBSTACLE else None
         nodes = {down.guest: down.node_after or down.node_before for down in incident.guests}
-        for guest in filter(nodes.__contains__, holdup.guests):  # A report on one guest lacks the others.
-            yield GuestWait(reason, guest, nodes[guest], holdup.booted, holdup.evidence, obstacle)
+        for guest in filter(nodes.__contains__, start_delay.guests):  # A report on one guest lacks the others.
+            yield GuestWait(reason, guest, nodes[guest], start_delay.booted, start_delay.evidence, obstacle)
     stops = find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else incident.guests
     explained = _find_explained_guests(incident)
     for down in stops:
@@ -50,15 +50,15 @@ def _find_explained_guests(incident: AssessedIncident) -> set[str]:
     return {guest for each in ([head] if head.headline.about == "guests" else missed) for guest in each.guests}
 
 
-def _reason_of(index: CaseIndex, holdup: Holdup) -> DelayReason:
+def _reason_of(index: CaseIndex, start_delay: StartDelay) -> DelayReason:
     """Return what a node waited for. The first attempts to reach a QDevice can fail after any boot."""
-    if holdup.obstacle.class_ != "quorum_loss":
+    if start_delay.obstacle.class_ != "quorum_loss":
         return DelayReason.OBSTACLE
-    regained = holdup.obstacle.end or holdup.until
+    regained = start_delay.obstacle.end or start_delay.until
     for loss in index.findings_of_rules(["qdevice-lost"]):
-        is_of_node = holdup.node in loss.nodes and loss.criticality is not Criticality.INFO
+        is_of_node = start_delay.node in loss.nodes and loss.criticality is not Criticality.INFO
         has_begun = loss.start is not None and loss.start < regained
-        if is_of_node and has_begun and (loss.end is None or loss.end > holdup.booted):
+        if is_of_node and has_begun and (loss.end is None or loss.end > start_delay.booted):
             return DelayReason.NO_QDEVICE
     return DelayReason.NO_QUORUM
 
@@ -82,6 +82,6 @@ def _find_missing_failover(
     """Yield why HA did not recover a guest that went down with its node, if that cost it time."""
     if removal := finder.removal_from_ha(down):
         yield GuestWait(DelayReason.REMOVED_FROM_HA, down.guest, down.node_before, down.down_from, removal.evidence)
-    elif down.down_to is None or down in incident.particulars.unmanaged:
+    elif down.down_to is None or down in incident.details.unmanaged:
         for state in index.series(f"failover:{down.guest}", "unmanaged").starting_at(down.interval.start):
             yield GuestWait(DelayReason.NOT_IN_HA, down.guest, down.node_before, down.down_from, state.evidence)

@@ -4,11 +4,11 @@ from collections.abc import Sequence
 
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.action_results import JudgedAction, grade_actions, list_action
-from pveforensics.incidents.bearing import Bearing
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.change_search import ChangeSearch, SubjectScope
 from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.impact.idle_stops import mark_idle_stop
+from pveforensics.incidents.relevance import Relevance
 from pveforensics.incidents.response import IncidentResponse
 from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
@@ -40,7 +40,7 @@ def find_response_to_tickets(index: CaseIndex, tickets: Sequence[TicketMatch]) -
     steps: dict[Action, JudgedAction] = {}
     for match, disruption in zip(tickets, disruptions, strict=True):
         found = find_actions_on_subject(index, match, _first_step_us(match), _last_step_us(match))
-        listed = [list_action(action, disruption, Bearing.POSSIBLE) for action in found]
+        listed = [list_action(action, disruption, Relevance.POSSIBLE) for action in found]
         graded = grade_actions(disruption, listed, Instant(disruption.start_us)) if disruption.is_watched else listed
         for step in graded:
             steps.setdefault(step.action, mark_idle_stop(index, step))

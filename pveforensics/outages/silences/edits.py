@@ -41,7 +41,7 @@ def find_network_edits(view: TimelineIndex, actions: Sequence[Action]) -> Networ
     """Return the edits of each guest that can have changed its network, in order of time."""
     edits = (action for action in actions if action.verb in (Verb.CHANGE, Verb.SET, Verb.REMOVE))
     by_guest = group_by_key((_guest_of(view, edit), edit) for edit in edits if edit.has_succeeded is not False)
-    return {guest: list(_bearing_on_network(own)) for guest, own in by_guest.items() if guest}
+    return {guest: list(_relevance_to_network(own)) for guest, own in by_guest.items() if guest}
 
 
 def _guest_of(view: TimelineIndex, edit: Action) -> str:
@@ -56,7 +56,7 @@ def _options_of(edit: Action) -> Sequence[str]:
     return edit.options or ((edit.change.key,) if edit.change and edit.change.key else ())
 
 
-def _bearing_on_network(edits: Sequence[Action]) -> Iterator[Action]:
+def _relevance_to_network(edits: Sequence[Action]) -> Iterator[Action]:
     """Yield the edits of a network device or the firewall, and those whose content no neighboring trace shows."""
     for position, edit in enumerate(edits):
         if edit.is_routine:

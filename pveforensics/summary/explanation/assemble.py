@@ -100,7 +100,7 @@ def _explain_services(incident: AssessedIncident) -> Iterator[ExplanationSentenc
 
 def _name_server(incident: AssessedIncident) -> Iterator[ExplanationSentence]:
     """Yield where the lost storages are. A sentence on the cause names the server that several nodes have lost."""
-    if (server := incident.particulars.server) and not incident.common_part:
+    if (server := incident.details.server) and not incident.common_part:
         names = join_names(sort_names(server.storages))
         subject = f"Storage {names} is" if len(server.storages) == 1 else f"Storages {names} are"
         yield ExplanationSentence(

@@ -76,7 +76,7 @@ def _find_open_cause(logs: LogContext, incident: AssessedIncident) -> tuple[list
     """Return the questions on the first fault, and the tests that would settle them."""
     root = incident.cause.finding
     if incident.common_part is CommonPart.STORAGE_SERVER:
-        server = incident.particulars.server
+        server = incident.details.server
         logs_of_server = f"the uptime and log of the storage server{f' at {server.address}' if server else ''}"
         test = f"To determine the cause, check {logs_of_server}, and then its switch port."
         return ["What happened on the storage server or on its connection."], [test]

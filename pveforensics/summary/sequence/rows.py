@@ -10,7 +10,7 @@ from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
-from pveforensics.incidents.sequence.entries import Comebacks, Deeds, Edge, Entry, Upgrade
+from pveforensics.incidents.sequence.entries import Edge, Entry, ListedActions, ListedRecoveries, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
 from pveforensics.model import Event, Evidence, SentenceBasis, StoryRow, join_names
 from pveforensics.model.actions import ActionTrace, Delivery, Login, Notification, Verb
@@ -21,7 +21,7 @@ from pveforensics.model.wording import count_words, list_guests, list_nodes, wit
 from pveforensics.summary.citations import MOST_COUNTED, lines_of_reason
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.quotes import quote_message
-from pveforensics.summary.sequence.comebacks import word_comebacks
+from pveforensics.summary.sequence.recoveries import word_recoveries
 from pveforensics.summary.sequence.remarks import word_remarks
 from pveforensics.summary.sequence.state_words import word_boot, word_state_row
 from pveforensics.summary.sequence.step_words import RowWords, word_repeats, word_step
@@ -76,7 +76,7 @@ def _lines_of_content(entry: Entry) -> Iterator[Evidence]:
     yield from (line for action in entry.actions for line in action.file_lines)
     yield from _lines_of_second_event(entry)
     failures = entry.findings if entry.details else ()
-    if isinstance(entry.source, Deeds):
+    if isinstance(entry.source, ListedActions):
         failures = entry.source.failures
         yield from (line for stop in entry.source.stopped_guests[:MOST_COUNTED] for line in stop.evidence[:1])
     if explained := next((failure for failure in failures if failure.headline.because), None):
@@ -91,9 +91,9 @@ def _lines_of_second_event(entry: Entry) -> Iterator[Evidence]:
 
 
 def _result_of(entry: Entry) -> ActionResult:
-    if isinstance(entry.source, Comebacks):
+    if isinstance(entry.source, ListedRecoveries):
         return ActionResult.ENDED
-    results = [part.source.result for part in (entry, *entry.after_boot) if isinstance(part.source, Deeds)]
+    results = [part.source.result for part in (entry, *entry.after_boot) if isinstance(part.source, ListedActions)]
     return next((result for result in results if result.is_credited), next(iter(results), ActionResult.UNKNOWN))
 
 
@@ -109,7 +109,7 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
     source = entry.source
     if entry.after_boot:
         text = word_boot(logs, entry)
-    elif isinstance(source, Deeds):
+    elif isinstance(source, ListedActions):
         return word_step(entry, others, fix)
     elif isinstance(source, Upgrade):
         return _word_upgrade(source.changes)
@@ -121,9 +121,11 @@ def _word_entry(logs: LogContext, entry: Entry, others: Sequence[Entry], fix: In
 def _word_for_all_readers(logs: LogContext, entry: Entry, others: Sequence[Entry]) -> str:
     """Return the text of a row that has no short form."""
     source = entry.source
-    if isinstance(source, Comebacks):
-        returns = [back for other in others if isinstance(other.source, Comebacks) for back in other.source.returns]
-        return word_comebacks(source.returns, returns)
+    if isinstance(source, ListedRecoveries):
+        returns = [
+            back for other in others if isinstance(other.source, ListedRecoveries) for back in other.source.returns
+        ]
+        return word_recoveries(source.returns, returns)
     if isinstance(source, Event):
         template: str = LOGGED_EVENTS[source.kind]["text"]
         names = {"nodes": list_nodes(entry.nodes), "guests": list_guests(entry.guests)}

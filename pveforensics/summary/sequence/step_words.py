@@ -13,7 +13,7 @@ from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.disruptions import Disruption
 from pveforensics.incidents.failures import quoted_reason
 from pveforensics.incidents.fix.conclusion import FixKind, IncidentFix
-from pveforensics.incidents.sequence.entries import Deeds, Entry
+from pveforensics.incidents.sequence.entries import Entry, ListedActions
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.model import join_names
 from pveforensics.model.action_wording import describe_actions, name_command, name_resource
@@ -54,7 +54,7 @@ class RowWords(NamedTuple):
 def word_step(entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWords:
     """Return the sentences of a step among the `others` of its list."""
     deeds = entry.source
-    assert isinstance(deeds, Deeds)
+    assert isinstance(deeds, ListedActions)
     if _is_failed_autostart(deeds):
         text = _word_failed_autostart(entry, deeds)
         return RowWords(text, text)
@@ -67,14 +67,14 @@ def word_step(entry: Entry, others: Sequence[Entry], fix: IncidentFix) -> RowWor
     return RowWords(f"{for_team}{repeats}.{sequel}", f"{for_others}{repeats}.{sequel}")
 
 
-def _is_failed_autostart(deeds: Deeds) -> bool:
+def _is_failed_autostart(deeds: ListedActions) -> bool:
     task = deeds.steps[0].action
     has_one_error = all(step.action.error == task.error for step in deeds.steps)
     is_plain = has_one_error and task.error != _STATUS_WITHOUT_RESULT and not deeds.output
     return task.actor == START_AT_BOOT and task.verb is Verb.START and task.has_succeeded is False and is_plain
 
 
-def _word_failed_autostart(entry: Entry, deeds: Deeds) -> str:
+def _word_failed_autostart(entry: Entry, deeds: ListedActions) -> str:
     failure = f"{list_guests(entry.guests, _MOST_NAMES)} failed to start on {list_nodes(entry.nodes)} at boot"
     return f"{failure}{word_repeats(entry)}{_word_reason(deeds)}. {_describe_dropped_disk(deeds)}".rstrip()
 
@@ -107,7 +107,7 @@ def _word_last_of_series(actions: Sequence[Action]) -> str:
     return f" (the last at {_time_after(first, last)})" if last.us - first.us >= MINUTE else ""
 
 
-def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Iterator[str]:
+def _word_sequel(deeds: ListedActions, others: Sequence[Entry], fix: IncidentFix) -> Iterator[str]:
     steps = deeds.steps
     # The table of outages has the time of each recovery, and the lead has the fix.
     is_fix = fix.kind is FixKind.CHANGE and any(steps[0].action == change.action for change in fix.changes)
@@ -129,7 +129,7 @@ def _word_sequel(deeds: Deeds, others: Sequence[Entry], fix: IncidentFix) -> Ite
         yield _HARMS.get(harm.harm, "").format(guest=guest_label(harm.guest), node=harm.node)
 
 
-def _describe_reasons_by_guest(deeds: Deeds) -> str:
+def _describe_reasons_by_guest(deeds: ListedActions) -> str:
     """Return a sentence for each reason if the guests of a step failed for different ones, or else nothing."""
     failed = (step.action for step in deeds.steps if step.action.has_succeeded is False)
     own = {task.guest: [each for each in deeds.failures if task.guest in each.guests] for task in failed}
@@ -141,7 +141,7 @@ def _describe_reasons_by_guest(deeds: Deeds) -> str:
     return " ".join(f"For {list_guests(guests)}, it failed{reason}." for reason, guests in by_reason.items())
 
 
-def _describe_dropped_disk(deeds: Deeds) -> str:
+def _describe_dropped_disk(deeds: ListedActions) -> str:
     """Return what became of the disk that a failed start lacked, unless the guest still uses it."""
     task = agreed_fields(matches_of(deeds.failures[:1], "task"))
     if key := task.get("detached_as"):
@@ -210,7 +210,7 @@ def _describe_single_failure(step: JudgedAction, reason: str) -> str:
     return "It failed with a different error." if step.has_new_error and not reason else f"It failed{reason}."
 
 
-def _word_reason(deeds: Deeds) -> str:
+def _word_reason(deeds: ListedActions) -> str:
     """Return why a task failed, or else its error. The command of a timeout says nothing about its reason."""
     task = deeds.steps[0].action
     if stated := next((each for each in deeds.failures if each.headline.because), None):
@@ -227,7 +227,7 @@ def _explain_replication_run(steps: _Step, others: Sequence[Entry]) -> str:
     if not all(_is_rerun_of_job(judged) and judged.disruption.is_side_effect for judged in steps):
         return ""
     jobs = {judged.action.resource for judged in steps}
-    listed = (judged for other in others if isinstance(other.source, Deeds) for judged in other.source.steps)
+    listed = (judged for other in others if isinstance(other.source, ListedActions) for judged in other.source.steps)
     # Among several runs of a job, the sentence would read as the result of the previous one, which is unknown.
     if any(_is_rerun_of_job(run) and run.action.resource in jobs and run not in steps for run in listed):
         return ""

@@ -10,8 +10,8 @@ from support.checks.case_facts import leading_incident, leading_rows
 from support.shared_cases import recording_case
 
 from pveforensics.incidents.assess import assess_case
-from pveforensics.incidents.comebacks import ComebackKind
 from pveforensics.incidents.impact.hung_guests import word_as_hang
+from pveforensics.incidents.recoveries import RecoveryKind
 
 MISSING_ISO = "volume 'local:iso/a.iso' does not exist"
 SILENT_QEMU = (
@@ -73,8 +73,8 @@ def test_a_guest_that_was_started_after_the_repair_of_a_boot_counts():
 )
 def test_a_guest_that_is_attached_again_is_no_return_of_the_uplink(recording, is_uplink):
     responses = (incident.response for incident in assess_case(recording_case(recording)).incidents)
-    kinds = [back.kind for response in filter(None, responses) for back in response.comebacks]
-    assert (ComebackKind.UPLINK in kinds) == is_uplink
+    kinds = [back.kind for response in filter(None, responses) for back in response.recoveries]
+    assert (RecoveryKind.UPLINK in kinds) == is_uplink
 
 
 @pytest.mark.parametrize(("further", "is_hung"), [((), False), ((101, 101), False), ((100, 100), True)])

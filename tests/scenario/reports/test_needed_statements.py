@@ -5,13 +5,13 @@ from support.bundles.repair_logs import RepairLog
 from support.bundles.storage_logs import CFG, NFS, NODE, THIN, analyzed, polls, task
 
 from pveforensics.case.document import make_document
-from pveforensics.incidents.comebacks import Comeback, ComebackKind
 from pveforensics.incidents.disruptions import Disruption
-from pveforensics.incidents.sequence.logged_events import find_comeback_entries
+from pveforensics.incidents.recoveries import RecoveryKind, RecoveryStep
+from pveforensics.incidents.sequence.logged_events import find_recovery_entries
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
 from pveforensics.report.story.compose import ToldReport
-from pveforensics.summary.sequence.comebacks import word_comebacks
+from pveforensics.summary.sequence.recoveries import word_recoveries
 from pveforensics.timebase import SECOND, Instant
 
 MISSING = "unable to activate storage 'nas' - directory '/mnt/pve/nas' does not exist or is unreachable"
@@ -57,7 +57,7 @@ def test_a_guest_that_ran_on_a_failed_storage_may_have_been_out_before_its_stop(
 def storage_return(node, second):
     at = Instant(second * SECOND)
     outage = Disruption(Resource(ResourceKind.STORAGE, "nas", node), Aspect.STORAGE, 0, 0, at)
-    return Comeback(ComebackKind.SERVER, "nas", at, (), outage)
+    return RecoveryStep(RecoveryKind.SERVER, "nas", at, (), outage)
 
 
 @pytest.mark.parametrize(
@@ -66,5 +66,5 @@ def storage_return(node, second):
 )
 def test_the_return_of_a_storage_names_its_node_only_if_another_had_its_own(second_return, named):
     returns = [storage_return("alpha", 100), storage_return(*second_return)]
-    texts = [word_comebacks(entry.source.returns, returns) for entry in find_comeback_entries(returns)]
+    texts = [word_recoveries(entry.source.returns, returns) for entry in find_recovery_entries(returns)]
     assert [[node for node in ("alpha", "beta") if node in text] for text in texts] == named

@@ -1,4 +1,4 @@
-"""Finds the particulars of an incident: the object behind it, and the guests that HA left out."""
+"""Finds the details of an incident: the object behind it, and the guests that HA left out."""
 
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
@@ -31,7 +31,7 @@ class StorageServer(NamedTuple):
     """The lines that configure it."""
 
 
-class Particulars(NamedTuple):
+class IncidentDetails(NamedTuple):
     """What the bundle shows of an incident beyond its findings. Most incidents have none of it."""
 
     cron_run: CronRun | None = None
@@ -40,9 +40,9 @@ class Particulars(NamedTuple):
     """The guests that waited for their node, while HA recovered others."""
 
 
-def find_particulars(index: CaseIndex, view: IncidentView, cause: RootCause) -> Particulars:
-    """Return the particulars of one incident."""
-    return Particulars(
+def find_details(index: CaseIndex, view: IncidentView, cause: RootCause) -> IncidentDetails:
+    """Return the details of one incident."""
+    return IncidentDetails(
         _find_cron_run(index, view), _find_server(index, cause.finding), list(_find_unmanaged(index, view))
     )
 

@@ -78,7 +78,7 @@ _RUNNERS_OF_JOBS = ("pvedaemon", "pvescheduler")
 _LONGEST_PREPARATION_US = 10 * MINUTE
 
 
-class Bearing(IntEnum):
+class Relevance(IntEnum):
     """What an action has to do with a failure."""
 
     NONE = 0
@@ -89,7 +89,7 @@ class Bearing(IntEnum):
     DIRECT = 3
 
 
-class BearingTest:
+class RelevanceTest:
     """What some failures rest on. It is worked out only if there is an action to judge."""
 
     def __init__(self, failures: Sequence[Finding], history: History) -> None:
@@ -104,17 +104,19 @@ class BearingTest:
         are_minor = all(failure.criticality.rank <= Criticality.LOW.rank for failure in self.failures)
         return are_minor and all(failure.traits.harm is FailureHarm.NONE for failure in self.failures)
 
-    def bearing_of(self, action: Action, disruption: Disruption | None = None) -> Bearing:
+    def relevance_of(self, action: Action, disruption: Disruption | None = None) -> Relevance:
         """Return what an action has to do with the failures: during one of their disruptions, or else before them."""
         if action.resource in ([disruption.resource] if disruption else self.failed):
-            return Bearing.DIRECT if self._bears_on_itself(action, disruption) else Bearing.NONE
+            return Relevance.DIRECT if self._bears_on_itself(action, disruption) else Relevance.NONE
         if not action.can_be_repair or (disruption and _is_beside(disruption, action)) or self._cuts_others(action):
-            return Bearing.NONE
+            return Relevance.NONE
         can_be_needed = disruption is None or ServiceRole.REPORTS not in _roles_of_service(action)
         if can_be_needed and self._is_needed(action, disruption):
             is_unproven_cause = disruption is None and self._match_filter(action) is FilterMatch.UNKNOWN
-            return Bearing.POSSIBLE if is_unproven_cause else Bearing.NEEDED
-        return Bearing.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Bearing.NONE
+            return Relevance.POSSIBLE if is_unproven_cause else Relevance.NEEDED
+        return (
+            Relevance.POSSIBLE if action.node in self.nodes and self._may_bear(action, disruption) else Relevance.NONE
+        )
 
     def _cuts_others(self, action: Action) -> bool:
         """Return whether a rule of the packet filter, or a NIC that was taken down, misses every failed connection."""

@@ -27,7 +27,7 @@ _REMOUNT_US = 2 * MINUTE
 """NFS retries once a minute, so a share can follow its network this much later."""
 
 
-class ComebackKind(Enum):
+class RecoveryKind(Enum):
     """What came back."""
 
     NODE = auto()
@@ -49,31 +49,31 @@ class ComebackKind(Enum):
     @property
     def is_of_storage(self) -> bool:
         """Whether its name is that of a storage, and not of a node."""
-        return self in (ComebackKind.SERVER, ComebackKind.WRITES, ComebackKind.SPACE)
+        return self in (RecoveryKind.SERVER, RecoveryKind.WRITES, RecoveryKind.SPACE)
 
     @property
     def is_boot(self) -> bool:
         """Whether the logs show all of it. Somebody may have repaired a link or a server."""
-        return self is ComebackKind.NODE or self.is_only_start
+        return self is RecoveryKind.NODE or self.is_only_start
 
     @property
     def is_only_start(self) -> bool:
         """Whether something started that could not before, which does not show what had been in its way."""
-        return self in (ComebackKind.SERVICES, ComebackKind.BOOT)
+        return self in (RecoveryKind.SERVICES, RecoveryKind.BOOT)
 
 
-_OF_CONNECTIONS = (ComebackKind.LINK, ComebackKind.UPLINK, ComebackKind.SERVER)
+_OF_CONNECTIONS = (RecoveryKind.LINK, RecoveryKind.UPLINK, RecoveryKind.SERVER)
 _KINDS_OF_STORAGES = {
-    Aspect.STORAGE: ComebackKind.SERVER,
-    Aspect.IO: ComebackKind.WRITES,
-    Aspect.SPACE: ComebackKind.SPACE,
+    Aspect.STORAGE: RecoveryKind.SERVER,
+    Aspect.IO: RecoveryKind.WRITES,
+    Aspect.SPACE: RecoveryKind.SPACE,
 }
 
 
-class Comeback(Struct, frozen=True):
+class RecoveryStep(Struct, frozen=True):
     """A return with the disruption that it ended."""
 
-    kind: ComebackKind
+    kind: RecoveryKind
     name: str
     at: Instant
     evidence: tuple[Evidence, ...]
@@ -84,16 +84,16 @@ class Comeback(Struct, frozen=True):
     """The fields of the state `without_port`, if its bridge got an uplink again."""
 
 
-def find_comebacks(
+def find_recoveries(
     index: CaseIndex,
     failures: Sequence[Finding],
     disruptions: Sequence[Disruption],
     steps: Sequence[JudgedAction],
     rows: Sequence[OutageRow],
-) -> list[Comeback]:
-    """Return the comebacks in order of time. A share that only hung behind the network of its node has none."""
+) -> list[RecoveryStep]:
+    """Return the recoveries in order of time. A share that only hung behind the network of its node has none."""
     ended = {step.disruption for step in steps if step.result is ActionResult.ENDED and _is_own_return(step)}
-    found = list(filter(None, (_find_comeback(index, one) for one in disruptions if one not in ended)))
+    found = list(filter(None, (_find_recovery(index, one) for one in disruptions if one not in ended)))
     found += list(_of_rows(rows, found))
     found += list(_of_nics(index, failures, disruptions, found))
     found += list(_of_bridges(index, failures, found))
@@ -103,7 +103,7 @@ def find_comebacks(
     return sorted(_without_links_over_uplinks(own), key=lambda back: back.at.us)
 
 
-def find_ended_instances(index: CaseIndex, failures: Sequence[Finding]) -> Iterator[Comeback]:
+def find_ended_instances(index: CaseIndex, failures: Sequence[Finding]) -> Iterator[RecoveryStep]:
     """Yield when each guest that had been started twice was down to one instance. That repairs nothing else."""
     doubled = [failure for failure in failures if failure.rule == "running-on-two-nodes"]
     evidence = [line for failure in doubled for line in failure.evidence]
@@ -112,19 +112,19 @@ def find_ended_instances(index: CaseIndex, failures: Sequence[Finding]) -> Itera
             guest = guest_resource(twice.fields["guest"])
             period = Disruption(guest, Aspect.OTHER, twice.start.us, twice.start.us, twice.end)
             node = twice.fields.get("surplus", "")
-            yield Comeback(ComebackKind.ONE_INSTANCE, list_guests([guest.name]), twice.end, lines[:1], period, node)
+            yield RecoveryStep(RecoveryKind.ONE_INSTANCE, list_guests([guest.name]), twice.end, lines[:1], period, node)
 
 
-def _without_links_over_uplinks(comebacks: Sequence[Comeback]) -> Iterator[Comeback]:
+def _without_links_over_uplinks(recoveries: Sequence[RecoveryStep]) -> Iterator[RecoveryStep]:
     """Leave out that a node reached a peer again whose network had just come back."""
-    uplinks = SortedTimes.build(back.at for back in comebacks if back.kind is ComebackKind.UPLINK)
-    for back in comebacks:
+    uplinks = SortedTimes.build(back.at for back in recoveries if back.kind is RecoveryKind.UPLINK)
+    for back in recoveries:
         is_with_uplink = uplinks.any_between(back.at.us - _NOTICED_US, back.at.us + _NOTICED_US)
-        if back.kind is not ComebackKind.LINK or not is_with_uplink:
+        if back.kind is not RecoveryKind.LINK or not is_with_uplink:
             yield back
 
 
-def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[Comeback]:
+def _of_rows(rows: Sequence[OutageRow], known: Sequence[RecoveryStep]) -> Iterator[RecoveryStep]:
     """Yield the returns that only the table has: of free space, and of the uplink behind which a share had hung."""
     kinds = {back.kind for back in known}
     last_return_us = _last_return_us(rows)
@@ -134,12 +134,12 @@ def _of_rows(rows: Sequence[OutageRow], known: Sequence[Comeback]) -> Iterator[C
             continue
         name, _, node = row.subject.partition(":")[2].partition("@")
         is_of_uplink = (row.kind, row.effect, row.condition) == ("node", "unreachable", "")
-        if is_of_uplink and kinds.intersection(_OF_CONNECTIONS) == {ComebackKind.SERVER}:
+        if is_of_uplink and kinds.intersection(_OF_CONNECTIONS) == {RecoveryKind.SERVER}:
             lost = Disruption(Resource(ResourceKind.NODE, name), Aspect.REACHABLE, row.start_us, row.start_us, end)
-            yield Comeback(ComebackKind.UPLINK, name, end, row.evidence[-1:], lost)
+            yield RecoveryStep(RecoveryKind.UPLINK, name, end, row.evidence[-1:], lost)
         elif (row.kind, row.condition) == ("storage", "full") and not kinds and end.us <= last_return_us:
             full = Disruption(Resource(ResourceKind.STORAGE, name, node), Aspect.SPACE, row.start_us, row.start_us, end)
-            yield Comeback(ComebackKind.SPACE, name, end, row.evidence[-1:], full)
+            yield RecoveryStep(RecoveryKind.SPACE, name, end, row.evidence[-1:], full)
 
 
 def _last_return_us(rows: Sequence[OutageRow]) -> int:
@@ -148,10 +148,10 @@ def _last_return_us(rows: Sequence[OutageRow]) -> int:
 
 
 def _of_nics(
-    index: CaseIndex, failures: Sequence[Finding], disruptions: Sequence[Disruption], known: Sequence[Comeback]
-) -> Iterator[Comeback]:
+    index: CaseIndex, failures: Sequence[Finding], disruptions: Sequence[Disruption], known: Sequence[RecoveryStep]
+) -> Iterator[RecoveryStep]:
     """Yield the logged recovery of a NIC with which guests were connected again. Their node may have no row."""
-    if any(back.kind is ComebackKind.UPLINK for back in known):
+    if any(back.kind is RecoveryKind.UPLINK for back in known):
         return
     cut_off = [disruption for disruption in disruptions if disruption.is_cut_off]
     for failure in failures:
@@ -161,12 +161,12 @@ def _of_nics(
         ended = next((one for one in cut_off if abs(one.end_us - end.us) <= ROUNDING_US), None)
         lines = index.lines_at(end, reversed(failure.evidence))
         if ended and lines:
-            yield Comeback(ComebackKind.UPLINK, failure.nodes[0], end, lines[:1], ended)
+            yield RecoveryStep(RecoveryKind.UPLINK, failure.nodes[0], end, lines[:1], ended)
 
 
-def _of_bridges(index: CaseIndex, failures: Sequence[Finding], known: Sequence[Comeback]) -> Iterator[Comeback]:
+def _of_bridges(index: CaseIndex, failures: Sequence[Finding], known: Sequence[RecoveryStep]) -> Iterator[RecoveryStep]:
     """Yield when a bridge got a port again. The rows may have ended earlier, with the reboot that applied the repair."""
-    if any(back.kind is ComebackKind.UPLINK for back in known):
+    if any(back.kind is RecoveryKind.UPLINK for back in known):
         return
     losses = ((failure, loss) for failure in failures for loss in matches_of([failure], "loss"))
     for failure, loss in losses:
@@ -174,7 +174,7 @@ def _of_bridges(index: CaseIndex, failures: Sequence[Finding], known: Sequence[C
             node = Resource(ResourceKind.NODE, failure.nodes[0])
             lost = Disruption(node, Aspect.REACHABLE, loss.start.us, loss.start.us, loss.end)
             if lines := index.lines_at(loss.end, reversed(failure.evidence)):
-                yield Comeback(ComebackKind.UPLINK, node.name, loss.end, lines[:1], lost, missing_port=loss.fields)
+                yield RecoveryStep(RecoveryKind.UPLINK, node.name, loss.end, lines[:1], lost, missing_port=loss.fields)
 
 
 def _is_of_uplink(failure: Finding) -> bool:
@@ -183,23 +183,23 @@ def _is_of_uplink(failure: Finding) -> bool:
     return failure.is_about("card") and not any(port.fields.get("guest") for port in ports)
 
 
-def _was_behind(links: Sequence[Disruption], back: Comeback) -> bool:
+def _was_behind(links: Sequence[Disruption], back: RecoveryStep) -> bool:
     """Return whether a share was out while the network was, and came back no later than its next retry after that."""
-    if back.kind is not ComebackKind.SERVER:
+    if back.kind is not RecoveryKind.SERVER:
         return False
     return any(link.start_us <= back.at.us <= link.end_us + _REMOUNT_US for link in links)
 
 
-def _only_ends_reboot(back: Comeback, reboots: Sequence[JudgedAction]) -> bool:
+def _only_ends_reboot(back: RecoveryStep, reboots: Sequence[JudgedAction]) -> bool:
     """Return whether a node returned from a reboot or a reset that came when something else was already out."""
-    if back.kind is not ComebackKind.NODE:
+    if back.kind is not RecoveryKind.NODE:
         return False
     own = (step for step in reboots if step.action.node == back.name and step.action.at <= back.at)
     return any(step.disruption.start_us + _NOTICED_US < back.disruption.start_us for step in own)
 
 
-def _lost_links(disruptions: Sequence[Disruption], comebacks: Sequence[Comeback]) -> list[Disruption]:
-    returned = (back.disruption for back in comebacks if not (back.kind.is_of_storage or back.kind.is_boot))
+def _lost_links(disruptions: Sequence[Disruption], recoveries: Sequence[RecoveryStep]) -> list[Disruption]:
+    returned = (back.disruption for back in recoveries if not (back.kind.is_of_storage or back.kind.is_boot))
     return [*returned, *(disruption for disruption in disruptions if disruption.aspect is Aspect.REACHABLE)]
 
 
@@ -210,11 +210,11 @@ def _is_own_return(step: JudgedAction) -> bool:
     return action.verb is not Verb.FORCE or is_at_once
 
 
-def _find_comeback(index: CaseIndex, disruption: Disruption) -> Comeback | None:
+def _find_recovery(index: CaseIndex, disruption: Disruption) -> RecoveryStep | None:
     end = disruption.end
     if end is None or disruption.is_side_effect:
         return None
-    found: Iterable[Comeback] = ()
+    found: Iterable[RecoveryStep] = ()
     if disruption.resource.kind is ResourceKind.NODE:
         found = _of_node(index, disruption, end)
     elif disruption.resource.kind is ResourceKind.SERVICE:
@@ -225,12 +225,12 @@ def _find_comeback(index: CaseIndex, disruption: Disruption) -> Comeback | None:
     return next((back for back in found if back.evidence), None)
 
 
-def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[RecoveryStep]:
     """Yield what can have given a node its quorum or its network back, the best explanation first."""
     node = disruption.resource.name
     for halt in index.intervals(f"node:{node}", "emergency"):
         if halt.end and halt.end.us == end.us and not _boot_before(index, node, disruption, end):
-            yield Comeback(ComebackKind.BOOT, node, end, halt.evidence[-1:], disruption)
+            yield RecoveryStep(RecoveryKind.BOOT, node, end, halt.evidence[-1:], disruption)
     if _has_quorum_before_joins(index, disruption, end):
         yield from _of_qdevice(index, disruption, end, errors_until_us=end.us + ROUNDING_US)
     for name in (node, *index.nodes):
@@ -239,16 +239,16 @@ def _of_node(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator
         has_held = boot and boot.start and not index.has_lost_peer(name, boot.start.us, end.us)
         if has_held and not _was_rebooted_during(index, name, disruption):
             joins = index.joins_of(name).around(end, _NOTICED_US)
-            yield from (Comeback(ComebackKind.NODE, name, at, (line,), disruption) for at, line in joins)
-    yield from _of_outage(index, ComebackKind.UPLINK, Capability(Aspect.REACHABLE, node=node), disruption)
+            yield from (RecoveryStep(RecoveryKind.NODE, name, at, (line,), disruption) for at, line in joins)
+    yield from _of_outage(index, RecoveryKind.UPLINK, Capability(Aspect.REACHABLE, node=node), disruption)
     yield from _of_links(index, disruption, end)
     # A link that has been down since a boot has no logged loss.
     joins = index.joins_of(node).around(end, _SAME_RING_US)
-    yield from (Comeback(ComebackKind.LINK, node, at, (line,), disruption) for at, line in joins)
+    yield from (RecoveryStep(RecoveryKind.LINK, node, at, (line,), disruption) for at, line in joins)
     yield from _of_qdevice(index, disruption, end, errors_until_us=end.us + _NOTICED_US)
 
 
-def _of_links(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+def _of_links(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[RecoveryStep]:
     """Yield the returns of corosync links that held until a disruption ended."""
     node = disruption.resource.name
     during = index.lost_last_links.touching(disruption.start_us - _NOTICED_US, end.us)
@@ -257,7 +257,7 @@ def _of_links(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterato
     for loss in losses:
         if loss.end and loss.end.us >= last_drop_us and abs(end.us - loss.end.us) <= _NOTICED_US:
             lines = index.lines_at(loss.end, reversed(loss.evidence))
-            yield Comeback(ComebackKind.LINK, node, loss.end, lines[:1], disruption)
+            yield RecoveryStep(RecoveryKind.LINK, node, loss.end, lines[:1], disruption)
 
 
 def _has_quorum_before_joins(index: CaseIndex, disruption: Disruption, end: Instant) -> bool:
@@ -274,19 +274,19 @@ def _was_rebooted_during(index: CaseIndex, node: str, disruption: Disruption) ->
     return any(action.verb is Verb.REBOOT for action in actions[-1:])
 
 
-def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant, errors_until_us: int) -> Iterator[Comeback]:
+def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant, errors_until_us: int) -> Iterator[RecoveryStep]:
     node = disruption.resource.name
     # Nothing logs the return of a QDevice, but its errors stop with the gain of quorum.
     lost_vote = index.outages.latest(Capability(Aspect.QDEVICE, node=node), end.us)
     if lost_vote and not lost_vote.is_open and end.us - _NOTICED_US <= lost_vote.last_sign_us <= errors_until_us:
         lines = index.cited_lines_at(end, f"node:{node}", "inquorate")
-        yield Comeback(ComebackKind.QDEVICE, node, end.meant_as(Meaning.DETECTED), lines[-1:], disruption)
+        yield RecoveryStep(RecoveryKind.QDEVICE, node, end.meant_as(Meaning.DETECTED), lines[-1:], disruption)
 
 
-def _of_service(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[Comeback]:
+def _of_service(index: CaseIndex, disruption: Disruption, end: Instant) -> Iterator[RecoveryStep]:
     boot = _boot_before(index, disruption.resource.node, disruption, end)
     if boot and boot.start and disruption.last_failure_us < boot.start.us:
-        yield Comeback(ComebackKind.SERVICES, boot.node, boot.start, boot.evidence[:1], disruption)
+        yield RecoveryStep(RecoveryKind.SERVICES, boot.node, boot.start, boot.evidence[:1], disruption)
 
 
 def _boot_before(index: CaseIndex, node: str, disruption: Disruption, end: Instant) -> Interval | None:
@@ -297,15 +297,15 @@ def _boot_before(index: CaseIndex, node: str, disruption: Disruption, end: Insta
 
 
 def _of_outage(
-    index: CaseIndex, kind: ComebackKind, capability: Capability, disruption: Disruption
-) -> Iterator[Comeback]:
+    index: CaseIndex, kind: RecoveryKind, capability: Capability, disruption: Disruption
+) -> Iterator[RecoveryStep]:
     """Yield the dated return of something that could not be reached, if the disruption ended with it."""
     outage = index.outages.latest(capability, disruption.end_us)
     if outage is None or outage.worked_again is None or outage.restored_at is None:
         return
     was_away = any(failure.effect in (Effect.UNREACHABLE, Effect.HUNG) for failure in outage.failures)
-    if (was_away or kind in (ComebackKind.WRITES, ComebackKind.SPACE)) and abs(
+    if (was_away or kind in (RecoveryKind.WRITES, RecoveryKind.SPACE)) and abs(
         disruption.end_us - outage.restored_at.us
     ) <= _NOTICED_US:
         lines = outage.worked_again.evidence[:1]
-        yield Comeback(kind, capability.name or capability.node, outage.restored_at, lines, disruption)
+        yield RecoveryStep(kind, capability.name or capability.node, outage.restored_at, lines, disruption)

@@ -18,7 +18,7 @@ _STARTUP_US = 2 * MINUTE
 """A node has joined its cluster and begun to start its guests within this time of its boot."""
 
 
-class Holdup(NamedTuple):
+class StartDelay(NamedTuple):
     """The failure because of which `guests` stayed down from the boot of their `node`, each at least `until` a time."""
 
     obstacle: Finding
@@ -32,49 +32,56 @@ class Holdup(NamedTuple):
     """The lines that show the wait, the best first."""
 
 
-def find_holdup(index: CaseIndex, view: IncidentView) -> Holdup | None:
+def find_start_delay(index: CaseIndex, view: IncidentView) -> StartDelay | None:
     """Return what cost the guests of an incident the most time after a boot, unless it is the main failure itself."""
-    found = filter(None, (_holdup_of(index, outage) for outage in index.outages_in(view.incident.id)))
+    found = filter(None, (_start_delay_of(index, outage) for outage in index.outages_in(view.incident.id)))
     further = [one for one in found if one.obstacle.rule != view.head.rule]
     late = (one for one in further if one.until.us - one.booted.us > _STARTUP_US)
     alike = group_by_key(((one.node, one.booted.us, *_reason_of(one)), one) for one in late)
     worst = max(alike.values(), key=lambda group: sum(one.until.us - one.booted.us for one in group), default=None)
     if worst is None:
         return None
-    holdup = _join_equal(min(worst, key=lambda one: one.until), further)
-    return holdup._replace(evidence=_lines_of_holdup(index, holdup))
+    start_delay = _join_equal(min(worst, key=lambda one: one.until), further)
+    return start_delay._replace(evidence=_lines_of_start_delay(index, start_delay))
 
 
-def _lines_of_holdup(index: CaseIndex, holdup: Holdup) -> tuple[Evidence, ...]:
+def _lines_of_start_delay(index: CaseIndex, start_delay: StartDelay) -> tuple[Evidence, ...]:
     """Return the lines of the obstacle, after any in which a boot put off the start of its guests until it had quorum."""
-    lines = lines_of([holdup.obstacle])
-    if holdup.obstacle.class_ != "quorum_loss":
+    lines = lines_of([start_delay.obstacle])
+    if start_delay.obstacle.class_ != "quorum_loss":
         return tuple(lines)
-    series = (index.event_series(node, "guests_waiting_for_quorum") for node in (holdup.node, *holdup.peers))
-    waits = (wait for of_node in series for wait in of_node.by_time.touching(holdup.booted.us, holdup.until.us))
-    return (*(line for wait in waits for line in wait.evidence[:1]), *lines_without_quorum(index, holdup.node, lines))
+    series = (index.event_series(node, "guests_waiting_for_quorum") for node in (start_delay.node, *start_delay.peers))
+    waits = (
+        wait for of_node in series for wait in of_node.by_time.touching(start_delay.booted.us, start_delay.until.us)
+    )
+    return (
+        *(line for wait in waits for line in wait.evidence[:1]),
+        *lines_without_quorum(index, start_delay.node, lines),
+    )
 
 
-def _join_equal(first: Holdup, holdups: list[Holdup]) -> Holdup:
-    """Return a holdup with the guests and nodes that waited for the same thing."""
-    equal = (one for one in holdups if _reason_of(one) == _reason_of(first))
+def _join_equal(first: StartDelay, start_delays: list[StartDelay]) -> StartDelay:
+    """Return a delay with the guests and nodes that waited for the same thing."""
+    equal = (one for one in start_delays if _reason_of(one) == _reason_of(first))
     # A guest that started much later than the first one was waiting for something else by then.
     prompt = [one for one in equal if abs(one.until.us - first.until.us) <= _STARTUP_US]
     peers = tuple(sorted({one.node for one in prompt} - {first.node}))
     return first._replace(guests=tuple(guest for one in prompt for guest in one.guests), peers=peers)
 
 
-def _reason_of(holdup: Holdup) -> tuple[str, str]:
-    return holdup.obstacle.rule, holdup.obstacle.headline.because
+def _reason_of(start_delay: StartDelay) -> tuple[str, str]:
+    return start_delay.obstacle.rule, start_delay.obstacle.headline.because
 
 
-def with_risks_of_holdup(index: CaseIndex, holdup: Holdup | None, risks: Sequence[Finding]) -> list[Finding]:
+def with_risks_of_start_delay(
+    index: CaseIndex, start_delay: StartDelay | None, risks: Sequence[Finding]
+) -> list[Finding]:
     """Return the risks of an incident with those that let it last, such as two nodes without a QDevice."""
-    rules = CLASSES.get(holdup.obstacle.class_, {}).get("repeated_by", ()) if holdup else ()
+    rules = CLASSES.get(start_delay.obstacle.class_, {}).get("repeated_by", ()) if start_delay else ()
     return [*risks, *(risk for risk in index.findings_of_rules(rules) if risk not in risks and not risk.earlier)]
 
 
-def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:
+def _start_delay_of(index: CaseIndex, outage: GuestOutage) -> StartDelay | None:
     node = outage.node_after or outage.node_before
     start, end = outage.down_from, outage.down_to
     if outage.planned or start is None or end is None or end.meaning.is_latest:
@@ -86,7 +93,7 @@ def _holdup_of(index: CaseIndex, outage: GuestOutage) -> Holdup | None:
     if any(has_failed_to_start(obstacle) and node not in obstacle.nodes for obstacle in obstacles):
         return None  # The guest had been moved away, so it was not waiting for this node.
     obstacle = _lack_of_quorum(index, obstacles, node, boot.start, end) or _refusal(obstacles, boot.start, end)
-    return Holdup(obstacle, node, boot.start, (outage.guest,), end) if obstacle else None
+    return StartDelay(obstacle, node, boot.start, (outage.guest,), end) if obstacle else None
 
 
 def _lack_of_quorum(
