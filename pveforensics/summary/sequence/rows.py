@@ -5,11 +5,11 @@ from collections.abc import Iterator, Sequence
 from pveforensics.findings.errors.error_messages import ErrorMessage
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import basis_of_failure
-from pveforensics.incidents.comebacks import ComebackKind
 from pveforensics.incidents.durations import bound_of
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.fix.conclusion import IncidentFix
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.recoveries import RecoveryKind
 from pveforensics.incidents.sequence.entries import Edge, Entry, ListedActions, ListedRecoveries, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
 from pveforensics.model import Event, Evidence, SentenceBasis, StoryRow, join_names
@@ -68,7 +68,7 @@ def _write_row(entry: Entry, wording: RowWords, remarks: str) -> SequenceRow:
 
 def _is_unlogged(entry: Entry) -> bool:
     """Return whether a row is the return of a QDevice, which follows only from the end of its errors."""
-    return isinstance(entry.source, Comebacks) and entry.source.returns[0].kind is ComebackKind.QDEVICE
+    return isinstance(entry.source, ListedRecoveries) and entry.source.returns[0].kind is RecoveryKind.QDEVICE
 
 
 def _lines_of_content(entry: Entry) -> Iterator[Evidence]:
