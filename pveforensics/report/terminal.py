@@ -35,21 +35,23 @@ class _AnswerExtent(Struct, frozen=True):
 
     events: int = 0
     impact_rows: int = 0
+    other_rows: int = 0
     has_explanation: bool = False
     has_later_steps: bool = False
     has_known_problems: bool = False
     has_follow_up: bool = False
 
 
-_COMPLETE = _AnswerExtent(_ALL, _ALL, *[True] * 4)
+_COMPLETE = _AnswerExtent(_ALL, _ALL, _ALL, *[True] * 4)
 _ADDITIONS: tuple[Mapping[str, int], ...] = (
     {"events": _FEW},
     {"has_explanation": True},
     {"impact_rows": _FEW},
     {"has_later_steps": True},
+    {"other_rows": _FEW},
     {"has_known_problems": True},
     {"has_follow_up": True},
-    *({name: most} for most in (_SEVERAL, _MANY, _ALL) for name in ("events", "impact_rows")),
+    *({name: most} for most in (_SEVERAL, _MANY, _ALL) for name in ("events", "impact_rows", "other_rows")),
 )
 """The parts of an `_AnswerExtent`, the most valuable first."""
 
@@ -72,7 +74,7 @@ def terminal_summary(
     repair = screen.repair(screen.reading.repairs, screen.reading.further_steps)
     work = (screen.separate_repairs(), repair, screen.follow_up())
     others = screen.other_incidents(has_options=offers_others)
-    omissions = wrap_lines(screen.reading.name_omissions(_ALL, _ALL), screen.prose_width)
+    omissions = wrap_lines(screen.reading.name_omissions(_ALL, _ALL, _ALL), screen.prose_width)
     return join_blocks((*story, *work, others, omissions, *screen.appendix()))
 
 
@@ -146,7 +148,8 @@ class _Screen(TextScreen):
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         if self.report.lead is None or self.report.lead.status == Status.NO_FAILURE:
             yield self._unrecognized_errors()
-        omissions = self.reading.name_omissions(extent.impact_rows, extent.events, self._count_omissions(extent))
+        sections = self._count_omissions(extent)
+        omissions = self.reading.name_omissions(extent.impact_rows, extent.events, extent.other_rows, sections)
         yield self._wrap(f"{omissions} Add -v for more details.")
 
     def _count_omissions(self, extent: _AnswerExtent) -> dict[str, int]:
@@ -270,7 +273,7 @@ class _Screen(TextScreen):
 
     def other_incidents(self, *, has_options: bool, extent: _AnswerExtent = _COMPLETE) -> list[str]:
         """Return the other downtime and the other problems, each with the option that selects its incident."""
-        entries = self.reading.downtime_entries(extent.impact_rows) if has_options else ()
+        entries = self.reading.downtime_entries(extent.other_rows) if has_options else ()
         rows = (("{}: {}, {}. {}.".format(*entry.cells), entry.incident) for entry in entries)
         how = "--at alone" if self.report.doc.reported else "--at"
         lines = self._list_incidents(f"{OTHER_DOWNTIME} (select one with {how})", list(rows), has_options=True)

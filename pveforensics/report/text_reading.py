@@ -187,13 +187,15 @@ class TextReading(TeamReading):
         saving = {repair.id for repair in others if repair.protects_data}
         return RepairSelection([repair for repair in others if repair.id in saving])
 
-    def name_omissions(self, impact_rows: int, events: int, others: Mapping[str, int] | None = None) -> str:
+    def name_omissions(
+        self, impact_rows: int, events: int, other_rows: int, others: Mapping[str, int] | None = None
+    ) -> str:
         """Return what a text with lists of these lengths leaves to the report, or nothing. `others` adds nouns."""
         listed = len(self._select_rows(events))
         counts = {
             "more impact row" if impact_rows else "impact row": len(self.rows[impact_rows:]),
             "more event" if listed else "event": len(self.sequence) - listed,
-            "other outage": len(self.other_downtime.shown[impact_rows:])
+            "other outage": len(self.other_downtime.shown[other_rows:])
             + sum(not entry.first.planned for entry in self.other_downtime.older),
             "requested stop": len(self.other_downtime.requested),
             **(others or {}),

@@ -128,7 +128,7 @@ class _TicketText(MarkupWriter):
         yield self._section(reading.story.steps_title, self._bullets(rows), self._write(reading.explanation))
         yield self._section("Scope", self._write(reading.key_facts))
         yield self._section(OTHER_DOWNTIME, self._table(reading.downtime_table(layout.most)))
-        yield reading.name_omissions(layout.most, layout.most)
+        yield reading.name_omissions(layout.most, layout.most, layout.most)
         yield self._section("Notes", self._notes())
 
     def _guests_to_check(self) -> str:

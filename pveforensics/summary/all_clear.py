@@ -24,7 +24,7 @@ from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import OutageRow, Outcome, Status
 from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
 from pveforensics.model.wording import count_words, guest_label, list_guests, list_nodes
-from pveforensics.summary.doubts import find_doubt, find_unexplained
+from pveforensics.summary.doubts import find_doubt, find_failed_check, find_unexplained
 from pveforensics.summary.headline import Headlines, add_names
 from pveforensics.summary.missing_logs import CANNOT_JUDGE, state_missing_logs
 from pveforensics.summary.opening import Opening
@@ -45,7 +45,9 @@ def open_without_failure(
     stops = find_interruptions([row for row in headlines.rows if row.planned or not has_accepted], index.end)
     has_other_news = bool(stops) or (lead is not None and lead.has_happened)
     may_be_news = has_new_error(index) or not (has_other_news or sort_known_problems(incidents))
-    if doubt := find_doubt(index) or (find_unexplained(index) if may_be_news else None):
+    # A known problem explains a failed check, but a stop that is over does not.
+    failed_check = None if sort_known_problems(incidents) and not has_new_error(index) else find_failed_check(index)
+    if doubt := find_doubt(index) or failed_check or (find_unexplained(index) if may_be_news else None):
         return doubt
     opening = _open_with_stop(index, incidents, headlines, stops)
     denial = list(_state_missing_evidence(index))

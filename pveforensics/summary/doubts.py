@@ -57,10 +57,9 @@ def find_doubt(index: CaseIndex) -> Opening | None:
 
 
 def find_unexplained(index: CaseIndex) -> Opening | None:
-    """Return the opening about a failed check, an error or a restart for which no rule accounts."""
+    """Return the opening about an error or a restart for which no rule accounts."""
     return (
-        _failed_check(index)
-        or _unrecognized_error(index, index.case.unresolved_errors)
+        _unrecognized_error(index, index.case.unresolved_errors)
         or _unexplained_restart(index)
         or _unrecognized_input(index)
     )
@@ -94,7 +93,8 @@ def _unreachable_nodes(index: CaseIndex) -> Opening | None:
     return _doubt(reason, Sentence("The remaining logs do not show why"))
 
 
-def _failed_check(index: CaseIndex) -> Opening | None:
+def find_failed_check(index: CaseIndex) -> Opening | None:
+    """Return the opening about what did not work at the time of collection, although no rule accounts for it."""
     case = index.case
     # The failure may have been accepted, or may belong to a time outside the window.
     if case.options.accept or case.options.until:

@@ -5,14 +5,16 @@ import re
 from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import is_power_off, last_lines_of, lines_of
+from pveforensics.incidents.failures import has_left_data, is_power_off, last_lines_of, lines_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import as_estimate, sum_by_subject, sum_rows
 from pveforensics.model import LIKELY, Course, Evidence, Finding, OutageRow, SentenceBasis, SubjectTotal, join_names
 from pveforensics.model.hedges import hedge
+from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.wording import guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.citations import first_lines, lines_of_reason
@@ -70,7 +72,7 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: Sequence
     main = _state_main(logs, incident, rows, with_duration=is_repeat or not (is_as_long or is_same))
     failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident)]
     on_guests = () if is_repeat else _state_guests(incident, guests)
-    return add_names(logs, [*failures, *on_guests, *_state_detail(incident, main)])
+    return add_names(logs, [*failures, *on_guests, *(_state_threat(logs, incident) or _state_detail(incident, main))])
 
 
 def write_onset(logs: LogContext, incident: AssessedIncident) -> Sentence:
@@ -228,6 +230,17 @@ def _explain_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]
     if forms is None or incident.view.head.headline.about == "guests":
         return ""
     return f" because {forms[len(guests) > 1]}"
+
+
+def _state_threat(logs: LogContext, incident: AssessedIncident) -> list[Sentence]:
+    """Return that the newest data of a guest can still be saved from the next replication, if that is news."""
+    stated = (*incident.view.group, *incident.graver_effects)
+    left = (failover for failover in incident.ongoing if has_left_data(failover) and failover not in stated)
+    for failover in left:
+        if not any(recovery.fields["newer_data"] in IN_DOUBT for recovery in matches_of([failover], "back")):
+            group = incident.view.with_equals(failover)
+            return [Sentence(describe(group, logs, is_state=True), lines_of(group))]
+    return []
 
 
 def _state_detail(incident: AssessedIncident, main: Sentence) -> Iterator[Sentence]:

@@ -7,7 +7,7 @@ from pveforensics.incidents.circumstances.move_lines import lines_of_recoveries
 from pveforensics.incidents.circumstances.state_lines import lines_of_result, lines_of_start, select_naming
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.record import AssessedIncident
-from pveforensics.model import AffectedGuest, Evidence, Finding
+from pveforensics.model import AffectedGuest, Evidence, Finding, GuestOutage, Interval
 from pveforensics.model.actions import Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 
@@ -20,6 +20,11 @@ def lines_of_exposed_disks(index: CaseIndex, incident: AssessedIncident) -> Iter
         if row.observed in ("on_storage", "on_storage_before"):
             options = (need.evidence for need in dependencies.state_of(dependencies.guest(row.guest)).requirements)
             yield from (line for line in options if line and any(f"{name}:" in line.text for name in storages))
+
+
+def find_starts_on_current_replica(index: CaseIndex, down: GuestOutage) -> Sequence[Interval]:
+    """Return the states which show that a downtime ended with a start from a replica that had all data."""
+    return index.series(f"guest:{down.guest}@{down.node_after}", "on_current_replica").starting_at(down.interval.end)
 
 
 def lines_of_loss(index: CaseIndex, row: AffectedGuest, findings: Sequence[Finding]) -> list[Evidence]:

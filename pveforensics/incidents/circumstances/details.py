@@ -38,13 +38,23 @@ class IncidentDetails(NamedTuple):
     server: StorageServer | None = None
     unmanaged: Sequence[GuestOutage] = ()
     """The guests that waited for their node, while HA recovered others."""
+    has_unresolved_name: bool = False
+    """Whether the first fault is that pmxcfs could not resolve the name of its node."""
 
 
 def find_details(index: CaseIndex, view: IncidentView, cause: RootCause) -> IncidentDetails:
     """Return the details of one incident."""
     return IncidentDetails(
-        _find_cron_run(index, view), _find_server(index, cause.finding), list(_find_unmanaged(index, view))
+        _find_cron_run(index, view),
+        _find_server(index, cause.finding),
+        list(_find_unmanaged(index, view)),
+        has_unresolved_name=_has_unresolved_name(index, cause.finding),
     )
+
+
+def _has_unresolved_name(index: CaseIndex, fault: Finding) -> bool:
+    cited = index.events_cited_by(fault) if fault.class_ == "service_failure" else ()
+    return any(event.signature == "pmxcfs.resolve_failed" for event in cited)
 
 
 def _find_cron_run(index: CaseIndex, view: IncidentView) -> CronRun | None:

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.root_cause import find_lead_up
+from pveforensics.incidents.circumstances.data_lines import find_starts_on_current_replica
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.implied_actions import find_set_aside_disks
@@ -82,8 +83,7 @@ def _explain_restarts(index: CaseIndex, incident: AssessedIncident) -> Iterator[
         if is_on_replica and down.was_moved_by_hand and down.node_after:
             text = f"{guest} was moved manually to {down.node_after}, which had its replica."
             yield _state(text, down.interval.evidence)
-        starts = index.series(f"guest:{down.guest}@{down.node_after}", "on_current_replica")
-        for start in starts.starting_at(down.interval.end):
+        for start in find_starts_on_current_replica(index, down):
             reason = f"because {start.fields['node_before']} had replicated the guest again while it was down"
             text = f"{guest} was started on {down.node_after} from its replica. That replica was current, {reason}."
             yield _state(text, start.evidence)

@@ -54,16 +54,15 @@ def ask_questions(index: CaseIndex, incident: AssessedIncident) -> Iterator[Expl
     # Trying again removes no cause, so the last successful attempt is not the fix.
     if incident.response and incident.response.fix.kind is FixKind.UNSEEN_CORRECTION:
         yield ask("What removed the fault.", ExplanationKind.OPEN_FIX)
-    elif incident.response and incident.response.fix.kind is FixKind.RETURN:
-        yield from _ask_about_node_name(index, incident.cause.finding)
+    elif incident.response and incident.response.fix.kind is FixKind.RETURN and incident.details.has_unresolved_name:
+        yield from _ask_about_node_name(incident.cause.finding)
 
 
-def _ask_about_node_name(index: CaseIndex, failure: Finding) -> Iterator[ExplanationSentence]:
+def _ask_about_node_name(failure: Finding) -> Iterator[ExplanationSentence]:
     """Yield the question that remains if pmxcfs returned without a listed edit. A restart alone corrects no name."""
-    if any(event.signature == "pmxcfs.resolve_failed" for event in index.events_cited_by(failure)):
-        entry = f"/etc/hosts on {list_nodes(failure.nodes)} maps the node name to its IP address"
-        yield ask("What made the node name resolve again.", ExplanationKind.OPEN_FIX)
-        yield ask(f"Check that {entry}, so that pve-cluster also starts at the next boot.", ExplanationKind.NEXT_TEST)
+    entry = f"/etc/hosts on {list_nodes(failure.nodes)} maps the node name to its IP address"
+    yield ask("What made the node name resolve again.", ExplanationKind.OPEN_FIX)
+    yield ask(f"Check that {entry}, so that pve-cluster also starts at the next boot.", ExplanationKind.NEXT_TEST)
 
 
 def _ask_about_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[ExplanationSentence]:

@@ -12,7 +12,7 @@ headline:
   since: "has been stopped"
   now: "is stopped"
   recovered: "was started again"
-  consequence: "Guests on a node cannot be managed without /etc/pve."
+  consequence: "Without /etc/pve, guests cannot be managed, and nobody can log in to the web interface of the node."
   reason: "pve-cluster[[ on {elsewhere}]] was stopped"
 phrases:
   stop.fields.closed_by:

@@ -51,7 +51,7 @@ def test_a_shortened_list_keeps_the_trigger_the_onset_and_the_fix_and_counts_the
     assert {row.label for row in kept if row.label} == {"Trigger", "Fix"}
     assert any("was offline" in row.text for row in kept)
     assert len(reading.dated_rows(0)) == len(kept) < len(reading.sequence)
-    assert f"{len(reading.sequence) - len(kept)} more events" in reading.name_omissions(9, 0)
+    assert f"{len(reading.sequence) - len(kept)} more events" in reading.name_omissions(9, 0, 9)
 
 
 @pytest.mark.parametrize(

@@ -49,7 +49,7 @@ def test_an_outage_is_filled_in_from_the_logs():
     sections = sections_of(cases.fenced())
     assert cases.first_sentence(document) in sections["Summary"]
     assert "1 guest was unavailable" in sections["Impact"]
-    times = re.findall(r"(?m)^\| (\d\d:\d\d:\d\d) \|", sections["Timeline"])
+    times = re.findall(r"(?m)^\| (?:[a-z]+ )?(\d\d:\d\d:\d\d) \|", sections["Timeline"])
     assert (times, len(times)) == (sorted(times), len(document.story))
     tasks = re.findall(r"(?m)^- \[ \] .*", sections["Action items"])
     assert tasks

@@ -100,7 +100,7 @@ def test_only_a_terminal_without_verbose_gets_the_short_form(tmp_path, monkeypat
     with pytest.raises(SystemExit):
         main()
     printed = capsys.readouterr().out
-    assert printed.endswith(" with Edit, and attach it.\nreport: out.html\n")
+    assert printed.endswith("\nreport: out.html\n")
     assert "\nWHAT HAPPENED\n" in printed
     assert ("Status: " in printed) == (mode != "terminal")
     assert ("\nEVIDENCE\n" in printed) == (mode != "terminal")
