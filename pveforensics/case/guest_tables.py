@@ -14,7 +14,7 @@ def write_impact(case: Case, twins: TwinMaker) -> list[schema.ImpactRow]:
 
 def write_downtimes(case: Case, twins: TwinMaker) -> list[schema.DowntimeRow]:
     """Return each row of a guest with its facts."""
-    guests = ((AffectedGuest.of(row), row.was_planned) for row in case.downtimes)
+    guests = ((AffectedGuest.from_row(row), row.was_planned) for row in case.downtimes)
     return [
         twins.twin(guest, schema.DowntimeRow, planned=planned, **_write_figures(guest.total, twins))
         for guest, planned in guests

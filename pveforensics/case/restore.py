@@ -184,7 +184,7 @@ class _Restorer:
         """Return a row of the impact. It stores only the sum of its periods, so one row stands for each of them."""
         row = self.row_of_guest(stored)
         seconds = None if stored.duration_s is None else stored.duration_s - stored.uptime_s
-        return model.AffectedGuest.of(
+        return model.AffectedGuest.from_row(
             row, model.SubjectTotal([[row]] * max(1, stored.outage_count), seconds, row.bound)
         )
 

@@ -21,9 +21,18 @@ def select_displayed_status(
         return Status.NO_FAILURE
     if lead and lead.has_failed:
         # The owner of a guest must learn that it is still out, whichever incident that is due to.
-        is_guest_out = any(keeps_guest_out(row) for incident in incidents for row in incident.impact)
-        is_in_doubt = of_headline is not lead.status or (is_guest_out and not is_selected)
+        is_in_doubt = of_headline is not lead.status or (not is_selected and _is_any_guest_out(incidents))
         return None if news.case.guest_story and is_in_doubt else lead.shown_status
+    return _status_without_known_problems(news, of_headline, incidents)
+
+
+def _is_any_guest_out(incidents: Sequence[AssessedIncident]) -> bool:
+    return any(keeps_guest_out(row) for incident in incidents for row in incident.impact)
+
+
+def _status_without_known_problems(
+    news: CaseIndex, of_headline: Status, incidents: Sequence[AssessedIncident]
+) -> Status | None:
     others = [incident.status for incident in incidents if not incident.long_standing]
     if len(others) == len(incidents):
         return None

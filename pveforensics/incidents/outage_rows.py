@@ -14,8 +14,8 @@ from pveforensics.incidents.circumstances.state_lines import prove_row
 from pveforensics.incidents.durations import bound_of, bound_of_span, bound_so_far
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
+from pveforensics.incidents.impact.overlaps import list_free_parts
 from pveforensics.incidents.incident_view import IncidentView
-from pveforensics.incidents.overlaps import list_free_parts
 from pveforensics.incidents.start_times import first_seen
 from pveforensics.model import (
     Case,

@@ -69,14 +69,14 @@ def add_origins(document: schema.Document, older: OlderKeys) -> schema.Document:
     proofs = {finding.id: finding.proof or finding.evidence for finding in document.findings}
     # The oldest causes have neither a conclusion nor an origin, but only their short form.
     short = {each.incident for each in older.summary.incidents if each.cause.conclusion is None}
-    said = {(each.incident, sentence.text) for each in older.summary.incidents for sentence in each.narrative or ()}
+    narrated = {(each.incident, sentence.text) for each in older.summary.incidents for sentence in each.narrative or ()}
 
     def with_origin(incident: schema.IncidentSummary) -> schema.IncidentSummary:
         cause = incident.cause
         origin = cause.origin or (cause.brief if incident.incident in short else "")
         if (
             origin in ("", cause.change, *(each.text for each in incident.explanation))
-            or (incident.incident, origin) in said
+            or (incident.incident, origin) in narrated
         ):
             return incident
         basis, lines = basis_at(cause.confidence or 0).value, proofs.get(cause.finding, [])

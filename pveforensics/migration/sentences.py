@@ -91,9 +91,9 @@ def with_one_headline(document: schema.Document, older: OlderKeys) -> schema.Doc
     lead = next((incident for incident in summary.incidents if incident.incident == summary.incident), None)
     if lead is None or lead.headline == summary.headline or not _had_own_opening(document, lead):
         return replace(document, summary=summary)
-    original = document.original_summary or [
-        OriginalPassage(incident=lead.incident, label="Summary", text=summary.headline)
-    ]
+    original = document.original_summary
+    if all(passage.text != summary.headline for passage in original):
+        original = [OriginalPassage(incident=lead.incident, label="Summary", text=summary.headline), *original]
     summary = replace(summary, headline=lead.headline)
     return replace(document, summary=summary, original_summary=original)
 

@@ -284,7 +284,7 @@ def _extend_summary(case: Case, *, has_impact_levels: bool) -> Case:
     entries = {stored.incident: stored for stored in case.summary.incidents}
     for incident in incidents:
         explanation, _ = explain_incident(index, incident, CircumstanceFinder())
-        derived = replace(summarize_incident(index, incident, headlines.of(incident)), explanation=explanation)
+        derived = replace(summarize_incident(index, incident, headlines.write(incident)), explanation=explanation)
         entries[incident.id] = replace(entries[incident.id], **{key: getattr(derived, key) for key in missing})
     # The headline of a report with several incidents may count them, so it is not that of its leader alone.
     if lead is not None and len(entries) == 1:

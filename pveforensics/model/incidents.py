@@ -513,7 +513,7 @@ class AffectedGuest(GuestFacts, frozen=True, kw_only=True):
     total: SubjectTotal
 
     @classmethod
-    def of(cls, row: OutageRow, total: SubjectTotal | None = None) -> Self:
+    def from_row(cls, row: OutageRow, total: SubjectTotal | None = None) -> Self:
         """Return the guest with the effect and the facts of a row, and with the times of a total or else of that row."""
         return cls(
             guest=row.subject,

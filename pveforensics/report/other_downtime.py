@@ -95,17 +95,20 @@ def list_downtime(report: ReportContent) -> list[DowntimeEntry]:
     focus = report.doc.guest_story
     stored = (row for row in report.doc.outages if focus is None or row.subject == focus.guest)
     rows = [as_estimate(row) for row in join_restarts(restore_rows(stored)) if _is_out_of_service(row)]
-    failures = group_by_key((row.incident, row) for row in rows if not row.planned)
-    entries = [DowntimeEntry(sum_by_subject([row]), UNKNOWN) for row in failures.pop(None, ()) if row.start]
+    failures = _list_failures(report, [row for row in rows if not row.planned])
+    entries = (*failures, *_list_stops([row for row in rows if row.planned]))
+    return sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
+
+
+def _list_failures(report: ReportContent, rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:
+    """Yield an entry for each incident, and for each dated row that has none."""
+    failures = group_by_key((row.incident, row) for row in rows)
+    yield from (DowntimeEntry(sum_by_subject([row]), UNKNOWN) for row in failures.pop(None, ()) if row.start)
     for key, own in failures.items():
         incident = report.summaries.get(key or "")
         if incident and _is_downtime(incident):
             nodes = [row.subject.removeprefix("node:") for row in own if row.kind == "node"]
-            entries.append(
-                DowntimeEntry(sum_most_noticeable(own), _name_reason(report, incident), incident.incident, nodes)
-            )
-    entries += _list_stops([row for row in rows if row.planned])
-    return sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
+            yield DowntimeEntry(sum_most_noticeable(own), _name_reason(report, incident), incident.incident, nodes)
 
 
 def _is_out_of_service(row: OutageRow) -> bool:
@@ -126,23 +129,31 @@ def _name_reason(report: ReportContent, incident: schema.IncidentSummary) -> str
 def _list_stops(rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:
     """Yield an entry for each stop of a node with its guests, and for each other stop of a guest."""
     guests = [row for row in rows if row.kind == "guest"]
-    with_nodes = [row for row in guests if row.request in _WITH_NODE and row.condition != SKIPPED_AT_BOOT]
+    with_nodes = list(filter(_is_stop_with_node, guests))
     taken: set[int] = set()
-    for node in (row for row in rows if row.kind == "node" and row.effect == "down" and not row.condition):
+    for node in filter(_is_stop_of_node, rows):
         own = [row for row in with_nodes if id(row) not in taken and _spans(row, node)]
         taken.update(map(id, own))
         name = node.subject.removeprefix("node:")
         reason = f"Requested reboot or shutdown of {name}"
         yield DowntimeEntry(sum_by_subject(own or [node]), reason, (own or [node])[0].incident or "", [name])
     for row in (row for row in guests if id(row) not in taken):
-        is_skipped = row.condition == SKIPPED_AT_BOOT
-        clause = (
-            "it was not started at boot"
-            if is_skipped
-            else describe_request(row) or f"{capitalize(row.effect)} on request"
-        )
-        reason = capitalize(clause) if clause.startswith("it") else clause
-        yield DowntimeEntry(sum_by_subject([row]), reason, row.incident or "")
+        yield DowntimeEntry(sum_by_subject([row]), _name_request(row), row.incident or "")
+
+
+def _name_request(row: OutageRow) -> str:
+    if row.condition == SKIPPED_AT_BOOT:
+        return "It was not started at boot"
+    clause = describe_request(row) or f"{capitalize(row.effect)} on request"
+    return capitalize(clause) if clause.startswith("it") else clause
+
+
+def _is_stop_of_node(row: OutageRow) -> bool:
+    return row.kind == "node" and row.effect == "down" and not row.condition
+
+
+def _is_stop_with_node(row: OutageRow) -> bool:
+    return row.request in _WITH_NODE and row.condition != SKIPPED_AT_BOOT
 
 
 def _spans(guest: OutageRow, node: OutageRow) -> bool:

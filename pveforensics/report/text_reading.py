@@ -102,8 +102,8 @@ class TextReading(TeamReading):
     def downtime_entries(self, most: int) -> Sequence[DowntimeEntry]:
         """Return up to `most` rows of the other downtime. What lasts is left out last, and the shortest first."""
         entries = self.other_downtime.shown
-        kept = sorted(entries, key=lambda entry: (not entry.is_ongoing, entry.first.planned, -entry.seconds))[:most]
-        return [entry for entry in entries if entry in kept]
+        selected = sorted(entries, key=lambda entry: (not entry.is_ongoing, entry.first.planned, -entry.seconds))[:most]
+        return [entry for entry in entries if entry in selected]
 
     def downtime_table(self, most: int) -> list[list[str]]:
         """Return the header and the cells of those rows, or nothing."""

@@ -8,8 +8,8 @@ from pveforensics.common.attempts import attempt
 from pveforensics.excerpts.assemble import make_excerpts
 from pveforensics.findings.errors.error_messages import ErrorMessages
 from pveforensics.incidents.assess import Assessment
-from pveforensics.incidents.availability import sum_availability
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
+from pveforensics.incidents.impact.availability import sum_availability
 from pveforensics.model import Case
 from pveforensics.rulepack import RulePack
 from pveforensics.sources.read import Sources

@@ -43,22 +43,29 @@ def open_without_failure(
     lead = first_ranked([incident for incident in incidents if incident.tier not in _NOT_LEADING])
     # An accepted failure is not to head the report again.
     stops = find_interruptions([row for row in headlines.rows if row.planned or not has_accepted], index.end)
-    has_other_news = bool(stops) or (lead is not None and lead.has_happened)
-    may_be_news = has_new_error(index) or not (has_other_news or sort_known_problems(incidents))
-    # A known problem explains a failed check, but a stop that is over does not.
-    failed_check = None if sort_known_problems(incidents) and not has_new_error(index) else find_failed_check(index)
-    if doubt := find_doubt(index) or failed_check or (find_unexplained(index) if may_be_news else None):
+    if doubt := _open_with_doubt(index, incidents, lead, stops):
         return doubt
     opening = _open_with_stop(index, incidents, headlines, stops)
     denial = list(_state_missing_evidence(index))
     if opening is None:
-        opening = Opening(headlines.of(lead), lead.status, lead) if lead else Opening((), _status_of_checks(index))
+        opening = Opening(headlines.write(lead), lead.status, lead) if lead else Opening((), _status_of_checks(index))
         denial = denial or list(_state_all_clear(index, incidents, has_accepted=has_accepted))
     elif lead and not lead.is_routine_work and opening.incident is None:
-        opening = replace(opening, headline=(*opening.headline, headlines.of(lead)[0]), incident=lead)
+        opening = replace(opening, headline=(*opening.headline, headlines.write(lead)[0]), incident=lead)
     remarks = [*_state_known_problem(incidents, headlines, opening), *_state_unjudged(index)]
     headline = [*denial, *opening.headline, *remarks[:1]] or [Sentence("No incident stands out in these logs")]
     return replace(opening, headline=add_names(index, headline))
+
+
+def _open_with_doubt(
+    index: CaseIndex, incidents: Sequence[AssessedIncident], lead: AssessedIncident | None, stops: Sequence[OutageRow]
+) -> Opening | None:
+    """Return the opening about what may be out. An old unexplained error yields to anything else that happened."""
+    has_other_news = bool(stops) or (lead is not None and lead.has_happened)
+    may_be_news = has_new_error(index) or not (has_other_news or sort_known_problems(incidents))
+    # A known problem explains a failed check, but a stop that is over does not.
+    failed_check = None if sort_known_problems(incidents) and not has_new_error(index) else find_failed_check(index)
+    return find_doubt(index) or failed_check or (find_unexplained(index) if may_be_news else None)
 
 
 def _open_with_stop(
@@ -72,7 +79,7 @@ def _open_with_stop(
     work = (incident for incident in incidents if incident.is_routine_work or incident.is_requested_stop)
     owners = {row.incident for row in stops}
     lead = first_ranked([incident for incident in work if incident.id in owners])
-    return Opening(headlines.of(lead), lead.status, lead) if lead else open_with_row(index, stops[0])
+    return Opening(headlines.write(lead), lead.status, lead) if lead else open_with_row(index, stops[0])
 
 
 def _state_removal(index: CaseIndex) -> Sentence | None:
@@ -132,7 +139,7 @@ def _state_known_problem(
     """Yield the title of the worst known problem, unless the opening already has one."""
     known = sort_known_problems(incidents)
     if known and opening.incident not in known:
-        yield headlines.of(known[0])[0]
+        yield headlines.write(known[0])[0]
 
 
 def _state_unjudged(index: CaseIndex) -> Iterator[Sentence]:

@@ -107,7 +107,7 @@ def write_pages(
 
     def write(incident: AssessedIncident) -> IncidentPage:
         asked = index.asked_at(times.get(incident.id))
-        opening = Opening(headlines.of(incident), incident.status, incident)
+        opening = Opening(headlines.write(incident), incident.status, incident)
         return as_page(write_top(replace(case, options=asked.case.options), asked, incidents, opening, headlines))
 
     return tuple(write(incident) for incident in choose_paged(case, incidents) if incident.id != lead_id)
@@ -123,7 +123,7 @@ def choose_opening(
         lead = first if first.has_failed or first.is_requested_stop or first.is_undone_stop else None
     if lead is None:
         return open_without_failure(index, incidents, headlines, has_accepted=has_accepted)
-    return Opening(headlines.of(lead), lead.status, lead)
+    return Opening(headlines.write(lead), lead.status, lead)
 
 
 def describe_incidents(
@@ -142,7 +142,7 @@ def describe_incidents(
     summaries = []
     for incident in incidents:
         explanation = accounts[incident.id].explanation if incident.id in accounts else ()
-        summary = replace(summarize_incident(index, incident, headlines.of(incident)), explanation=explanation)
+        summary = replace(summarize_incident(index, incident, headlines.write(incident)), explanation=explanation)
         summaries.append(add_lines_of_state(index, incident, summary))
     known = {incident.id for incident in incidents if incident.long_standing}
     measured = {key: account.measured for key, account in accounts.items()}

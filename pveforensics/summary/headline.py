@@ -54,7 +54,7 @@ class Headlines:
         """Return the rows of an incident. Unlike those that it was assessed with, they include its requested stops."""
         return self._rows_by_incident[incident.id]
 
-    def of(self, incident: AssessedIncident) -> list[Sentence]:
+    def write(self, incident: AssessedIncident) -> list[Sentence]:
         """Return the title of an incident and the sentences that continue it."""
         if incident.id not in self._written:
             self._written[incident.id] = _write_headline(self._logs, incident, self.rows_of(incident))

@@ -24,8 +24,8 @@ class Sentence(NamedTuple):
     def text(self) -> str:
         """The whole sentence. Its times are in UTC, and each output converts them."""
         # A period within a quotation would not end the sentence.
-        words = as_sentence(f"{self.clause}{self.when}{self.cause}").removesuffix(".")
-        return f"{words[:-2]}”." if words.endswith(".”") else f"{words}."
+        sentence = as_sentence(f"{self.clause}{self.when}{self.cause}").removesuffix(".")
+        return f"{sentence[:-2]}”." if sentence.endswith(".”") else f"{sentence}."
 
     @property
     def without_cause(self) -> str:

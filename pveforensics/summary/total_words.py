@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from pveforensics.incidents.length_words import describe_length
-from pveforensics.model import SubjectTotal
+from pveforensics.model import OutageRow, SubjectTotal
 from pveforensics.model.incidents import ONLY_EDGES
 from pveforensics.model.outages import EMERGENCY_MODE
 from pveforensics.model.wording import list_guests
@@ -24,8 +24,7 @@ def date_past_failure(total: SubjectTotal, *, with_duration: bool = True) -> str
     start, end = total.first.start, total.last.end
     if start is None:
         return f" before {end.utc_words()}" if end else ""
-    length = describe_length([total]) if with_duration and end else ""
-    duration = f" for {length}" if length else ""
+    duration = _word_duration([total]) if with_duration and end else ""
     if len(total.periods) > 1:
         return f" {times_words(len(total.periods))}{between_times(start, end or total.last.start or start)}{duration}"
     if end is None and start.meaning is Meaning.TASK_START:
@@ -34,6 +33,11 @@ def date_past_failure(total: SubjectTotal, *, with_duration: bool = True) -> str
     if total.seconds and does_start_suffice:
         return at_time(start) + duration
     return at_time(start) if end is None or start.meaning is Meaning.LOG_START else between_times(start, end)
+
+
+def _word_duration(totals: Sequence[SubjectTotal]) -> str:
+    length = describe_length(totals)
+    return f" for {length}" if length else ""
 
 
 def has_stated_duration(total: SubjectTotal) -> bool:
@@ -70,16 +74,19 @@ def date_lasting_failure(total: SubjectTotal) -> str:
 def describe_guests(guests: Sequence[SubjectTotal]) -> str:
     """Return a clause such as `6 guests were down for 7 to 10 min`. All of them are back, still out, or neither."""
     rows = [row for guest in guests for row in guest.rows]
-    state = next((state for state in _STATES if all(row.effect == state for row in rows)), "unavailable")
+    state = _name_state(rows)
     names = list_guests(guest.first.subject for guest in guests)
     is_presumed = state == "down" and any(row.basis == "inferred" and not row.presumed_running for row in rows)
     presumably = "presumably " if is_presumed else ""
     last = guests[0].last
     if not (last.end or last.ongoing):
         return f"{names} {presumably}{'went' if state == 'down' else 'became'} {state}"
-    length = describe_length(guests)
+    duration = _word_duration(guests)
     singular, plural = "was", "were"
     if last.ongoing:
-        singular, plural = ("has been", "have been") if length else ("is still", "are still")
-    clause = f"{names} {singular if len(guests) == 1 else plural} {presumably}{state}"
-    return f"{clause} for {length}" if length else clause
+        singular, plural = ("has been", "have been") if duration else ("is still", "are still")
+    return f"{names} {singular if len(guests) == 1 else plural} {presumably}{state}{duration}"
+
+
+def _name_state(rows: Sequence[OutageRow]) -> str:
+    return next((state for state in _STATES if all(row.effect == state for row in rows)), "unavailable")

@@ -263,7 +263,8 @@ def test_the_period_and_the_accept_file_apply_and_a_mistake_names_its_line(tmp_p
     def result(**options):
         return analysis.write_reports(order_for(tmp_path, ["upload.tgz"], **options), lambda _: None)
 
-    assert "Apart from accepted" in result(accept="- rule: nas-not-responding\n  reason: Known").sentence
+    assert "vault" in result().sentence
+    assert "vault" not in result(accept="- rule: nas-not-responding\n  reason: Known").sentence
     assert result(logs_until="2001-01-01 00:00").sentence.startswith("There is no log line before 1 Jan 2001")
     failed = result(accept="# Known\n- rule: nothing-like-it\n  reason: Known")
     assert (failed.reason.startswith("Accept file, line 2: "), failed.advice) == (True, "options")

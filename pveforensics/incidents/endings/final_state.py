@@ -22,16 +22,16 @@ def group_lasting_failures(
     """Return the ongoing ones of some findings in groups of equals, the worst first, except those that are `stated`."""
     lasting = [each for each in findings if each.id in index.ongoing and not _is_shown_by_states(index, each)]
     lasting.sort(key=lambda failure: (failure.id in stated, seriousness_of(failure)), reverse=True)
-    kept: list[Sequence[Finding]] = []
+    distinct: list[Sequence[Finding]] = []
     # Only failures of the same job or nodes can repeat each other, and every guest can have a failure of its own.
     by_jobs: dict[tuple[str, ...], list[Finding]] = {}
     for group in group_by_key((failure_key(failure), failure) for failure in lasting).values():
         first = group[0]
         rivals = by_jobs.get(first.jobs, []) if first.jobs or not first.guests else []
         if not any(is_same_job(other, first) or is_mirror(first, other) for other in rivals):
-            kept.append(group)
+            distinct.append(group)
             by_jobs.setdefault(first.jobs, []).append(first)
-    return [group for group in kept if any(failure.id not in stated for failure in group)]
+    return [group for group in distinct if any(failure.id not in stated for failure in group)]
 
 
 def _is_shown_by_states(index: CaseIndex, finding: Finding) -> bool:
@@ -82,28 +82,36 @@ def _cuts_off(failure: Finding) -> bool:
 
 
 def label_guests(index: CaseIndex, findings: Sequence[Finding], rows: Sequence[OutageRow]) -> dict[str, str]:
-    """Return the state of the guests of these findings and rows, and of those on a missing node.
+    """Return the state of the guests of these findings and rows, and of those on a missing node."""
+    of_guests = [row for row in rows if row.kind == "guest"]
+    failed = {row.subject for row in of_guests if not row.planned}
+    last_rows = {row.subject: row for row in of_guests if row.subject in failed or not failed}
+    ends = sorted({guest for finding in findings if finding.is_node_end for guest in finding.guests})
+    guests = dict.fromkeys((*_list_impaired_guests(index, findings), *last_rows, *ends, *_find_stranded_guests(index)))
+    return {guest: label for guest in guests if (label := _label_beside_row(index, guest, last_rows.get(guest)))}
 
-    A guest whose row is open never counts as running, and one whose row shows its return is never in doubt.
-    """
-    failed = {row.subject for row in rows if row.kind == "guest" and not row.planned}
-    last_rows = {row.subject: row for row in rows if row.kind == "guest" and (row.subject in failed or not failed)}
+
+def _list_impaired_guests(index: CaseIndex, findings: Sequence[Finding]) -> list[str]:
+    """Return the guests of these findings that are or likely are out. Without findings, any that is out counts."""
     named = {guest for finding in findings for guest in finding.guests}
-    ends = {guest for finding in findings if finding.is_node_end for guest in finding.guests}
     down = (state.guest for state in index.case.at_end.guests if state.state in _IMPAIRED)
     impaired = (guest for guest in down if guest in named or not findings)
-    unstarted = sorted(guest for guest in named if _label_guest(index, guest) == "likely_down")
-    stranded = _find_stranded_guests(index)
-    labels = {}
-    for guest in dict.fromkeys((*impaired, *unstarted, *last_rows, *sorted(ends), *stranded)):
-        row, label = last_rows.get(guest), _label_guest(index, guest)
-        is_back = row is not None and row.end is not None and row.end_bound != "earliest"
-        is_open = row is not None and not is_back and (row.ongoing or row.effect != "down")
-        is_misleading = {"running": is_open or not (row or index.case.guest_story), "unknown": is_back or is_open}
-        if not is_misleading.get(label):
-            is_down_again = label == "down" and is_back and row is not None and not row.is_reported
-            labels[guest] = "down_again" if is_down_again else label
-    return labels
+    return [*impaired, *sorted(guest for guest in named if _label_guest(index, guest) == "likely_down")]
+
+
+def _label_beside_row(index: CaseIndex, guest: str, row: OutageRow | None) -> str:
+    """Return the state of a guest, unless that would mislead.
+
+    A guest whose last row is open never counts as running, and one whose row shows its return is never in doubt.
+    """
+    label = _label_guest(index, guest)
+    if row is None:
+        return "" if label == "running" and not index.case.guest_story else label
+    is_back = row.end is not None and row.end_bound != "earliest"
+    is_open = not is_back and (row.ongoing or row.effect != "down")
+    if {"running": is_open, "unknown": is_back or is_open}.get(label):
+        return ""
+    return "down_again" if label == "down" and is_back and not row.is_reported else label
 
 
 def _label_guest(index: CaseIndex, guest: str) -> str:

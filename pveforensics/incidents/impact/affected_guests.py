@@ -29,7 +29,7 @@ def list_affected_guests(
         if guest in totals and not is_no_outage:
             guests.append(_with_context(index, view, _sum_up_guest(totals[guest])))
         elif stated:
-            guests.append(AffectedGuest.of(stated))
+            guests.append(AffectedGuest.from_row(stated))
     return guests
 
 
@@ -56,7 +56,7 @@ def _sum_up_guest(total: SubjectTotal) -> AffectedGuest:
         row = _describe_stops(total.first, stops)
     further = (*total.first.evidence[:2], *total.last.evidence[:2])
     row = replace(row, evidence=tuple(dict.fromkeys((*row.evidence, *further))))
-    return AffectedGuest.of(_with_all_losses(row, stops), total)
+    return AffectedGuest.from_row(_with_all_losses(row, stops), total)
 
 
 def _is_harmless_repair(stop: OutageRow) -> bool:

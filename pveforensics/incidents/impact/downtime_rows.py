@@ -14,7 +14,7 @@ from pveforensics.incidents.impact.downtime import complete_row, has_dated_stop,
 from pveforensics.incidents.impact.exposed_guests import NodeOutage, find_node_outages
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
 from pveforensics.incidents.impact.impact_rows import adds_to_stops
-from pveforensics.incidents.overlaps import list_free_parts
+from pveforensics.incidents.impact.overlaps import list_free_parts
 from pveforensics.incidents.requested_stops import with_missed_boots
 from pveforensics.model import Evidence, Finding, GuestOutage, GuestState, OutageRow
 from pveforensics.model.incidents import NOT_RESTARTED, SKIPPED_AT_BOOT, STILL_STOPPED

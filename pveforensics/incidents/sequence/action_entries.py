@@ -40,12 +40,16 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     return [*entries, *changes]
 
 
+def _is_marked_change(row: Entry) -> bool:
+    """Return whether a row is the trigger, or a fix that changed or removed something."""
+    if row.mark in (RowMark.FIX, RowMark.LIKELY_FIX):
+        return any(fix.verb in (Verb.CHANGE, Verb.REMOVE) for fix in row.actions)
+    return row.mark is RowMark.TRIGGER
+
+
 def has_suspected_change(index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry], onset_us: int) -> bool:
     """Return whether one of the rows is a change that can explain the first fault, or whose reversal ended it."""
-    if incident.trigger or incident.correction or any(row.mark is RowMark.TRIGGER for row in rows):
-        return True
-    fixes = (action for row in rows if row.mark in (RowMark.FIX, RowMark.LIKELY_FIX) for action in row.actions)
-    if any(fix.verb in (Verb.CHANGE, Verb.REMOVE) for fix in fixes):
+    if incident.trigger or incident.correction or any(map(_is_marked_change, rows)):
         return True
     if incident.rests_on_tickets:
         # Only the work on the subject of a ticket is listed, and people state the time of an outage late.

@@ -87,6 +87,12 @@ def _find_guests_with_harmed_data(incident: AssessedIncident) -> set[str]:
     return guests | {known.guest for known in incident.aggravations if known.harm is AddedHarm.SECOND_COPY}
 
 
+def _is_separate_stop(failure: Finding, head: Finding) -> bool:
+    """Return whether guests stopped for another reason than the main failure, which would otherwise get the blame."""
+    is_reset_after_cut = failure.class_ == "unclean_boot" and head.class_ == "network_failure"
+    return is_reset_after_cut or (failure.rule == "guest-process-ended" and head.is_node_end)
+
+
 def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collection[str]) -> bool:
     """Return whether a failure is a serious effect. Without times, nothing shows that it is only a side effect."""
     head = incident.view.head
@@ -94,10 +100,8 @@ def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collectio
         return failure.criticality.rank >= Criticality.MEDIUM.rank
     if failure.class_ == "network_failure" and failure.headline.about == "guests":
         return not set(failure.guests).issubset(head.guests)  # Nothing else names these guests.
-    if failure.class_ == "unclean_boot" and head.class_ == "network_failure":
-        return True  # The reset of a node that was cut off is no effect of that, but it stopped its guests.
-    if failure.rule == "guest-process-ended" and head.is_node_end:
-        return True  # Otherwise, the guest would seem to have gone down with that node.
+    if _is_separate_stop(failure, head):
+        return True
     if head.class_ == "resource_exhaustion" and failure.id in effects and failure.rule in _LASTING_HARM_OF_FULL_DISK:
         return True
     # A node that returns without its services is still out of service, whatever had taken it down.

@@ -48,7 +48,7 @@ def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
     onset_us = min((start.us for start in starts if start), default=logs_end_us)
     stated_ends = (incident.outcome.end, *(match.ticket.day_end for match in incident.tickets))
     if incident.is_only_reported and any(stated_ends):
-        return onset_us, max(end.us for end in (*stated_ends, *ends) if end) + MINUTE  # People state whole minutes.
+        return onset_us, max(filter(None, (*stated_ends, *ends))).us + MINUTE  # People state whole minutes.
     if incident.shown_status in (Status.ONGOING, Status.UNKNOWN) or any(row.ongoing for row in rows):
         return onset_us, FOREVER_US
     return onset_us, max((end.us for end in ends if end), default=onset_us)

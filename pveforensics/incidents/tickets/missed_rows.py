@@ -31,7 +31,7 @@ def with_impact_of_tickets(
 def _as_affected(total: SubjectTotal) -> AffectedGuest:
     """Return a guest that was of no use in some periods, for whatever reason."""
     observed = OUT_OF_SERVICE if all(row.effect == "failing" for row in total.rows) else ""
-    return AffectedGuest.of(OutageRow(total.first.subject, "down", "logged").with_facts(observed=observed), total)
+    return AffectedGuest.from_row(OutageRow(total.first.subject, "down", "logged").with_facts(observed=observed), total)
 
 
 def is_any_guest_missed(impact: Sequence[AffectedGuest], tickets: Sequence[TicketMatch]) -> bool:

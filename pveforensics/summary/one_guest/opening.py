@@ -28,21 +28,24 @@ def open_for_guest(
     if isinstance(lead, OutageRow):
         return open_with_row(index, lead)
     if lead and (lead.tickets or any(row.incident == lead.id for row in rows)):
-        return Opening(headlines.of(lead), lead.status, lead)
+        return Opening(headlines.write(lead), lead.status, lead)
     loss = find_loss_of_node(index, headlines.rows, guest, node)
-    doubts = list(_list_doubts(index, guest, node, asked, loss))[:1]
     denial = _deny_downtime(index, guest, asked, has_rows=bool(rows))
     if lead is None:
+        doubts = list(_list_doubts(index, guest, node, asked, loss))[:1]
         headline = [denial, *(doubts or _state_extent(index, node))]
         status = Status.UNKNOWN if doubts else Status.NO_FAILURE
         return Opening(add_names(index, headline), status, findings=() if asked else index.case.counted_findings)
     is_in_doubt = lead.status is Status.RECOVERED and loss is not None
-    # The title of its own failure says more than that no downtime is logged.
-    is_named = any(guest in failure.guests for failure in lead.view.group)
-    if lead.has_failed:
-        denial = Sentence(f"The logs do not show whether {guest_label(guest)} was affected")
-    headline = [*(() if is_named else (denial,)), *headlines.of(lead)]
+    headline = [*_introduce_problem(guest, lead, denial), *headlines.write(lead)]
     return Opening(add_names(index, headline), Status.UNKNOWN if is_in_doubt else lead.status, lead)
+
+
+def _introduce_problem(guest: str, lead: AssessedIncident, denial: Sentence) -> list[Sentence]:
+    """Return what precedes an incident without a row of the guest. The title of its own failure says enough."""
+    if any(guest in failure.guests for failure in lead.view.group):
+        return []
+    return [Sentence(f"The logs do not show whether {guest_label(guest)} was affected") if lead.has_failed else denial]
 
 
 def _deny_downtime(index: CaseIndex, guest: str, asked: AskedPeriod | None, *, has_rows: bool) -> Sentence:
@@ -70,12 +73,16 @@ def _list_doubts(
         yield Sentence(
             f"Its node {loss.subject.removeprefix('node:')} was unavailable", loss.proof, at_time(loss.start)
         )
+    yield from _list_gaps(index, node)
+    yield from _list_silent_faults(index, guest)
+
+
+def _list_gaps(index: CaseIndex, node: str) -> Iterator[Sentence]:
     logs = index.nodes[node].logs
     if logs and not any(log.whole and not log.is_kernel_only for log in logs):
         yield Sentence(f"The bundle has only partial logs from its node {node}")
     if node in index.log_ends and not index.has_current_log(node):
         yield Sentence(f"The log of its node {node} ends early,", when=at_time(index.log_ends[node]))
-    yield from _list_silent_faults(index, guest)
 
 
 def _list_silent_faults(index: CaseIndex, guest: str) -> Iterator[Sentence]:

@@ -7,7 +7,7 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.incidents.assess import assess_case
-from pveforensics.incidents.availability import sum_availability
+from pveforensics.incidents.impact.availability import sum_availability
 from pveforensics.model import Course, Headline, Options
 from pveforensics.report.availability import write_totals
 from pveforensics.report.brief.html import brief_html

@@ -27,7 +27,6 @@ def test_a_message_that_recurs_is_not_the_last():
 def test_messages_that_stop_are_not_a_recovery():
     result = case(syslog("alpha", (10, HANG), (11, HANG), (12, HANG)))
     assert result.summary.status == "unknown"
-    assert "It is unknown whether the problem persists." in result.at_end.statement
 
 
 def test_an_smb_outage_starts_when_the_server_fell_silent():

@@ -13,6 +13,7 @@ from pveforensics.model.availability import GuestAvailability, SummedDowntime
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import MINUTE, SECOND, Instant, merge_spans
 
+_Span = tuple[Instant, Instant]
 _UNCERTAINTY_US = MINUTE
 """An edge that is only close to the true time is within a poll or a watchdog period of it."""
 
@@ -29,24 +30,45 @@ def sum_availability(
     running = (guest for guest in index.guests if find_state_of_guest(index, guest).state is GuestState.RUNNING)
     doubtful = set(in_doubt)
     for guest in sort_names((*by_guest, *running, *doubtful)):
-        record, own = index.record_of(guest), by_guest[guest]
-        node = index.nodes.get(record.last_node or record.configured_on)
-        logged = [(max(start, first), end) for start, end in (node.coverage if node else ()) if end > first]
-        # A node logs nothing while it is down, but that time is known too.
-        covered = merge_spans((*logged, *((row.start, row.end or last) for row in own if row.start and row.duration_s)))
-        has_figure = logged and guest not in doubtful and all(row.duration_s is not None for row in own)
-        down_s = sum(_certain_seconds(index, row, record.node_at(row.start) if row.start else "") for row in own)
-        covered_s = sum(end.seconds_since(start) for start, end in covered)
-        yield GuestAvailability(
-            guest=guest,
-            name=record.name,
-            unplanned=_sum([row for row in own if not row.planned]),
-            requested=_sum([row for row in own if row.planned]),
-            start=covered[0][0] if covered else None,
-            end=covered[-1][1] if covered else None,
-            covered_s=covered_s,
-            availability=max(0.0, 1 - down_s / covered_s) if has_figure and covered_s else None,
-        )
+        yield _sum_guest(index, guest, by_guest[guest], (first, last), is_in_doubt=guest in doubtful)
+
+
+def _sum_guest(
+    index: CaseIndex, guest: str, rows: Sequence[OutageRow], period: _Span, *, is_in_doubt: bool
+) -> GuestAvailability:
+    first, last = period
+    logged = _list_logged(index, guest, first)
+    # A node logs nothing while it is down, but that time is known too.
+    known = [(row.start, row.end or last) for row in rows if row.start and row.duration_s]
+    covered = merge_spans((*logged, *known))
+    covered_s = sum(end.seconds_since(start) for start, end in covered)
+    has_figure = bool(logged) and not is_in_doubt
+    return GuestAvailability(
+        guest=guest,
+        name=index.record_of(guest).name,
+        unplanned=_sum([row for row in rows if not row.planned]),
+        requested=_sum([row for row in rows if row.planned]),
+        start=covered[0][0] if covered else None,
+        end=covered[-1][1] if covered else None,
+        covered_s=covered_s,
+        availability=_highest_share(index, rows, covered_s) if has_figure else None,
+    )
+
+
+def _list_logged(index: CaseIndex, guest: str, first: Instant) -> list[_Span]:
+    """Return what the logs of a guest's node cover from a time on."""
+    record = index.record_of(guest)
+    node = index.nodes.get(record.last_node or record.configured_on)
+    return [(max(start, first), end) for start, end in node.coverage if end > first] if node else []
+
+
+def _highest_share(index: CaseIndex, rows: Sequence[OutageRow], covered_s: float) -> float | None:
+    """Return the share of a time in which a guest can have worked, unless one of its rows has no duration."""
+    if not covered_s or any(row.duration_s is None for row in rows):
+        return None
+    nodes = (index.record_of(row.subject).node_at(row.start) if row.start else "" for row in rows)
+    down_s = sum(_certain_seconds(index, row, node) for row, node in zip(rows, nodes, strict=True))
+    return max(0.0, 1 - down_s / covered_s)
 
 
 def _clip(row: OutageRow, first: Instant) -> OutageRow:
