@@ -350,17 +350,17 @@ def test_the_chart_loses_only_what_was_changed_and_the_editor_says_so(edit, fenc
 
 def test_an_added_impact_row_reaches_both_versions_and_can_be_removed_after_saving(edit, small, tmp_path):
     page = edit(small)
-    rows = page.locator(".impact tbody tr").count()
+    rows = page.locator(".impact tbody tr:not(.proof)").count()
     press(page, "Add an impact")
     answer(page, What_was="VM 778 (shop)", Start="9:05", End="10:30")
     assert page.locator(".losses").is_hidden()
     for version in ("brief", "report"):
         show_version(page, version)
-        assert page.locator(".impact tbody tr").count() == rows + 1
+        assert page.locator(".impact tbody tr:not(.proof)").count() == rows + 1
         added = ["VM 778 (shop) (stated by the administrator)", "Down 09:05 10:30 1 h 25 min"]
         assert found_in(save(page, tmp_path / "saved.html"), added) == added
     page = edit(tmp_path / "saved.html")
-    remove(page, page.locator(".impact tbody tr").last)
+    remove(page, page.locator(".impact tbody tr:not(.proof)").last)
     assert "VM 778" not in save(page, tmp_path / "again.html")
 
 
@@ -430,7 +430,7 @@ def list_losses(page):
 
 def test_a_stated_status_answers_the_doubts_about_the_outcome(edit, tmp_path):
     page = edit(report_of("shell-banner-breaks-replication"))
-    doubts = [words_of(page.locator(f"{STORY} [data-kind={kind}]").first) for kind in ("state", "question")]
+    doubts = [words_of(page.locator(f"{STORY} [data-kind=question]").first)]
     step, known = "Check whether replication job", words_of(page.locator(f"{STORY} [data-kind=state]").last)
     press(page, "Cause and fix")
     answer(page, What_caused="A banner was added.")

@@ -92,7 +92,7 @@ def test_the_clock_of_the_page_can_be_switched_and_a_link_opens_what_it_points_i
     # The incident is in summer, so Berlin is two hours ahead.
     assert int(time.text_content()[-8:-6]) == (hour - 2) % 24
     assert "Times in UTC" in page.locator(".top .about").first.inner_text()
-    assert page.locator("h1").first.inner_text() == headline.replace("19:11 (17:11 UTC)", "17:11 UTC")
+    assert page.locator("h1").first.inner_text() == headline.replace("19:11", "17:11") != headline
     page.locator("#zone").click()
     assert page.locator("main").text_content() == local
     folded = page.evaluate("document.querySelector('details [id]').id")
@@ -141,9 +141,8 @@ def test_the_first_screen_answers(open_report, name):
 
 def test_a_phone_shows_the_goal_of_the_first_repair_without_scrolling(open_report):
     report = cases.document(cases.many())
-    problems = [schema.OtherProblem(text="A storage of this cluster is nearly full. " * 4)] * 5
     incidents = [replace(incident, status="ongoing") for incident in report.summary.incidents]
-    summary = replace(report.summary, status="ongoing", incidents=incidents, other_problems=problems)
+    summary = replace(report.summary, status="ongoing", incidents=incidents)
     repair = schema.Repair(
         id="start", goal="Start VM 104.", immediate=True, steps=[schema.RepairStep(text="Start it.")]
     )

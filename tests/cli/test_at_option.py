@@ -30,18 +30,18 @@ def directory(tmp_path_factory):
         path.write_bytes(content if isinstance(content, bytes) else content.encode())
     done = run("analyze", "bundle", "--jobs", "1", "-o", "plain.html", "--json", "plain.json", cwd=root)
     assert done.stdout.startswith("alpha ")
+    (root / "plain.txt").write_text(done.stdout)
     return root
 
 
-def test_the_hint_on_the_page_selects_its_incident_in_analyze_and_render(directory):
-    (value,) = re.findall(r">--at (\S+)</code>", (directory / "plain.html").read_text())
+def test_the_hint_in_the_terminal_selects_its_incident_in_analyze_and_render(directory):
+    (value,) = set(re.findall(r"--at=(\S+)", (directory / "plain.txt").read_text()))
     analyzed = run("analyze", "bundle", "--jobs", "1", "--at", value, "--json", "at.json", cwd=directory)
     rendered = run("render", "plain.json", "--at", value, "--markdown", "ticket.md", cwd=directory)
-    headline, selection, *_ = analyzed.stdout.split("\n\n")
+    headline, *_ = analyzed.stdout.split("\n\n")
     assert headline.startswith("gamma ")
-    assert "in progress" in selection
-    assert rendered.stdout.split("\n\n")[:2] == [headline, selection]
-    assert " ".join(selection.split()) in (directory / "ticket.md").read_text()
+    assert rendered.stdout.split("\n\n")[0] == headline
+    assert "gamma " in (directory / "ticket.md").read_text().partition("\n")[0]
     plain, selected = (json.loads((directory / name).read_text()) for name in ("plain.json", "at.json"))
     assert parse_moment(selected["generator"]["options"]["at"]) == parse_moment(value)
     assert selected["findings"] == plain["findings"]

@@ -62,15 +62,13 @@ def test_the_terminal_mentions_the_option_only_without_a_ticket(directory):
     assert "--outage" not in (directory / "terminal.txt").read_text().partition("--guest-log")[0]
 
 
-def test_the_hint_below_an_all_clear_works_as_printed(tmp_path):
+def test_an_outage_can_be_reported_for_logs_that_show_no_failure(tmp_path):
     healthy = ("analyze", recording_path(HEALTHY), "--no-logs", "--json", "report.json")
     printed = run(*healthy, cwd=tmp_path).stdout
-    assert missing_from(printed, "attach", "Edit", "web:NODE") == ["attach"]
+    assert "attach" not in printed
     document = json.loads((tmp_path / "report.json").read_text())
     subject = f"web:{document['nodes'][0]['name']}"
-    hint = re.search(r"Add (--outage .*)\.", printed)[1]
-    typed = hint.replace("GUEST", subject).replace("TIME", "-10m", 1).replace("TIME", "-5m")
-    assert "attach" in run(*healthy, *typed.split(), cwd=tmp_path).stdout
+    assert "attach" in run(*healthy, "--outage", subject, "--at=-10m", "--ended=-5m", cwd=tmp_path).stdout
     document = json.loads((tmp_path / "report.json").read_text())
     assert (document["reported"][0]["subject"], document["stories"][0]["outcome"]["is_over"]) == (subject, True)
 

@@ -60,7 +60,9 @@ const listInBrief = (brief, story, edits, mask) => {
     const known = key in edits.texts ? null : itemOf(list, key);
     const copy = makeRow(key, outside || mask(textOf(row)));
     if (known) wordsOf(copy)[0].replaceWith(...wordsOf(known));
-    copy.firstChild.textContent = first(row, ".when").textContent;
+    const when = first(row, ".when"), bound = first(when, ".bound");
+    copy.firstChild.textContent = when.textContent.slice(bound?.textContent.length);
+    if (bound) copy.firstChild.prepend(clone(bound));
     for (const note of all(row, ".what > :is(.source, .mark, .marked)")) {
       copy.lastChild.append(note.matches(".mark") ? " " : "", clone(note));
     }

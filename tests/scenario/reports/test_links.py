@@ -359,7 +359,7 @@ def test_an_edit_that_only_the_cluster_log_has_keeps_its_values():
 def test_a_guest_that_was_fenced_cites_the_end_of_its_node_and_its_start():
     report = report_of("14-unreplicated-container-fails-over")
     row = next(row for row in report.story.impact if "vm:124" in row.subjects)
-    assert re.search(r"(?s)to 'fence'.*(watchdog|Members left).*(qm|vz)start", all_text(report, row))
+    assert re.search(r"(?s)to 'fence'.*link: 0 is down.*qmstart:124", all_text(report, row))
 
 
 def test_a_long_line_keeps_the_error_at_its_end():

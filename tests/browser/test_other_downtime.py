@@ -1,35 +1,30 @@
-"""The overview of several outages in the browser: it follows the leading incident, and each row opens its incident."""
+"""The table of other downtime and the chart of all incidents in the browser. Both open the page of an incident."""
 
 import pytest
-from msgspec.structs import replace
 from small_cases import several_outages
 from test_labels import faults
-
-from pveforensics.case import schema
-from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
 
 
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
-@pytest.mark.parametrize("place", [".status-chart", ".outages"])
-def test_one_click_opens_an_incident(open_report, place, script):
-    page = open_report(several_outages(), script=script, appendix=True)
+def test_a_row_of_the_table_opens_its_incident(open_report, script):
+    page = open_report(several_outages(), script=script)
+    table = page.locator(".other-downtime:visible")
     story = page.locator("h1", has_text="beta")
+    assert table.bounding_box()["y"] > page.locator(".status:visible").bounding_box()["y"]
     assert not story.is_visible()
-    page.locator(place).get_by_role("link", name="beta was reset by its watchdog").first.click()
-    assert story.is_visible()
+    table.get_by_text("from other days").click()
+    table.locator("tr", has_text="VM 104").get_by_role("link", name="Open this incident").click()
+    story.wait_for()
     assert 0 <= story.bounding_box()["y"] < 900
 
 
-def test_outages_follow_the_leading_incident_and_warnings_are_folded(open_report):
+def test_each_link_of_the_table_and_the_chart_has_one_target(open_report):
     page = open_report(several_outages(), appendix=True)
-    assert page.locator(".outages .level").all_inner_texts() == ["Major", "Unknown"]
-    assert page.locator("#overview").bounding_box()["y"] > page.locator("#this-incident").bounding_box()["y"]
-    assert not page.locator("#warnings li").is_visible()
     assert page.locator(".status-lane a:not([tabindex]) .down").count() == 4
     assert page.locator(".status-lane .warning").count() == 2
-    targets = [link.get_attribute("href") for link in page.locator("#overview a").all()]
+    targets = [link.get_attribute("href") for link in page.locator(".other-downtime a, .status-lane a").all()]
     assert all(page.locator(target).count() == 1 for target in targets)
 
 
@@ -53,16 +48,6 @@ def test_a_mark_opens_its_incident_again_after_another_was_opened(open_report):
     for _ in range(2):
         mark.click()
         page.get_by_role("link", name="Back to the first page").click()
-
-
-def test_the_line_of_another_problem_opens_its_brief(open_report):
-    document = make_document(several_outages())
-    (other,) = (each for each in document.summary.incidents if each.nodes == ["beta"])
-    problems = [schema.OtherProblem(text="beta is down.", incident=other.incident)]
-    page = open_report(replace(document, summary=replace(document.summary, other_problems=problems)), appendix=True)
-    page.locator(".problems li", has_text="beta").get_by_role("button").click()
-    assert page.locator("main").inner_text().startswith("Incident brief")
-    assert page.locator("h1:visible").inner_text().startswith("beta was reset")
 
 
 def test_no_label_overlaps_and_a_phone_needs_no_scrolling_sideways(open_report):
