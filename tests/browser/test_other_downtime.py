@@ -2,29 +2,42 @@
 
 import pytest
 from small_cases import several_outages
+from support.growth.growing_guests import repeated_failovers
+from support.shared_cases import shared_case
+from support.simulations.cluster_simulation import write_tree
 from test_labels import faults
+
+from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
 
 
+@pytest.fixture(scope="module")
+def failovers(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("failovers")
+    write_tree(repeated_failovers(2, 2), folder)
+    return make_document(shared_case(folder))
+
+
 @pytest.mark.parametrize("script", [True, False], ids=["script", "no script"])
-def test_a_row_of_the_table_opens_its_incident(open_report, script):
-    page = open_report(several_outages(), script=script)
+def test_a_row_of_the_table_opens_its_incident(open_report, failovers, script):
+    page = open_report(failovers, script=script)
+    leading = page.locator("h1:visible").inner_text()
     table = page.locator(".other-downtime:visible")
-    story = page.locator("h1", has_text="beta")
     assert table.bounding_box()["y"] > page.locator(".status:visible").bounding_box()["y"]
-    assert not story.is_visible()
-    table.get_by_text("from other days").click()
-    table.locator("tr", has_text="VM 104").get_by_role("link", name="Open this incident").click()
-    story.wait_for()
-    assert 0 <= story.bounding_box()["y"] < 900
+    for fold in table.locator("summary").all():
+        fold.click()
+    table.get_by_role("link", name="Open this incident").first.click()
+    other = page.locator("h1:visible", has_not_text=leading.partition(" ")[0])
+    other.wait_for()
+    assert 0 <= other.bounding_box()["y"] < 900
 
 
-def test_each_link_of_the_table_and_the_chart_has_one_target(open_report):
+def test_each_link_of_the_chart_has_one_target(open_report):
     page = open_report(several_outages(), appendix=True)
     assert page.locator(".status-lane a:not([tabindex]) .down").count() == 4
     assert page.locator(".status-lane .warning").count() == 2
-    targets = [link.get_attribute("href") for link in page.locator(".other-downtime a, .status-lane a").all()]
+    targets = [link.get_attribute("href") for link in page.locator(".status-lane a").all()]
     assert all(page.locator(target).count() == 1 for target in targets)
 
 

@@ -64,11 +64,10 @@ def test_the_terminal_mentions_the_option_only_without_a_ticket(directory):
 
 def test_an_outage_can_be_reported_for_logs_that_show_no_failure(tmp_path):
     healthy = ("analyze", recording_path(HEALTHY), "--no-logs", "--json", "report.json")
-    printed = run(*healthy, cwd=tmp_path).stdout
-    assert "attach" not in printed
+    assert "reported unavailable" not in run(*healthy, cwd=tmp_path).stdout
     document = json.loads((tmp_path / "report.json").read_text())
     subject = f"web:{document['nodes'][0]['name']}"
-    assert "attach" in run(*healthy, "--outage", subject, "--at=-10m", "--ended=-5m", cwd=tmp_path).stdout
+    assert "reported unavailable" in run(*healthy, "--outage", subject, "--at=-10m", "--ended=-5m", cwd=tmp_path).stdout
     document = json.loads((tmp_path / "report.json").read_text())
     assert (document["reported"][0]["subject"], document["stories"][0]["outcome"]["is_over"]) == (subject, True)
 

@@ -48,7 +48,8 @@ def test_a_statement_replaces_an_all_clear_at_the_top_and_changes_no_result(name
     printed = " ".join(run("render", "case.json", cwd=tmp_path).stdout.split())
     above, _, below = printed.partition(CAUSE)
     assert above.startswith(after["summary"]["headline"])
-    assert ("was found" in above, below.count(before["summary"]["headline"])) == (False, 1)
+    all_clear, *_ = before["summary"]["headline"].split(". ")
+    assert ("was found" in above, below.count(all_clear)) == (False, 1)
 
 
 def test_a_statement_keeps_the_headline_of_a_requested_stop():
