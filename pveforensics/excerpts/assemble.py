@@ -12,7 +12,7 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.common.structure_masking import secrets_in
 from pveforensics.excerpts.copies import merge_logs, wording_of
 from pveforensics.excerpts.log_lines import DatedLine, ExcerptPeriod, LineLocation, LogLines
-from pveforensics.excerpts.relevance import RatedLine, Relevance, choose_lines, shape_of, shorten
+from pveforensics.excerpts.relevance import LineRelevance, RatedLine, choose_lines, shape_of, shorten
 from pveforensics.excerpts.steps import (
     ExcerptExtent,
     IncidentStep,
@@ -219,9 +219,9 @@ class _ExcerptWriter:
             event = own_event or by_shape.get(shape_of(line))
             rated = self._rate_known(line, event, habits) if event else self._rate_unknown(line)
             if line.location in citations.required:
-                rated.relevance = Relevance.REQUIRED
+                rated.relevance = LineRelevance.REQUIRED
             elif line.location in citations.lines or line.location in self._in_findings:
-                rated.relevance = Relevance.CITED
+                rated.relevance = LineRelevance.CITED
             node_names = name_node_ids(own_event, self._names.ids) if own_event else ""
             rated.note = node_names or citations.required.get(line.location, "")
             result.append(rated)
@@ -231,7 +231,7 @@ class _ExcerptWriter:
         """Rate a line by the signature of its event."""
         signature = self._signatures.get(event.signature)
         if signature is None:
-            return RatedLine(line, Relevance.ROUTINE)
+            return RatedLine(line, LineRelevance.ROUTINE)
         places = _places(event.evidence)
         is_trouble = signature.is_error or signature.is_trouble
         is_followed = signature.everyday is None and not signature.timeline
@@ -239,7 +239,7 @@ class _ExcerptWriter:
         # A message such as a lost link is also logged at each shutdown, so it is an error only if a failure cites it.
         is_fault = signature.may_be_trouble and not self._in_findings.isdisjoint(places)
         is_error = is_fault or (is_trouble and not is_expected)
-        return RatedLine(line, Relevance.NOTABLE if is_trouble or is_followed else Relevance.ROUTINE, is_error)
+        return RatedLine(line, LineRelevance.NOTABLE if is_trouble or is_followed else LineRelevance.ROUTINE, is_error)
 
     def _rate_unknown(self, line: DatedLine) -> RatedLine:
         """Rate a line by its words. It counts as an error only if they are grave and its log had no such line yet."""
@@ -247,9 +247,9 @@ class _ExcerptWriter:
         weight = self._alarms.weigh(line.program, line.message) if has_alarm_word else 0
         routine = routine_messages(self._pack).find(line.program, line.message) if weight >= TROUBLE else None
         if routine is not None and routine.is_harmless:
-            return RatedLine(line, Relevance.ROUTINE, False)
+            return RatedLine(line, LineRelevance.ROUTINE, False)
         is_error = weight > TROUBLE and line.location in self._first_of_kind
-        return RatedLine(line, Relevance.NOTABLE if weight >= TROUBLE else Relevance.ROUTINE, is_error)
+        return RatedLine(line, LineRelevance.NOTABLE if weight >= TROUBLE else LineRelevance.ROUTINE, is_error)
 
     def _mark_first_error(self, passages: Sequence[_Passage], incident: str) -> None:
         """Mark the first error of an incident's cause, or its first line if it logged no error."""
@@ -257,7 +257,7 @@ class _ExcerptWriter:
         if not candidates:
             return
         first = next((rated for rated in candidates if rated.is_error), candidates[0])
-        first.relevance = Relevance.REQUIRED
+        first.relevance = LineRelevance.REQUIRED
         first.is_first_error = True
 
     def _keep_last_lines(self, passages: Sequence[_Passage], incident: str) -> None:
@@ -269,7 +269,7 @@ class _ExcerptWriter:
             lines = (rated for passage in passages if passage.period.holds(crash.start) for rated in passage.lines)
             earlier = [rated for rated in lines if rated.line.node in crash.nodes and rated.line.at <= crash.start]
             if earlier:
-                earlier[-1].relevance = Relevance.REQUIRED
+                earlier[-1].relevance = LineRelevance.REQUIRED
 
     def _lines_of_cause(self, lines: Iterable[RatedLine], incident: str) -> list[RatedLine]:
         """Return the lines that the cause of an incident cites, or else all errors since it began."""
@@ -340,7 +340,7 @@ def _for_report(rated: RatedLine) -> ExcerptLine:
         program=line.program,
         text=shorten(line.message),
         note=rated.note,
-        routine=rated.relevance is Relevance.ROUTINE,
+        routine=rated.relevance is LineRelevance.ROUTINE,
         first_error=rated.is_first_error,
     )
 

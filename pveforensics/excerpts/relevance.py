@@ -20,7 +20,7 @@ STORM = 12
 _NUMBERS = re.compile(r"\b(?:[0-9a-fA-F]*\d[0-9a-fA-F]*[ ,]*)+|\d+")
 
 
-class Relevance(enum.IntEnum):
+class LineRelevance(enum.IntEnum):
     """Why a line is shown, the most important reason first."""
 
     REQUIRED = 0  # A step of the incident leads to the line, or it is the first error.
@@ -33,7 +33,7 @@ class RatedLine(Struct, eq=False):
     """A line with what is known about it. `is_error` is False for a benign or habitual error."""
 
     line: DatedLine
-    relevance: Relevance
+    relevance: LineRelevance
     is_error: bool = False
     note: str = ""
     is_first_error: bool = False
@@ -65,9 +65,9 @@ def choose_lines(
     Within a level of relevance, the programs of all nodes take turns, each with its lines closest to a step first. The
     thousand kernel lines of a boot therefore cannot crowd out another node.
     """
-    ranked: list[tuple[Relevance, int, int, RatedLine]] = []
+    ranked: list[tuple[LineRelevance, int, int, RatedLine]] = []
     for lines in excerpts:
-        turns: Counter[tuple[Relevance, str, str]] = Counter()
+        turns: Counter[tuple[LineRelevance, str, str]] = Counter()
         distances = [(_distance_us(rated.line.at.us, steps_us), rated) for rated in _without_storms(lines)]
         for distance_us, rated in sorted(distances, key=lambda pair: pair[0]):
             writer = (rated.relevance, rated.line.node, rated.line.program)
@@ -78,7 +78,7 @@ def choose_lines(
     for relevance, _, _, rated in sorted(ranked, key=lambda rank: rank[:3]):
         characters += min(len(rated.line.message), LONGEST_MESSAGE)
         is_full = len(chosen) >= extent.lines or characters > extent.characters
-        if is_full and relevance is not Relevance.REQUIRED:
+        if is_full and relevance is not LineRelevance.REQUIRED:
             break
         chosen.add(rated)
     return chosen
@@ -88,7 +88,7 @@ def _without_storms(lines: Iterable[RatedLine]) -> Iterable[RatedLine]:
     """Yield the lines without the middle of each storm. A cited line always stays."""
     for alike in group_by_key((shape_of(rated.line), rated) for rated in lines).values():
         for position, rated in enumerate(alike):
-            if position < STORM or rated is alike[-1] or rated.relevance <= Relevance.CITED:
+            if position < STORM or rated is alike[-1] or rated.relevance <= LineRelevance.CITED:
                 yield rated
 
 

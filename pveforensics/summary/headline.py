@@ -235,8 +235,8 @@ def _explain_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]
 def _state_threat(logs: LogContext, incident: AssessedIncident) -> list[Sentence]:
     """Return that the newest data of a guest can still be saved from the next replication, if that is news."""
     stated = (*incident.view.group, *incident.graver_effects)
-    left = (failover for failover in incident.ongoing if has_left_data(failover) and failover not in stated)
-    for failover in left:
+    threats = (failover for failover in incident.ongoing if has_left_data(failover) and failover not in stated)
+    for failover in threats:
         if not any(recovery.fields["newer_data"] in IN_DOUBT for recovery in matches_of([failover], "back")):
             group = incident.view.with_equals(failover)
             return [Sentence(describe(group, logs, is_state=True), lines_of(group))]

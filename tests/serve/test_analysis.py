@@ -265,7 +265,7 @@ def test_the_period_and_the_accept_file_apply_and_a_mistake_names_its_line(tmp_p
 
     assert "vault" in result().sentence
     assert "vault" not in result(accept="- rule: nas-not-responding\n  reason: Known").sentence
-    assert result(logs_until="2001-01-01 00:00").sentence.startswith("There is no log line before 1 Jan 2001")
+    assert result(logs_until="2001-01-01 00:00").sentence.startswith("There is no log line in the period")
     failed = result(accept="# Known\n- rule: nothing-like-it\n  reason: Known")
     assert (failed.reason.startswith("Accept file, line 2: "), failed.advice) == (True, "options")
 

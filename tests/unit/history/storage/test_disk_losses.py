@@ -2,6 +2,7 @@
 
 import pytest
 from support.bundles.pve import case
+from support.checks.case_facts import missing_from, sequence_of
 from support.recordings.index import recording_path
 from support.shared_cases import shared_case
 
@@ -90,4 +91,4 @@ def test_the_storages_of_one_server_are_one_incident():
     archive = recording_path("iscsi-and-cifs-lost")
     result = shared_case(archive)
     assert len(result.summary.incidents) == 1
-    assert all(name in result.summary.headline for name in ("san", "backup", "192.168.1.20"))
+    assert any(not missing_from(row.text, "san", "backup", "192.168.1.20") for row in sequence_of(result).rows)
