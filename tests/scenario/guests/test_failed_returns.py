@@ -108,7 +108,7 @@ def test_the_plan_ends_with_a_boot_without_pmxcfs_however_soon_that_is_repaired(
     case, report = report_of([*PLANNED_REBOOT, *NO_PMXCFS, *repair])
     assert table_of(case, report) == [("yes", 665 - 604, "exact"), ("no", back - 665, "exact")]
     assert [(row.subjects, row.planned) for row in report.story.impact if row.is_of_guests] == [(["ct:200"], False)]
-    assert any("CT 200 could not start" in statement.text for statement in report.story.statements)
+    assert any("CT 200 stayed down because" in statement.text for statement in report.story.statements)
 
 
 @pytest.mark.parametrize("trouble", [[], NO_PMXCFS], ids=["healthy", "pmxcfs starts at its second attempt"])

@@ -49,7 +49,7 @@ def test_a_single_resume_counts_beside_a_paused_vm_on_the_same_storage(storage, 
     log.run(600, 601, "qmresume", 100)
     log.run(900, 901, "qmresume", 100)
     log.run(930, 931, "qmresume", 101)
-    assert {row.guest for row in log.analyze().downtimes} == paused
+    assert {row.subject for row in log.analyze().downtimes} == paused
 
 
 @pytest.mark.parametrize(("resumed", "is_paused"), [(920, True), (3000, False)])

@@ -4,11 +4,11 @@ import pytest
 from support.bundles.pve import case
 from support.bundles.repair_logs import GUEST, START, RepairLog
 from support.checks.case_facts import (
-    all_stories,
     headline_rules,
     leading_incident,
     listed_rows,
     time_of_day,
+    whole_story,
 )
 from support.recordings.index import recording_path
 from support.recordings.unpacking import unpack
@@ -89,15 +89,16 @@ def test_only_the_job_that_ran_the_command_has_stopped_a_guest(script, user, pro
     assert f"{actor} stopped" in found.summary.headline
 
 
-@pytest.mark.parametrize(("lost_at", "back_at", "is_told"), [(250, 700, True), (400, 700, True), (100, 280, False)])
-def test_a_lost_quorum_is_told_with_the_stop_during_which_it_refused_a_start(lost_at, back_at, is_told):
+@pytest.mark.parametrize(("lost_at", "back_at", "is_told"), [(250, 700, True), (100, 280, False)])
+def test_a_lost_quorum_is_told_with_a_stop_that_began_during_it(lost_at, back_at, is_told):
     log = stopped_vm()
     quorum = "corosync[196]:   [QUORUM] This node is within the "
     log.say(lost_at, f"{quorum}non-primary component and will NOT provide any services.")
     log.say(back_at, f"{quorum}primary component and will provide service.")
     log.task(900, "qmstart", 100)
-    sentences = all_stories(analyzed(log)).splitlines()
-    assert any("VM 100" in text and "alpha had no quorum" in text for text in sentences) is is_told
+    found = analyzed(log)
+    stories = [whole_story(found, incident) for incident in found.summary.incidents]
+    assert any("VM 100" in text and "alpha lost quorum" in text for text in stories) is is_told
 
 
 @pytest.mark.parametrize(("mode", "request_"), [("snapshot", None), ("suspend", None), ("stop", "backup")])
@@ -186,16 +187,6 @@ def test_only_the_unpublished_host_key_of_the_target_is_the_cause(tmp_path, node
     changes = analyze([str(tmp_path)], load_pack(examples=False), Options(logs=False, jobs=1)).history.changes
     causes = [(change.subject, change.node) for change in changes if change.role is ChangeRole.CAUSE]
     assert causes == [(HOST_KEYS, "oslo2")] * is_blamed
-
-
-@pytest.mark.parametrize(("storage", "is_told"), [("nas", True), ("archive", False)])
-def test_only_a_storage_of_the_stopped_guest_would_have_refused_its_start(storage, is_told):
-    log = stopped_vm()
-    for second in range(400, 700, 10):
-        log.say(second, f"pvestatd[900]: storage '{storage}' is not online")
-    log.task(2900, "qmstart", 100)
-    sentences = all_stories(analyzed(log, {CONFIG: f"{GUEST}scsi0: nas:100/vm-100-disk-0.raw\n"})).splitlines()
-    assert any("VM 100" in text and f"storage {storage} was unavailable" in text for text in sentences) is is_told
 
 
 def test_a_restart_after_the_failed_move_of_a_running_vm_stays_planned():

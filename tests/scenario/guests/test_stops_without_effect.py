@@ -49,7 +49,7 @@ def test_a_running_vm_that_ends_with_its_backup_is_down(is_start_logged):
     log.back_up(200, 500, 100, "snapshot", [] if is_start_logged else ["status = running"])
     log.vm_ends(498)
     log.run(2000, 2002, "qmstart", 100)
-    assert downtimes_of(log.analyze()) == [(498, 2002, None)]
+    assert downtimes_of(log.analyze()) == [(498, 2002, False)]
 
 
 def target_of_migration(home, stopper="qm"):

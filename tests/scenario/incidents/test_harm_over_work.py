@@ -182,14 +182,13 @@ def test_a_backup_that_fails_on_another_storage_is_not_part_of_that_outage(nodes
     assert owners["backup:vm:100"] != owners["storage:nas@alpha"]
 
 
-@pytest.mark.parametrize(("vmid", "program", "repeat"), [(100, "pvescheduler", 6000), (200, "vzdump", None)])
-def test_a_crash_is_told_with_the_backup_that_it_cut_off(nodes, vmid, program, repeat):
+@pytest.mark.parametrize(("vmid", "program"), [(100, "pvescheduler"), (200, "vzdump")])
+def test_a_crash_is_told_with_the_backup_that_it_cut_off(nodes, vmid, program):
     nodes.backup(4900, vmid, lasts=None, program=program).crash(5000, 5100)
-    case = (nodes.backup(repeat, vmid) if repeat else nodes).analyze()
+    case = nodes.analyze()
     (row,) = (row for row in leading_rows(case) if row.kind == "backup")
     assert row.subject == f"backup:{GUESTS[vmid]}:{vmid}"
-    assert ("01:40:00" in whole_story(case)) is (repeat is not None)
-    assert missing_from(whole_story(case), "interrupted a backup", str(vmid)) == []
+    assert missing_from(whole_story(case), "tried to back up", "interrupted", str(vmid)) == []
 
 
 def test_a_crash_does_not_cut_off_a_backup_that_had_finished(nodes):

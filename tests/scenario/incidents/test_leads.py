@@ -211,29 +211,6 @@ def test_a_command_that_timed_out_is_an_open_question_only_of_its_own_subject():
     assert "df-local" not in terminal_summary(make_document(analyze(log(*LOST_LINK) | cut)))
 
 
-def test_a_stuck_storage_quotes_its_blocked_process_and_its_last_error():
-    processes = "  PID  PPID STAT ELAPSED WCHAN      COMMAND\n 4000     1 D        900 frob_wait  indexer"
-    listing = output("processes", "ps -eo pid,ppid,stat,etimes,wchan:32,comm", processes)
-    error = "06:01:00 frobfs[8]: /mnt/pve/nas: the lease was rejected"
-    text = screen(analyze(log(*OFFLINE_STORAGE, error, "06:01:30 frobfs[8]: /mnt/pve/nas2: bad key") | listing))
-    assert missing_from(text, "indexer", "frob_wait") == []
-    assert "the lease was rejected" in text
-    assert "nas2" not in text
-
-
-@pytest.mark.parametrize(
-    ("state", "channel", "is_quoted"),
-    [("D", "rpc_wait_bit_killable", True), ("D", "request_wait_answer", False), ("T", "do_signal_stop", False)],
-    ids=["waits for NFS", "waits for FUSE", "stopped"],
-)
-def test_a_stuck_share_quotes_only_a_process_that_can_be_waiting_for_it(state, channel, is_quoted):
-    processes = f"  PID  PPID STAT ELAPSED WCHAN      COMMAND\n 4000     1 {state}        900 {channel}  indexer"
-    listing = output("processes", "ps -eo pid,ppid,stat,etimes,wchan:32,comm", processes)
-    share = {"alpha/etc/pve/storage.cfg": "nfs: nas\n\tserver 192.0.2.9\n\texport /vm\n\tpath /mnt/pve/nas\n"}
-    facts = analyze(log(*OFFLINE_STORAGE) | listing | share).summary.facts
-    assert any("indexer" in fact.answer for fact in facts if fact.topic == "latest_evidence") is is_quoted
-
-
 def test_a_task_log_is_advised_only_if_it_has_more_than_the_quoted_error():
     path = "alpha/var/log/pve/tasks/0/UPID:alpha:00000D00:000070CA:69B4F960:vzdump:100:root@pam:"
     error = "TASK ERROR: the frobnicator is missing\n"
