@@ -15,7 +15,7 @@ from pveforensics.incidents.circumstances.failure_edges import (
 )
 from pveforensics.incidents.circumstances.last_messages import is_logged_again, recurs_until_end
 from pveforensics.incidents.circumstances.state_lines import lines_without_quorum
-from pveforensics.incidents.failures import is_risk, lines_of, nodes_of
+from pveforensics.incidents.failures import is_only_ticket, is_risk, lines_of, nodes_of
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.incidents.sequence.entries import Edge, Entry, FailureEdge, Weight, group_simultaneous
 from pveforensics.incidents.start_times import first_seen
@@ -76,7 +76,8 @@ def has_row(index: CaseIndex, finding: Finding) -> bool:
 def _has_own_time(index: CaseIndex, finding: Finding) -> bool:
     """Return whether a finding happened at a time, as opposed to a setting or a gap in the evidence."""
     is_setting = is_risk(finding) and (finding.criticality is Criticality.INFO or not index.is_from_logs(finding))
-    return finding.class_ != "evidence_gap" and not is_setting
+    # The finding of a ticket can be dated by the traffic of its guest, which has rows of its own.
+    return finding.class_ != "evidence_gap" and not is_setting and not is_only_ticket(finding)
 
 
 def _without_mirrors(findings: _Group, leading: Sequence[str]) -> list[Finding]:

@@ -10,7 +10,7 @@ from pveforensics.model import Criticality, ImpactLevel, IncidentCategory, Repai
 from pveforensics.model.wording import list_guests
 from pveforensics.report.content import ReportContent
 from pveforensics.report.other_downtime import DowntimeEntry
-from pveforensics.report.phrases import as_sentence
+from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.timebase import DAY, FOREVER_US
@@ -35,6 +35,7 @@ def tell_other_matters(
 def _list_other_incidents(view: Viewpoint, downtime: Sequence[DowntimeEntry]) -> Iterator[schema.StoryStatement]:
     """Yield what is still out or endangers data, and then the outages of the last day that did more harm."""
     report = view.report
+    yield from _list_concurrent_outages(view, downtime)
     for other in report.unresolved_incidents:
         if _is_still_out(report, other) or _endangers_data(report, other):
             yield _about(view, other, StatementKind.OTHER_PROBLEM, "Another problem has not been resolved")
@@ -45,6 +46,21 @@ def _list_other_incidents(view: Viewpoint, downtime: Sequence[DowntimeEntry]) ->
         if entry.seconds > own_s and entry.incident in report.summaries:
             opening = "Another outage of the last day"
             yield _about(view, report.summaries[entry.incident], StatementKind.OTHER_OUTAGE, opening)
+
+
+def _list_concurrent_outages(view: Viewpoint, downtime: Sequence[DowntimeEntry]) -> Iterator[schema.StoryStatement]:
+    """Yield what else was out during a ticket that nothing explains. A brief has it unless it is about other guests."""
+    rows = view.report.outages_of(view.id)
+    if not rows or any(row.basis != "reported" for row in rows) or (start_us := time_us(rows[0].start)) is None:
+        return
+    end_us = time_us(rows[0].end) or start_us
+    for entry in downtime:
+        if entry.incident in view.report.summaries and not entry.first.planned and entry.touches(start_us, end_us):
+            other = view.report.summaries[entry.incident]
+            line = _about(view, other, StatementKind.OTHER_OUTAGE, "Another outage at that time")
+            yield replace(
+                line, is_internal=any(head.headline.about == "guests" for head in view.report.look_up([other.head]))
+            )
 
 
 def _about(view: Viewpoint, other: schema.IncidentSummary, kind: StatementKind, opening: str) -> schema.StoryStatement:

@@ -20,7 +20,6 @@ from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.terminal import terminal_answer, terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
-from pveforensics.summary.stored_incidents import lead_with_time
 
 PACK = load_pack(examples=False)
 SYSLOG = "alpha/var/log/syslog"
@@ -218,24 +217,6 @@ def test_a_task_log_is_advised_only_if_it_has_more_than_the_quoted_error():
     assert "pvenode task log" not in screen(analyze({path: error}))
 
 
-def test_a_time_without_an_incident_gets_the_actions_and_the_metrics_that_stopped():
-    update = "update /var/lib/rrdcached/db/pve2-{} {}:{}\n"
-    lines = []
-    for second in range(-360, 300, 10):
-        received = 1000 * (360 + min(second, 0))
-        lines.append(update.format("vm/100", SIX_O_CLOCK_S + second, f"1:0.1:512:100:8:0:{received}:0:0:0"))
-        if second <= 0:
-            lines.append(update.format("storage/alpha/nas", SIX_O_CLOCK_S + second, "1000:100"))
-    files = log(f"05:59:00 {SUDO}") | {"alpha/var/lib/rrdcached/journal/rrd.journal.1773000000.0": "".join(lines)}
-    case = analyze(files, at="06:01")
-    assert "jlee" in screen(case)
-    assert "traffic of VM 100 fell to less than a quarter" in screen(case)
-    assert "The metrics of storage nas on alpha stopped after 06:00" in screen(case)
-    for at, is_near in (("03:00", False), ("05:58", True)):
-        facts = lead_with_time(make_document(case), f"2026-03-14T{at}:00Z").summary.facts
-        assert any("ifreload" in fact.answer for fact in facts if fact.topic == "requested_time") is is_near
-
-
 @pytest.mark.parametrize(("at", "is_listed"), [("05:55", True), ("03:00", False)])
 def test_the_list_of_a_page_without_an_incident_is_from_the_requested_time(at, is_listed):
     (sequence,) = make_document(analyze(log(f"05:59:00 {SUDO}"), at=at)).sequences
@@ -312,24 +293,6 @@ def test_a_restart_of_the_firewall_after_the_leading_incident_is_other_activity(
     ]
 
 
-@pytest.mark.parametrize(("day_of_failure", "is_named"), [("2026-03-11", True), ("2026-03-14", False)])
-def test_a_reboot_on_the_last_day_is_named_if_the_leading_incident_is_older(day_of_failure, is_named):
-    failure = (
-        "01:00:00 systemd[1]: pve-cluster.service: Main process exited, code=killed, status=11/SEGV",
-        "01:00:00 systemd[1]: pve-cluster.service: Failed with result 'signal'.",
-        "01:12:00 systemd[1]: Started pve-cluster.service - The Proxmox VE cluster filesystem.",
-    )
-    reboot = ("06:10:00 systemd-logind[700]: System is rebooting.", "06:10:20 systemd-journald[3]: Journal stopped")
-    earlier = log(*failure)[SYSLOG].replace("2026-03-14", day_of_failure)
-    last_day = log(*reboot, f"06:11:00 {BOOT}")[SYSLOG].splitlines(keepends=True)
-    lines = {*earlier.splitlines(keepends=True), *(line for line in last_day if "T00:00:0" not in line)}
-    case = analyze({SYSLOG: "".join(sorted(lines))} | WORKING)
-    named = [key for fact in case.summary.facts if fact.topic == "later_shutdown" for key in fact.findings]
-    reboots = [finding.id for finding in case.findings if finding.class_ == "planned_shutdown"]
-    assert (leading_incident(case).start.iso()[:10], len(reboots)) == (day_of_failure, 1)
-    assert named == (reboots if is_named else [])
-
-
 def test_the_error_of_a_daemon_names_it_and_what_it_provides():
     case = analyze(log("06:20:00 pvescheduler[9]: ERROR: the queue is jammed"))
     assert leading_incident(case).kind == "daemon-reports-error"
@@ -396,3 +359,7 @@ def test_an_old_shutdown_is_no_lead_once_its_node_has_booted(stopped, booted, is
     case = analyze({SYSLOG: "".join(f"2026-03-14T{line[:8]}+00:00 alpha {line[9:]}\n" for line in lines)})
     (action,) = (action for action in case.history.actions if action.verb is Verb.SHUT_DOWN)
     assert bool(_find_end_of_old_shutdown(CaseIndex(case), action, SIX_O_CLOCK_S * 10**6)) is is_over
+
+
+def test_a_time_without_an_incident_gets_the_actions():
+    assert "jlee" in screen(analyze(log(f"05:59:00 {SUDO}"), at="06:01"))

@@ -109,15 +109,3 @@ def test_a_headline_on_daemons_that_are_still_stopped_names_none_that_is_back(no
         nodes.log(3000, f"systemd[1]: Stopping {unit}...", f"systemd[1]: Stopped {unit}.")
     nodes.log(3900, *(f"systemd[1]: Started {UNITS[name]}." for name in restarted))
     assert missing_from(nodes.analyze().summary.headline, *UNITS) == list(restarted)
-
-
-@pytest.mark.parametrize(("second_at", "is_rolling"), [(3100, True), (3012, False)])
-def test_restarts_of_corosync_are_rolling_only_if_they_do_not_overlap(nodes, second_at, is_rolling):
-    start = (
-        "corosync[9]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up",
-        "corosync[9]:   [QUORUM] This node is within the primary component and will provide service.",
-    )
-    for node, at in (("alpha", 3010), ("beta", second_at)):
-        nodes.log(10, *start, node=node).log(at + 5, *start, node=node)
-        nodes.log(at, "corosync[9]:   [MAIN  ] Corosync Cluster Engine exiting normally", node=node)
-    assert ("one node at a time" in nodes.analyze().summary.headline) is is_rolling

@@ -6,7 +6,7 @@ import pytest
 from support.bundles.pve import case_on_disk, excerpt, words_of
 from support.bundles.storage_logs import END, FILES, stamp, task, task_of_boot
 from support.checks.brief_text import brief_text
-from support.checks.case_facts import explanation_of, leading_incident, leading_rows, missing_from
+from support.checks.case_facts import explanation_of, leading_incident, leading_rows, missing_from, other_problems
 from support.checks.invariants import find_contradictions, find_false_statements
 from support.recordings.index import recording_path
 from support.shared_cases import recording_case
@@ -75,7 +75,7 @@ def test_a_true_ticket_loses_no_cause_guest_step_or_warning(name, subject):
     # It may add something, such as a silence of its guest that is too weak a sign without it.
     assert missing_from(measured_rows(case), *measured_rows(plain)) == []
     assert missing_from((*case.impact, *case.repairs, *case.steps), *plain.impact, *plain.repairs, *plain.steps) == []
-    assert missing_from(case.summary.other_problems, *plain.summary.other_problems) == []
+    assert missing_from(other_problems(case), *other_problems(plain)) == []
     assert missing_from(brief_of(case), *brief_of(plain).splitlines()) == []
     assert set(find_false_statements(case)) <= set(find_false_statements(plain))
 
@@ -98,7 +98,7 @@ def test_a_ticket_that_nothing_confirms_leads_as_a_report_and_not_as_a_measureme
     assert (incident.status, incident.impact_level) == (Status.UNKNOWN, ImpactLevel.UNKNOWN)
     assert missing_from(brief_of(case), "reported", "CT 502 running", "dnsmasq", "17:23") == []
     assert "old-nas" not in brief_of(case)
-    assert any("old-nas" in problem.text for problem in case.summary.other_problems)
+    assert any("old-nas" in problem.text for problem in other_problems(case))
     assert find_contradictions(case) == []
 
 
@@ -132,7 +132,8 @@ def test_a_wrong_ticket_is_not_blamed_on_the_real_outage_and_does_not_hide_it(su
     assert {row.basis for row in leading_rows(case)} == {"reported"}
     assert leading_incident(case).cause.basis == "unknown"
     assert (measured_rows(case), repair_ids(case)) == (measured_rows(plain), repair_ids(plain))
-    assert "VM 505" in brief_of(case).partition("## Impact")[0]
+    top = (each for each in ToldReport(make_document(case)).story.statements if each.part != "events")
+    assert any("VM 505" in each.text for each in top)
     assert find_false_statements(case) == []
 
 
@@ -180,10 +181,9 @@ def test_a_start_at_boot_without_a_logged_end_is_no_evidence_about_a_ticket(tmp_
     assert [fact.answer for fact in case.summary.facts if fact.topic == "latest_evidence"] == []
 
 
-def test_a_guest_without_downtime_at_a_time_gets_the_command_for_a_ticket(tmp_path):
+def test_a_guest_without_downtime_at_a_time_gets_the_extent_of_that_statement(tmp_path):
     case = quiet_night(tmp_path, guest="100", at="02:30")
-    assert "within 15 min" in case.summary.headline
-    assert any("--outage vm:100 --at 2026-03-14T02:30:00Z" in fact.answer for fact in case.summary.facts)
+    assert missing_from(case.summary.headline, "no downtime", "02:30", "covers the logs") == []
 
 
 def test_a_ticket_about_one_guest_is_answered_in_the_report_about_that_guest(tmp_path):
@@ -205,7 +205,7 @@ def test_a_report_on_one_guest_has_the_status_of_the_outage_on_its_ticket(tmp_pa
     case = quiet_night(tmp_path, *lines, guest="100", outages=("100",), at=at)
     story = ToldReport(make_document(case)).story
     assert (story.outcome.status, story.outcome.is_anything_down) == (status, True)
-    assert any(statement.kind == "still_affected" for statement in story.statements)
+    assert any("VM 100 is down" in statement.text for statement in story.statements)
 
 
 def test_a_ticket_without_any_sign_of_its_subject_says_what_is_unknown(tmp_path):

@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.busy_nodes import BusyNodes, time_at
-from support.checks.case_facts import leading_incident, listed_rows, missing_from, whole_story
+from support.checks.case_facts import leading_incident, listed_rows, missing_from, printed_headline, whole_story
 from support.recordings.index import names_with_ticket
 from support.shared_cases import recording_case, ticket_case
 
@@ -75,7 +75,8 @@ def test_the_first_of_two_confirmed_subjects_selects_its_incident(nodes, subject
     [("guest-firewall-lacks-port", "12:51", "12:46"), ("branch-office-offline", "12:34", "12:31")],
 )
 def test_a_reported_time_is_that_of_the_ticket_and_not_that_of_the_traffic(name, stated, of_traffic):
-    assert missing_from(ticket_case(name).summary.headline, stated, of_traffic) == [of_traffic]
+    assert missing_from(printed_headline(ticket_case(name)), stated, of_traffic) == [of_traffic]
+    assert listed_rows(ticket_case(name), "was reported unavailable") == []
 
 
 def test_a_firewall_that_likely_explains_a_ticket_is_named_with_its_ports():

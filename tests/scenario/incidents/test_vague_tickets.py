@@ -82,7 +82,7 @@ def test_the_last_outage_leads_a_late_ticket_without_confirming_it(tmp_path, wit
     assert leading_incident(case).status is Status.RECOVERED
     outcome = ToldReport(make_document(case)).story.outcome
     assert (outcome.status, outcome.is_over, outcome.end) == (Status.UNKNOWN, False, None)
-    assert missing_from(case.summary.headline, "07:00", "02:30", "02:50", "because") == ["because"]
+    assert missing_from(case.summary.headline, "07:00", "02:30", "20 min", "because") == ["because"]
     assert missing_from(brief_of(case), "memory" if with_outage is with_kill else "stopped") == []
 
 
@@ -414,7 +414,8 @@ def test_a_stop_of_corosync_answers_a_ticket_about_management_if_it_fits(tmp_pat
 
 def test_a_stop_of_corosync_does_not_give_its_length_to_the_web_interface(tmp_path):
     case = answer(with_stopped_corosync(quiet_node(1), 30, 35), tmp_path, "web", at=32)
-    assert "Quorum on alpha was unavailable for 5 min 6 s." in case.summary.headline
+    assert {row.kind: row.duration_s for row in leading_rows(case)} == {"quorum": 306, "web": None}
+    assert "web interface" not in case.summary.headline
 
 
 @pytest.mark.parametrize(("subject", "is_ongoing"), [("web", True), ("quorum:alpha", True), ("wiki", False)])
@@ -431,6 +432,6 @@ def test_a_related_failure_is_not_said_to_be_another_incident(tmp_path, with_out
     else:
         for minute in range(30, 50):
             node.log(minute, NEIGHBORS)
-    selection = answer(node, tmp_path, "erp", at=35, ended=50).summary.selection
-    assert ("do not confirm" in selection) is not is_confirmed
-    assert "another incident" not in selection
+    case = answer(node, tmp_path, "erp", at=35, ended=50)
+    assert case.reported[0].confirmed is is_confirmed
+    assert "another incident" not in case.summary.selection

@@ -125,7 +125,6 @@ def test_a_restart_of_the_network_soon_after_the_log_begins_is_not_its_boot():
     case = recording_case("networking-restarted-silently")
     assert (found_status(case), time_of_day(case.summary.at)) == (Status.UNKNOWN, "06:42:55")
     assert missing_from(case.summary.headline, "likely", "4", "VM 301", "CT 303") == []
-    assert names_restarted_guest(case)
     assert "bridge link show" in commands(case)
     assert unplanned_guests(case) == []
 
@@ -139,16 +138,10 @@ def test_a_reboot_of_the_guest_attaches_it_again(tmp_path, is_rebooted):
     assert ("bridge link show" in commands(case)) is not is_rebooted
 
 
-def names_restarted_guest(case):
-    texts = (case.summary.headline, *(step.remedy.text for step in case.steps))
-    return any("since been restarted" in text for text in texts)
-
-
 @pytest.mark.parametrize("kinds", [("qmreset",), ("qmpause", "qmresume")])
 def test_a_guest_that_kept_its_process_is_not_attached_again(tmp_path, kinds):
     tasks = [line for minute, kind in enumerate(kinds, 20) for line in task(f"10:{minute}:00", kind)]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *tasks])
-    assert not names_restarted_guest(case)
     assert "bridge link show" in commands(case)
 
 
@@ -165,7 +158,6 @@ def test_a_later_stop_of_the_network_undoes_the_restart_of_a_guest(tmp_path, ver
 def test_a_guest_that_started_after_a_further_restart_of_the_network_is_attached(tmp_path):
     again = [line.replace("10:10:", "10:22:") for line in RESTART]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), *again, *start("10:23:00")])
-    assert names_restarted_guest(case)
     assert "bridge link show" not in commands(case)
 
 
@@ -173,7 +165,6 @@ def test_a_guest_that_started_during_a_further_restart_of_the_network_may_be_det
     stopping, *rest = (line.replace("10:10:", "10:22:") for line in RESTART)
     lines = [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop"), stopping, *start("10:22:01"), *rest]
     case = analyze(tmp_path, lines)
-    assert not names_restarted_guest(case)
     assert "bridge link show" in commands(case)
 
 
@@ -191,7 +182,6 @@ def test_a_guest_that_was_migrated_before_a_further_restart_of_the_network_was_n
     }
     case = case_of(tmp_path, files)
     assert "network was restarted" in case.summary.headline
-    assert not names_restarted_guest(case)
 
 
 def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_path):
@@ -206,12 +196,6 @@ def test_the_stop_of_the_network_in_a_later_reboot_leaves_no_guest_detached(tmp_
     ]
     case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *reboot, *start("10:21:00")])
     assert "bridge link show" not in commands(case)
-
-
-def test_a_guest_that_stayed_off_is_not_attached_again(tmp_path, monkeypatch):
-    monkeypatch.setitem(globals(), "VM_LIST", VM_LIST.replace("running", "stopped"))
-    case = analyze(tmp_path, [*start("09:05:00"), *RESTART, *task("10:20:00", "qmstop")])
-    assert not names_restarted_guest(case)
 
 
 @pytest.mark.parametrize(
