@@ -7,8 +7,8 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from typing import NamedTuple
 
-from pveforensics.summary.missing_logs import MISSING_LOGS, UNEXPLAINED_BOOT
-from support.checks.case_facts import found_status, leading_incident, leading_rows, main_failure, topics
+from pveforensics.summary.missing_logs import MISSING_LOGS
+from support.checks.case_facts import found_status, leading_incident, leading_rows, main_failure
 from support.checks.less_evidence import is_in_plain_bundle, write_reduced
 from support.recordings.text_episodes import TextEpisode
 
@@ -113,7 +113,7 @@ def keep_last_boots(recording):
     asked = {line.node for fact in case.summary.facts if fact.topic == MISSING_LOGS for line in fact.evidence}
     changes = {} if rebooted & asked else {"missing logs": case.summary.headline}
     has_failed = found_status(case) != "no_failure"
-    names_boot = UNEXPLAINED_BOOT in topics(case) or " booted " in case.summary.headline
+    names_boot = " booted " in case.summary.headline
     if has_failed and not main_failure(case).is_node_end and not names_boot:
         changes["lead"] = case.summary.headline
     return changes
