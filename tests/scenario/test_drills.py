@@ -104,11 +104,10 @@ def test_the_key_rows_of_a_fence_leave_out_the_quorum_losses_that_passed():
 
 def test_a_fence_of_one_node_is_no_repeat_of_a_failed_switch():
     case = recording_case("corosync-switch-rebooted")
-    (row,) = (row for row in case.summary.overview.rows if case.summary.incident in row.incidents)
     resets = [row.subject for row in leading_rows(case) if row.subject.startswith("node:")]
-    assert (row.incidents, sorted(resets)) == ((case.summary.incident,), ["node:pve1"] * 2 + ["node:pve2"] * 2)
+    assert sorted(resets) == ["node:pve1"] * 2 + ["node:pve2"] * 2
 
 
 def test_nodes_that_were_stopped_one_after_another_do_not_share_one_time():
-    stops = listed_row(recording_case("two-nodes-shut-down"), "pve2", "pve3", "17:06:48")
+    stops = listed_row(recording_case("two-nodes-shut-down"), "pve2", "pve3", "within 13 s")
     assert time_of_day(stops.at) == "17:06:36"

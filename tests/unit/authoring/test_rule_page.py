@@ -10,8 +10,8 @@ from pveforensics.errors import UsageError
 from pveforensics.rulepack import load_pack
 
 PACK = load_pack()
-ONLY_OF_THE_PAST = ("guest-missed-boot", "guest-started-again")
-"""These rules report a guest that is running again, so nothing is left to do."""
+ONLY_OF_THE_PAST = ("guest-missed-boot", "guest-reconnected", "guest-started-again")
+"""These rules report a guest that works again, so nothing is left to do."""
 
 
 @pytest.mark.parametrize("rule", PACK.rules[::15], ids=lambda rule: rule.id)
