@@ -15,7 +15,7 @@ from pveforensics.incidents.totals import as_estimate, sum_by_subject, sum_rows
 from pveforensics.model import LIKELY, Course, Evidence, Finding, OutageRow, SentenceBasis, SubjectTotal, join_names
 from pveforensics.model.hedges import hedge
 from pveforensics.model.newer_data import IN_DOUBT
-from pveforensics.model.wording import guest_label, name_guests, repeats_error
+from pveforensics.model.wording import count_words, guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
 from pveforensics.summary.citations import first_lines, lines_of_reason
 from pveforensics.summary.clauses import describe, in_mid_sentence
@@ -202,6 +202,10 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) ->
         lines = [line for guest in proven for line in (*guest.first.proof, *guest.last.proof[-1:])]
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
         yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), further_lines=lines)
+    # The count of those that are still out would otherwise read as complete.
+    undecided = [each.guest for each in incident.impact if each.undecided]
+    if undecided and any(guest.last.ongoing for guest in guests):
+        yield Sentence(f"{count_words(len(undecided), 'other guest')} may also be down")
 
 
 def _qualify_downtime(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> str:
