@@ -68,7 +68,7 @@ def write_status(
     index: CaseIndex, status: Status, findings: Sequence[Finding], rows: Sequence[OutageRow], stated: Collection[str]
 ) -> list[Sentence]:
     """Return the state of all nodes, and of these findings and the guests of these rows. The title has the `stated` ones."""
-    nodes, guests = label_nodes(index), label_guests(index, findings, rows)
+    nodes, guests = label_nodes(index, rows), label_guests(index, findings, rows)
     sentences = [
         *_state_failures(index, group_lasting_failures(index, findings, stated)),
         *_state_nodes(index, nodes, _BAD_NODES),

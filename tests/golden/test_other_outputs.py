@@ -31,7 +31,6 @@ OUTPUTS = {
     "notebook": notebook_fragment,
 }
 WITH_LIMIT = ("terminal", "markdown", "jira")
-IN_UTC = re.compile(r"\([^)]*UTC\)")
 OMITTED_STEPS = re.compile(r"report lists [^.]*?(\d+) (?:more )?event")
 
 
@@ -56,15 +55,14 @@ def test_output(name, output, snapshot):
 def test_every_output_says_what_the_story_says(name):
     report = report_of(name)
     story = TeamReading(report)
-    # The headline that scripts read is not rounded, and may name the time zone instead of giving the time in UTC.
-    titles = [IN_UTC.split(plain_prose(story.title.text, clock, story.near)) for clock in (story.clock, report.clock)]
+    title = letters(plain_prose(story.title.text, story.headline_clock, story.near))
     alerts = [plain_prose(alert.text, story.clock, story.near) for alert in story.alerts]
     events = [plain_prose(event.text, story.events_clock, story.near) for event in story.events]
     steps = [plain_prose(step.text, story.clock, time_us(step.at)) for step in story.steps]
     for output, write in OUTPUTS.items():
         text = write(report)
         shown = letters(text)
-        assert any(all(letters(part) in shown for part in title) for title in titles), output
+        assert title in shown, output
         assert [each for each in (story.status(), *alerts) if letters(each) not in shown] == [], output
         saves_data = any(repair.protects_data for repair in story.repairs.whole)
         if output in ("markdown", "jira") and saves_data and "What happened" not in text:

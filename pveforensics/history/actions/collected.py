@@ -29,7 +29,7 @@ from pveforensics.model.actions import TRUSTED_KEYS, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.setup.versions.settings import INTERFACES
-from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant
+from pveforensics.timebase import FOREVER_US, HOUR, MINUTE, SECOND, Instant, Meaning
 
 _LONGEST_COMMAND = 200
 _SAME_LINE_US = 2 * SECOND
@@ -165,8 +165,9 @@ def find_granted_permissions(view: TimelineIndex) -> Iterator[Action]:
                 if at and has_stopped and not _has_later_change(view, node, row["path"], at):
                     file = resource_on(node, ResourceKind.FILE, row["path"])
                     lines = (*lines_of_rows(dump, row), *denial.evidence[-1:])
-                    action = Action(at, node, Verb.CHANGE, file, ActionTrace.FILE_TIME, lines, is_inferred=True)
-                    yield replace(action, part="the owner or mode", detail="after this time")
+                    after = at.meant_as(Meaning.LAST_LINE)
+                    action = Action(after, node, Verb.CHANGE, file, ActionTrace.FILE_TIME, lines, is_inferred=True)
+                    yield replace(action, part="the owner or mode")
 
 
 def _last_denials(view: TimelineIndex, node: str) -> dict[str, Event]:

@@ -46,7 +46,7 @@ def _is_shown_by_states(index: CaseIndex, finding: Finding) -> bool:
     return is_about_nodes and bool(labels) and labels <= {"down", "absent"}
 
 
-def label_nodes(index: CaseIndex) -> dict[str, str]:
+def label_nodes(index: CaseIndex, rows: Sequence[OutageRow]) -> dict[str, str]:
     """Return the state of each member, unless that would mislead or contradict another statement."""
     at_end = index.case.at_end
     cut_off = {node for failure in index.look_up(at_end.ongoing) if _cuts_off(failure) for node in failure.nodes}
@@ -54,11 +54,12 @@ def label_nodes(index: CaseIndex) -> dict[str, str]:
     if uplink and uplink.has_lost_link:
         cut_off.add(uplink.node)  # It may have been plugged into another network.
     hosts = {guest.node for guest in at_end.guests if guest.state is GuestState.RUNNING}
+    out = {row.subject.removeprefix("node:") for row in rows if row.kind == "node" and row.ongoing}
     labels = {}
     for node in at_end.nodes:
         label, basis = _label_node(node), index.nodes[node.name].name_basis
         # A bare corosync ID may be a named node that is already listed.
-        is_needless_doubt = label == "unknown" and (basis == "id" or node.name in hosts | cut_off)
+        is_needless_doubt = label == "unknown" and (basis == "id" or node.name in hosts | cut_off | out)
         if basis != "placeholder" and not is_needless_doubt and not (label == "online" and node.name in cut_off):
             labels[node.name] = label
     return labels
