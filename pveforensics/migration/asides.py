@@ -1,4 +1,4 @@
-"""Quotes what releases up to 0.12.0 wrote about other incidents and in their key facts. A table has replaced that."""
+"""Quotes the stories of releases up to 0.12.0, and what they wrote about other incidents. A table has replaced that."""
 
 from collections.abc import Iterator
 
@@ -8,30 +8,17 @@ from pveforensics.case import schema
 from pveforensics.case.schema import OriginalPassage
 from pveforensics.migration.older_keys import OlderKeys
 
-_RETIRED_FACTS = {
-    "changes": "Changes",
-    "confidence": "Confidence",
-    "later_shutdown": "Later downtime",
-    "latest_evidence": "Latest evidence",
-    "nearest_outages": "Nearest outages",
-    "recurrence": "Risk of recurrence",
-    "requested_time": "Around the requested time",
-    "risk": "Configuration risk",
-    "root_cause": "Root cause",
-    "ticket": "Next step",
-    "unexplained_boot": "Unexplained boot",
-}
-_OF_OTHER_INCIDENTS = ("other_outage", "other_problem")
+_QUOTED_PARTS = ("other_matters", "impact", "events", "steps")
+"""The parts of a story that are worded differently today. Advice is never quoted, because it may have been withdrawn."""
 
 
 def quote_asides(document: schema.Document, older: OlderKeys) -> schema.Document:
-    """Return a report from before the table with those sentences in `original_summary`, and without those facts."""
+    """Return a report from before the table with those sentences in `original_summary`."""
     if older.availability is not None:
         return document
-    passages = (*document.original_summary, *_quote_other_incidents(document, older), *_quote_facts(document))
+    passages = (*document.original_summary, *_quote_other_incidents(document, older))
     filled = [passage for passage in passages if passage.text.strip() or passage.items or passage.quoted]
-    facts = [fact for fact in document.summary.facts if fact.topic not in _RETIRED_FACTS]
-    return replace(document, original_summary=filled, summary=replace(document.summary, facts=facts))
+    return replace(document, original_summary=filled)
 
 
 def _quote_other_incidents(document: schema.Document, older: OlderKeys) -> Iterator[OriginalPassage]:
@@ -43,11 +30,9 @@ def _quote_other_incidents(document: schema.Document, older: OlderKeys) -> Itera
     for incident in summary.incidents:
         yield OriginalPassage(incident=incident.incident, label="Before", text=incident.earlier)
     for story in document.stories:
-        lines = [statement.text for statement in story.statements if statement.kind in _OF_OTHER_INCIDENTS]
-        yield OriginalPassage(incident=story.incident, label="Other incidents", items=lines)
-
-
-def _quote_facts(document: schema.Document) -> Iterator[OriginalPassage]:
-    for fact in document.summary.facts:
-        if label := _RETIRED_FACTS.get(fact.topic):
-            yield OriginalPassage(label=label, text=f"{fact.answer} {fact.detail}".strip(), evidence=fact.evidence)
+        lines = [
+            statement.text
+            for statement in story.statements
+            if statement.part in _QUOTED_PARTS and not statement.command
+        ]
+        yield OriginalPassage(incident=story.incident, label="Story", items=lines)

@@ -132,6 +132,7 @@ def test_a_new_report_quotes_nothing():
 def test_the_retired_sentences_on_other_incidents_are_quoted(name):
     summary, document = stored(name).get("summary", {}), loaded(name).document
     retired = [problem["text"] for problem in summary.get("other_problems", ())]
-    retired += [fact["answer"] for fact in summary.get("facts", ()) if fact["topic"] == "root_cause"]
     assert [text for text in retired if text not in original_text(document)] == []
-    assert "root_cause" not in {fact.topic for fact in document.summary.facts}
+    assert {fact["topic"] for fact in summary.get("facts", ()) if fact["topic"] == "root_cause"} <= {
+        fact.topic for fact in document.summary.facts
+    }
