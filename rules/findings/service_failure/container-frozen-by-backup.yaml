@@ -16,9 +16,9 @@ headline:
 phrases:
   freeze.fields.why:
     deadlock: "The backup is waiting for a FUSE mount, likely one inside the frozen container"
-    fuse_allowed: "The backup failed, and a FUSE mount in the container is a possible cause"
+    fuse_allowed: "The run created no backup, and a FUSE mount in the container is a possible cause"
     stalled: "The backup began more than 30 minutes earlier and has not finished"
-    failed: "The backup failed in its final sync"
+    failed: "The final sync failed, so the run created no backup"
 check: {name: "Containers that a backup kept frozen", fallback: true}
 course: outage
 impact: {effect: hung, text: "Frozen by a backup"}

@@ -4,7 +4,7 @@ title: "{guests} was deleted and restored[[ on {node}]]"
 summary: "{guests} was down[[ on {node}]] from {miss.start} to {miss.end} because {miss.fields.actor} deleted it. It was restored from a backup."
 phrases:
   miss.fields.restore:
-    "*": "The changes to {guests} since the restored backup are lost."
+    "*": "{guests} has the data of the restored backup, without any later changes."
     unproven: "{guests} has only the data that the restored backup had."
     lossless: "{guests} was restored from a backup that had ended with the stop."
 headline:

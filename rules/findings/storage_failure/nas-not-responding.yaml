@@ -17,7 +17,7 @@ phrases:
   store.fields.hung_backup:
     "": "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"
     ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
-    interrupted: "The backup of {store.fields.backing_up} hung."
+    interrupted: "The backup of {store.fields.backing_up} hung and kept the guest locked."
   store.fields.dated_by:
     "": "[[The problem was detected at {store.start}.]]"
     timeout: "[[According to the timeout that the kernel logged, the server had not responded since {store.start}.]]"

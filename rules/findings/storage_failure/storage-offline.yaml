@@ -17,7 +17,7 @@ phrases:
   store.fields.hung_backup:
     "": "[[The outage includes storage {store.fields.other_storages} on the same server, {store.fields.lost_server}.]]"
     ongoing: "The backup of {store.fields.backing_up} hangs on it and keeps the guest locked."
-    interrupted: "The backup of {store.fields.backing_up} hung."
+    interrupted: "The backup of {store.fields.backing_up} hung and kept the guest locked."
   store.fields.ended_with_edit: {"yes": "the network configuration of the node was likely wrong"}
   store.fields.lacks: {"": "offline", vg: "unavailable", contact: "unreachable"}
   store.fields.lost_by: {"": "on", "*": "from"}

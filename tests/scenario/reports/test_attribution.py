@@ -37,8 +37,8 @@ def test_a_task_that_waited_for_the_lock_keeps_that_reason():
     assert "lock file" in listed_row(episode("23-start-hook-holds-lock"), "tried to stop").text
 
 
-def test_a_start_by_ha_follows_the_fence_of_the_same_second():
+def test_a_start_by_ha_follows_the_fence():
     case = episode("03-unreplicated-container-fails-over")
-    steps = ("confirmed the fencing", "HA started VM 230", "HA tried to start CT 250")
+    steps = ("for fencing", "HA started VM 230", "HA tried to start CT 250")
     positions = [listed_rows(case).index(listed_row(case, step)) for step in steps]
     assert positions == sorted(positions)

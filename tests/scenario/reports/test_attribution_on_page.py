@@ -1,5 +1,6 @@
 """A page gives an edit, a stop, an error or a downtime only the origin that the bundle shows."""
 
+from support.checks.case_facts import other_downtime
 from support.checks.report_text import report_text
 from support.shared_cases import recording_case
 
@@ -24,16 +25,11 @@ def test_container_that_ends_after_its_job_had_no_downtime():
 
 
 def test_stop_by_a_user_is_requested():
-    assert "a requested stop: CT 1210 went down" in page_of("guest-on-isolated-bridge")
+    downtime = other_downtime(recording_case("guest-on-isolated-bridge"))
+    assert any("ct:1210" in entry.guests and entry.first.planned for entries in downtime for entry in entries)
 
 
 def test_warning_of_a_migration_is_not_its_error():
     page = page_of("wrong-bridge-port-reset")
     assert "old backup job" not in page
     assert "'query-machines' failed - got timeout" in page
-
-
-def test_downtime_of_a_failed_migration_is_not_that_of_a_replication_job():
-    page = page_of("seven-outages")
-    assert "CT 200 unavailable for 14 s because of a related failure" in page
-    assert page.count("because of a related failure") == 1

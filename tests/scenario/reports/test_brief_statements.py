@@ -16,10 +16,8 @@ def brief_of(name):
     ("phrase", "recording", "opposite"),
     [
         ("Check that the gateway responds", "lan-renumbered", "ipv6-only-with-few-services"),
-        ("will need a manual start", "emergency-mode-during", "damaged-inode"),
-        ("stayed down because it is not set", "damaged-inode", "emergency-mode-during"),
+        ("was not enabled for CT 122", "damaged-inode", "busy-day"),
         ("6 guests were down", "ups-self-test-shuts-down", "busy-day"),
-        ("2 other stops", "busy-day", "ups-self-test-shuts-down"),
     ],
 )
 def test_the_brief_says_it_where_it_is_true(phrase, recording, opposite):

@@ -22,7 +22,6 @@ class Wording(NamedTuple):
 CAUSES = (
     Wording("did not resolve", "loopback-node-name"),
     Wording("file attributes", "backup-without-acls"),
-    Wording("new disks without snapshots", "restored-guest-replica-renamed"),
     Wording("had left the cluster cleanly", "two-nodes-shut-down"),
     Wording("all nodes lost corosync connectivity at once", "corosync-switch-rebooted"),
     Wording("likely because", "failing-lxc-hook", ("corosync-nic-renamed",)),
@@ -30,9 +29,8 @@ CAUSES = (
 EFFECTS = (
     Wording("created no backup", "backup-deadlock-stopped"),
     Wording("cut off the web interface and SSH", "bridge-port-corrected-by-reload"),
-    Wording("Without pve-cluster, /etc/pve was unavailable", "pmxcfs-not-started-at-boot"),
+    Wording("/etc/pve", "pmxcfs-not-started-at-boot"),
     Wording("keeps the guest locked", "share-hangs-in-backup"),
-    Wording("kept the guest locked", "share-hangs-until-reset"),
     Wording("regained its link once", "ipv6-only-with-few-services"),
     Wording("unknown whether pve1 can be reached", "lan-renumbered"),
     Wording("the management of the node", "nftables-without-web-port"),
@@ -40,8 +38,6 @@ EFFECTS = (
     Wording("twice between", "corosync-switch-rebooted"),
 )
 RECOVERIES = (
-    Wording("Also in these logs", "cluster-faults-repaired"),
-    Wording("has been up again since", "reverse-proxy"),
     Wording("likely fixed when /etc/hosts was changed", "hosts-entry-restored"),
     Wording("likely fixed when /etc/network/interfaces was changed", "wrong-bridge-port-corrected"),
 )

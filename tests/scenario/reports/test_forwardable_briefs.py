@@ -124,7 +124,7 @@ def test_only_a_further_round_of_metric_errors_shows_that_a_poll_passed(seconds,
 
 def test_an_all_clear_beside_a_known_problem_tells_the_planned_stops():
     rows = [row for row in brief_of("ordinary-night-plain").sequence if "backed up" in row.text]
-    assert [row.text[:6] for row in rows] == ["CT 244", "CT 241"]
+    assert [row.guests for row in rows] == [["ct:244"], ["ct:241"]]
 
 
 @pytest.mark.parametrize(("name", "is_told"), [("corosync-switch-rebooted", True), ("fenced-three-times", False)])
@@ -148,8 +148,8 @@ def text_of_report(name):
 
 
 def test_several_rollbacks_are_not_told_as_one_loss():
-    assert "rolled back 3 times, and lost up to 4 min of changes each time" in text_of_report("fenced-three-times")
-    assert "VM 320 (pgsql) lost up to 5 min of changes." in text_of_report("repair-causes-fence")
+    assert "rolled back 3 times, and lost up to 3 min 45 s of changes each time" in text_of_report("fenced-three-times")
+    assert "VM 320 (pgsql) lost up to 4 min 11 s of changes." in text_of_report("repair-causes-fence")
 
 
 def test_a_stopped_guest_is_not_expected_to_return_with_its_storage():

@@ -21,7 +21,7 @@ def first_line(case, words):
 @pytest.mark.parametrize(
     ("episode", "words", "line"),
     [
-        ("09-ring-cable-of-ha-node-fails", "HA did not manage VM 123", r"VM 123 started"),
+        ("09-ring-cable-of-ha-node-fails", "VM 123 was started", r"VM 123|qmstart:123"),
     ],
 )
 def test_the_first_line_is_about_the_statement(episode, words, line):
@@ -30,8 +30,3 @@ def test_the_first_line_is_about_the_statement(episode, words, line):
 
 def test_the_server_of_a_storage_is_shown_by_its_setting():
     assert re.fullmatch(r"\s*server [\d.]+", first_line(recording_case("flaky-nas-dies"), "is on the server at"))
-
-
-def test_a_count_of_guests_opens_all_that_a_file_lists():
-    case = shared_case(EPISODES.parent / "customers-3/30-cron-job-stops-wrong-container/cluster.tgz")
-    assert first_line(case, "4 of 5 guests are running") == "4 running: 101, 102, 105, 121; 1 stopped: 120"

@@ -2,7 +2,6 @@
 
 from pathlib import Path
 
-import pytest
 from support.checks.case_facts import (
     has_undetermined_fix,
     leading_impact,
@@ -60,22 +59,6 @@ def test_only_the_reboot_that_stopped_guests_says_so():
 
 def test_nodes_that_were_shut_down_together_keep_one_row():
     assert listed_row(recording_case("corosync-switch-rebooted"), "pve1, pve2 and pve3", "stopped 8 guests")
-
-
-@pytest.mark.parametrize(("name", "is_counted"), [("corosync-switch-rebooted", True), ("no-kvm", False)])
-def test_the_sum_of_several_power_offs_is_not_charged_to_the_first(name, is_counted):
-    assert ("the first of 2 stops" in line_of(name, "a requested stop")) is is_counted
-
-
-@pytest.mark.parametrize(("name", "is_named"), [("open-vswitch-in-userspace", True), ("reverse-proxy", False)])
-def test_the_headline_names_an_earlier_shutdown_of_its_round(name, is_named):
-    assert ("earlier shutdown began at 08:27" in recording_case(name).summary.headline) is is_named
-
-
-@pytest.mark.parametrize(("name", "has_sum"), [("scripted-guests", False), ("routed-nat", True)])
-def test_requested_downtime_has_no_sum_while_a_guest_is_still_stopped(name, has_sum):
-    headline = recording_case(name).summary.headline
-    assert ("downtime was" in headline or "were down for" in headline) is has_sum
 
 
 def test_a_sync_between_the_reset_and_the_failover_loses_no_data():

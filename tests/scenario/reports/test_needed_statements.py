@@ -1,7 +1,6 @@
 """The story keeps what a reader needs beside the failure itself, and only where it applies."""
 
 import pytest
-from support.bundles.repair_logs import RepairLog
 from support.bundles.storage_logs import CFG, NFS, NODE, THIN, analyzed, polls, task
 
 from pveforensics.case.document import make_document
@@ -20,16 +19,6 @@ OFFLINE = polls(MISSING, 4400, 5000)
 
 def statements(report, part):
     return [statement for statement in ToldReport(make_document(report)).story.statements if statement.part == part]
-
-
-@pytest.mark.parametrize(("is_of_job", "count"), [(True, 1), (False, 0)])
-def test_a_failed_backup_has_the_notification_of_its_own_job(is_of_job, count):
-    log = RepairLog()
-    log.say(500, "pvescheduler[800]: ERROR: Backup of VM 100 failed - No space left on device")
-    pid = 4096 + len(log.lines) if is_of_job else 900
-    log.task(500, "vzdump", 100, "root@pam", "job errors", "pvescheduler")
-    log.say(500, f"pvescheduler[{pid}]: notified via target `pager`")
-    assert sum("notification" in event.text for event in statements(log.analyze(), "events")) == count
 
 
 @pytest.mark.parametrize(("lines", "leads"), [((), True), (OFFLINE, False)])

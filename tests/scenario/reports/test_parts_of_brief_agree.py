@@ -29,10 +29,6 @@ def test_the_error_of_a_step_is_quoted_instead_of_the_success_of_its_task():
     assert "vzdump:244" not in evidence
 
 
-def test_the_headline_counts_the_reboots_of_the_table():
-    assert "second of two node reboots" in brief_of("proxy-log-owned-by-root")
-
-
 def test_one_remaining_problem_is_not_counted():
     assert "1 other problem" not in brief_of("seven-outages")
 

@@ -72,7 +72,7 @@ def test_the_network_is_restored_on_every_node_without_quorum():
 def test_a_restart_of_the_network_gets_no_advice_on_renaming_bridges():
     case = episode("customers-2/33-networking-restarted")
     assert missing_from(advice_of(case, "guest-ports-left-bridge"), "networking.service", "rename") == ["rename"]
-    assert "detached" in whole_story(case)
+    assert "not attached again" in whole_story(case)
 
 
 def test_a_bridge_that_went_down_without_a_restart_gets_that_advice():

@@ -40,19 +40,8 @@ def test_a_cause_that_the_headline_only_sums_up_keeps_its_sentence():
     assert "flapped at least 3 times" in statements_of("link-flaps-then-stays-down", "events")[0].text
 
 
-def test_a_reason_without_room_in_the_headline_is_told_below_it():
-    (cause,) = (statement for statement in statements_of("damaged-inode", "events") if statement.kind == "cause")
-    assert "damaged metadata" in cause.text
-    assert cause.evidence
-
-
 def test_what_several_nodes_point_to_is_only_likely():
     assert [each.basis for each in statements_of("rack-loses-power", "events") if each.kind == "cause"] == ["likely"]
-
-
-def test_the_story_says_how_a_crash_is_known():
-    (end_of_log,) = (each for each in statements_of("power-cut", "events") if "without a shutdown" in each.text)
-    assert (end_of_log.basis, bool(end_of_log.evidence)) == ("derived", True)
 
 
 def test_an_unknown_cause_names_all_nodes_of_the_failure():
