@@ -113,7 +113,13 @@ def _list_failures(report: ReportContent, rows: Sequence[OutageRow]) -> Iterator
 
 def _is_out_of_service(row: OutageRow) -> bool:
     """Return whether a row is measured downtime. Users notice neither a lock nor a failed backup."""
-    return not row.is_reported and row.kind not in ("lock", "backup")
+    return not row.is_reported and row.kind not in ("lock", "backup") and not _is_finished_job(row)
+
+
+def _is_finished_job(row: OutageRow) -> bool:
+    """Return whether a container ended by itself after a scheduled job. Any other stop has a requester or a reason."""
+    is_left_stopped = row.planned and row.ongoing and row.subject.startswith("ct:")
+    return is_left_stopped and not (row.actor or row.incident or row.facts.stays_down or row.facts.finding)
 
 
 def _is_downtime(incident: schema.IncidentSummary) -> bool:

@@ -21,7 +21,8 @@ def test_two_firewall_requests_are_not_told_as_one_edit():
 
 
 def test_container_that_ends_after_its_job_had_no_downtime():
-    assert "CT 203" not in page_of("scripted-guests")
+    downtime = other_downtime(recording_case("scripted-guests"))
+    assert [entry for entries in downtime for entry in entries if "ct:203" in entry.guests and entry.is_ongoing] == []
 
 
 def test_stop_by_a_user_is_requested():

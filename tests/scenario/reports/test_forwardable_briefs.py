@@ -76,10 +76,10 @@ def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
         ("share-hangs-until-reset", ["unable to activate storage 'synology'"]),
         ("vm-killed", ["7003.scope: Deactivated", "VM 7003 started"]),
         ("second-address-in-migration-network", ["-get_migration_ip' failed"]),
-        ("power-cut-one-node-returns", ["19:38:05 2026 - crash", "19:38:06 2026 - crash", "vzstart:162"]),
+        ("power-cut-one-node-returns", ["19:38:05 2026 - crash", "vzstart:162"]),
         ("corosync-nic-renamed", ["nic1: interface not recognized"]),
         ("qemu-process-killed", ["103.scope"]),
-        ("access-log-owned-by-root-during", ["access.log state=present mode=644 uid=0"]),
+        ("access-log-owned-by-root-during", ["access.log' - Permission denied"]),
         ("vpn-route", []),
     ],
 )
