@@ -177,7 +177,8 @@ class _NodeSteps:
         without_quorum = self.index.series(f"node:{self.node}", "inquorate").spans
         for window in without_quorum.touching(*open_span(boot.start, boot.end)):
             is_in_boot = window.end and window.end.us > boot.start.us and not (boot.end and window.end > boot.end)
-            if is_in_boot and window.fields.get("closed_by") == ClosedBy.GAINED:
+            is_later_loss = window.start is not None and window.start.us - boot.start.us > _FENCE_WINDOW_US
+            if is_in_boot and not is_later_loss and window.fields.get("closed_by") == ClosedBy.GAINED:
                 yield from self._milestone_at(window.end, _QUORATE, reversed(window.evidence), is_recovery=True)
                 return
         yield from list(self._rejoin_seen_by_peers()) or self._join_after_boot(boot.start)
@@ -193,9 +194,9 @@ class _NodeSteps:
             yield Milestone(start, _BOOTED, self.finding, record, self.node, is_recovery=True, why=why)
 
     def _join_after_boot(self, booted: Instant) -> Iterator[Milestone]:
-        """Yield the first join that follows a boot. The logs of the peers need not show the loss before it."""
-        for at, line in self.index.joins_of(self.node).around(booted, _FENCE_WINDOW_US):
-            if 0 <= at.us - booted.us <= _FENCE_WINDOW_US:
+        """Yield the first join within a minute of a boot. A later one can follow a restart of corosync."""
+        for at, line in self.index.joins_of(self.node).around(booted, MINUTE):
+            if 0 <= at.us - booted.us <= MINUTE:
                 yield from self._milestone_at(at, _REJOINED, (line,), is_recovery=True)
                 return
 

@@ -151,7 +151,7 @@ def _name_request(row: OutageRow) -> str:
     if row.condition == SKIPPED_AT_BOOT:
         return "It was not started at boot"
     clause = describe_request(row) or f"{capitalize(row.effect)} on request"
-    return capitalize(clause) if clause.startswith("it") else clause
+    return capitalize(clause) if clause.startswith(("it ", "a ", "the ")) else clause
 
 
 def _is_stop_of_node(row: OutageRow) -> bool:

@@ -55,6 +55,7 @@ _BAD_GUESTS = {
 _OTHER_GUESTS = {
     "running": ("{} is running", "{} are running"),
     "stopped": ("{} is stopped", "{} are stopped"),
+    "not_restarted": ("{} was stopped, and the logs show no restart", "{} were stopped, and the logs show no restart"),
     "unknown": ("It is unknown whether {} is running", "It is unknown whether {} are running"),
 }
 _SUSPENSIONS = ("ha-left-disarmed", "node-left-in-maintenance", "node-closed-to-transfers", "replication-switched-off")

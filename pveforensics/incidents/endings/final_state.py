@@ -89,7 +89,10 @@ def label_guests(index: CaseIndex, findings: Sequence[Finding], rows: Sequence[O
     last_rows = {row.subject: row for row in of_guests if row.subject in failed or not failed}
     ends = sorted({guest for finding in findings if finding.is_node_end for guest in finding.guests})
     guests = dict.fromkeys((*_list_impaired_guests(index, findings), *last_rows, *ends, *_find_stranded_guests(index)))
-    return {guest: label for guest in guests if (label := _label_beside_row(index, guest, last_rows.get(guest)))}
+    labels = {guest: _label_beside_row(index, guest, last_rows.get(guest)) for guest in guests}
+    left_off = (row.subject for row in of_guests if row.planned and row.end is None)
+    labels.update({guest: "not_restarted" for guest in left_off if labels.get(guest) == "unknown"})
+    return {guest: label for guest, label in labels.items() if label}
 
 
 def _list_impaired_guests(index: CaseIndex, findings: Sequence[Finding]) -> list[str]:

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from support.checks.case_facts import leading_incident, main_failure, time_of_day
+from support.checks.case_facts import leading_incident, list_text, main_failure, time_of_day
 
 from pveforensics.case.document import document_json, make_document
 from pveforensics.case.restore import restore_case
@@ -114,3 +114,20 @@ def test_last_line_is_only_the_earliest_time_of_an_unlogged_end(tmp_path, last, 
     (crash,) = [finding for finding in case.findings if finding.class_ == "unclean_boot"]
     assert crash.start.meaning is meaning
     assert any(row.bound == "earliest" for row in case.story) is meaning.is_earliest
+
+
+@pytest.mark.parametrize(("minute", "is_listed"), [("10", True), ("55", False)])
+def test_a_much_later_return_of_quorum_is_not_that_of_the_boot(tmp_path, minute, is_listed):
+    boot = "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC PMX 6.8.12-4"
+    component = "corosync[9]:   [QUORUM] This node is within the"
+    case = case_of(
+        tmp_path,
+        f"01:00:00 {boot}",
+        "02:08:01 CRON[7]: (root) CMD (true)",
+        f"02:10:00 {boot}",
+        f"02:{minute}:20 {component} non-primary component and will NOT provide any services.",
+        f"02:{minute}:33 {component} primary component and will provide service.",
+    )
+    crash = next(incident for incident in case.summary.incidents if incident.kind == "boot-without-shutdown")
+    rows = list_text(case, crash)
+    assert ("rejoined" in rows or "with quorum" in rows) is is_listed

@@ -109,3 +109,8 @@ def test_a_headline_on_daemons_that_are_still_stopped_names_none_that_is_back(no
         nodes.log(3000, f"systemd[1]: Stopping {unit}...", f"systemd[1]: Stopped {unit}.")
     nodes.log(3900, *(f"systemd[1]: Started {UNITS[name]}." for name in restarted))
     assert missing_from(nodes.analyze().summary.headline, *UNITS) == list(restarted)
+
+
+def test_the_status_does_not_doubt_that_guests_were_stopped_with_their_node():
+    case = shared_case(EPISODES / "34-one-of-two-nodes-off/cluster.tgz")
+    assert "CT 210 and VM 201 were stopped, and the logs show no restart." in case.at_end.brief
