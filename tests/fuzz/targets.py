@@ -340,9 +340,9 @@ def _recorder_seeds() -> Iterator[bytes]:
 
 
 def _failure_seeds() -> Iterator[bytes]:
-    """Yield the examples of all rules, stories and repairs, which reach every kind of failure with few lines."""
+    """Yield the examples of all rules and repairs, which reach every kind of failure with few lines."""
     examples = [example for rule in PACK.rules for example in rule.examples if example.fires]
-    examples += (example for entry in (*PACK.stories, *PACK.procedures) for example in entry.examples)
+    examples += (example for entry in PACK.procedures for example in entry.examples)
     return (samples.joined(example_files(example, PACK)) for example in examples)
 
 

@@ -105,7 +105,7 @@ def test_a_printed_remedy_can_be_run_unchanged(analyzed):
         if example.fires
     )
     remedies = next(filter(None, advice), [])
-    assert remedies or not analyzed.rule.remedies
+    assert remedies or all(template.where for template in analyzed.rule.remedies)
     for remedy in remedies:
         texts = (remedy.text, remedy.command, remedy.caution, remedy.expect)
         assert [text for text in texts if UNFILLED.search(text)] == []

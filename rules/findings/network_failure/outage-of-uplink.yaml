@@ -12,7 +12,7 @@ headline:
   now: "has no network connection"
   now_many: "have no network connection"
   recovered: "had a network connection again"
-  consequence: "[[{outage.fields.unknown_guests}]]"
+  lead: "[[{outage.fields.unknown_guests}]]"
   reason: "the node[[ {elsewhere}]] lost its network connection"
 criticality: high
 severity_reason: "neither the node nor its guests could be reached"

@@ -8,7 +8,7 @@ headline:
   because: "[[{battery.fields.battery}]]"
   consequence: "[[The monitor had lost contact with {end.fields.silent_ups}.]][[ A person or script on {request.node} had requested that shutdown.]]"
   reason: "the node[[ {elsewhere}]] was {end.fields.carried_out} by its UPS monitor"
-  lead: "[[The UPS had reported a power failure at {battery.start}.]]"
+  lead: "[[The UPS had reported a power failure at {battery.start}.]][[ The monitor had lost contact with {end.fields.silent_ups}.]]"
 phrases:
   battery.fields.battery: {low: "the UPS battery ran low after a power failure", in_use: "the UPS was running on battery after a power failure"}
   end.fields.carried_out: {"yes": "shut down", "": "asked to shut down"}

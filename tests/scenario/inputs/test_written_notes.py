@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.pve import case_of_paste, case_on_disk
-from support.checks.case_facts import what_happened
+from support.checks.case_facts import other_problems, printed_headline, what_happened
 
 FAILED_START = """lxc_init: 845 Failed to run lxc.hook.pre-start for container "517"
 TASK ERROR: startup for container '517' failed
@@ -22,7 +22,7 @@ def rules_of(result):
 
 def first_screen(result):
     summary = result.summary
-    return " ".join([summary.headline, *(part.text for part in summary.other_problems), what_happened(result)])
+    return " ".join([summary.headline, *(part.text for part in other_problems(result)), what_happened(result)])
 
 
 @pytest.mark.parametrize(
@@ -135,7 +135,7 @@ def test_two_absences_are_two_incidents(tmp_path, loss):
         f"{month} 12 09:00:00 alpha corosync[7]:   [TOTEM ] A new membership (1.{ring}4) was formed. Members joined: 2\n"
         for ring, month in enumerate(("Jan", "Feb"), 1)
     )
-    headline = case_of_paste(tmp_path, log).summary.headline
+    headline = printed_headline(case_of_paste(tmp_path, log))
     assert "10 Feb" in headline
     assert "Jan" not in headline
 

@@ -98,7 +98,7 @@ Mar 14 02:08:20 alpha systemd-journald[301]: Journal stopped
     assert headline_rules(case) == {"shut-down-by-ups"}
     assert leading_incident(case).category != "planned"
     assert "The UPS reported a power failure" in main_failure(case).summary
-    assert "eaton@198.51.100.7" in case.summary.headline
+    assert "eaton@198.51.100.7" in what_happened(case)
 
 
 def journal(*lines):
@@ -474,6 +474,5 @@ def test_a_fence_after_systemctl_kill_names_the_request_and_asks_for_no_core_dum
     log = re.sub(r"(?m)^(.*)corosync.service: Main process exited.*$", rf"\1{request}\n\1{ending}", log)
     write_tree({**files, "gamma/var/log/syslog": log.encode()}, tmp_path)
     case = analyze([str(tmp_path)], load_pack((), examples=False))
-    facts = {fact.topic: f"{fact.answer} {fact.detail}" for fact in case.summary.facts}
-    assert "systemctl kill" in facts["root_cause"]
-    assert "missing_evidence" not in facts
+    assert "systemctl kill" in what_happened(case)
+    assert "missing_evidence" not in {fact.topic for fact in case.summary.facts}

@@ -70,7 +70,7 @@ def test_only_oopses_in_unrelated_code_point_to_the_memory(functions, scattered)
 def test_all_restarts_in_a_list_of_boots_are_counted():
     boot = " {:2} {:032x} Sun 2026-02-15 {:02}:03:00 UTC Sun 2026-02-15 {:02}:02:00 UTC\n"
     rows = "".join(boot.format(number - 4, 2**127 + number, 4 * number, 4 * number + 4) for number in range(5))
-    assert "4 times" in case({"boots.txt": f"root@alpha:~# journalctl --list-boots\n{rows}"}).summary.headline
+    assert "four times" in case({"boots.txt": f"root@alpha:~# journalctl --list-boots\n{rows}"}).summary.headline
 
 
 def test_the_refused_start_of_a_running_guest_is_no_failure_in_a_task_list():

@@ -7,7 +7,7 @@ import re
 import pytest
 from support.bundles.fleet_bundles import Visit, bundle_files
 from support.bundles.pve import case_on_disk, corosync
-from support.checks.case_facts import found_status, leading_rows, main_failure, topics
+from support.checks.case_facts import found_status, leading_rows, main_failure, printed_headline, topics
 from support.simulations.cluster_simulation import tarball
 
 from pveforensics import pipeline
@@ -97,7 +97,7 @@ def displayed_status(case):
 
 def test_a_log_that_begins_with_a_recent_boot_gives_no_all_clear(analyze):
     case = analyze(alpha=[*boot("02:16"), *routine("02:30:00")])
-    assert case.summary.headline.startswith("alpha booted at 02:16")
+    assert printed_headline(case).startswith("alpha booted at 02:16")
     assert (case.summary.status, displayed_status(case)) == ("unknown", "unknown")
     assert nodes_with_first_boot(case) == {"alpha"}
 

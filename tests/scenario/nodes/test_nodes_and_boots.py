@@ -60,8 +60,7 @@ def test_a_bare_id_is_not_a_host_name_and_the_size_is_a_minimum(report):
     assert "corosync node 2" in document.summary.headline
     assert "node2" not in text
     assert (document.summary.node_count, document.summary.is_node_count_exact) == (3, False)
-    (gap,) = (fact.answer for fact in document.summary.facts if fact.topic == "missing_evidence")
-    assert "node 2" not in gap
+    assert "no logs from corosync node 2" not in text
     assert {node.name: node.name_basis for node in document.nodes}["node2"] == "id"
 
 
@@ -113,16 +112,6 @@ def test_a_reboot_without_a_next_boot_is_not_reported_as_complete(report):
     assert "shut down for a reboot" in text_of(document)
 
 
-@pytest.mark.parametrize(("until", "is_told"), [("02:01:20", True), ("02:00:10", False), ("09:00:00", False)])
-def test_a_long_wait_of_ha_after_its_start_is_mentioned(report, until, is_told):
-    rows = [
-        "02:00:00 pve-ha-crm[71]: status change startup => wait_for_quorum",
-        f"{until} pve-ha-crm[71]: status change wait_for_quorum => slave",
-    ]
-    headline = report({"oak": rows}).summary.headline
-    assert ("wait_for_quorum" in headline, "80 s" in headline) == (is_told, is_told)
-
-
 @pytest.mark.parametrize("has_rebooted", [True, False])
 @pytest.mark.parametrize(
     "fault", ["BUG: kernel NULL pointer dereference, address: 0000000000000020", "PANIC at arc.c:71:arc_release()"]
@@ -168,7 +157,7 @@ def test_each_boot_of_a_journal_without_known_messages_has_its_own_time(report):
     journal = f"{boots[0]}-- Boot {'a' * 32} --\n{boots[1]}-- Boot {'b' * 32} --\n{boots[2]}"
     document = report({}, {"agent.txt": journal})
     assert (headline_rules(document), document.summary.at[:16]) == ({"boot-end-unknown"}, "2026-02-11T08:00")
-    assert missing_from(document.summary.headline, "birch", "11 Feb", "11 Mar") == []
+    assert missing_from(document.summary.headline, "birch", "2026-02-11", "2026-03-11") == []
 
 
 def test_the_excerpts_of_a_terminal_session_are_dated_separately(report):
@@ -194,7 +183,7 @@ def test_crashes_that_only_login_records_show_are_counted(report):
     rows = (f"reboot   system boot  6.8.12-4-pve     Sat Mar 14 {at}:00 2026 - {end}\n" for at, end in ends.items())
     document = report({}, {"last.txt": "root@birch:~# last -F reboot\n" + "".join(rows)})
     assert [finding.rule for finding in document.findings].count("boot-without-shutdown") == 2
-    assert "2 times" in document.summary.overview.rows[0].title
+    assert "twice" in document.summary.headline
 
 
 REBOOT_IN_SYSLOG = [

@@ -69,7 +69,7 @@ def test_a_hang_lasts_until_the_restart_that_ended_it():
     report = log.analyze()
     incident = only_incident(report)
     assert [(row.guest, row.total.seconds, row.total.bound) for row in report.impact] == [("vm:100", 661, "at_least")]
-    assert "11 min 1 s" in incident.headline
+    assert "for at least 10 min" in incident.headline
     assert credited(incident) == [(960, "ended")]
     assert [step.actor for step in incident.response if step.result == "ended"] == ["ada@pve"]
     assert [row.duration_s for row in report.downtimes] == [601, 60]

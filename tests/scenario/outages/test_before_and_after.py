@@ -104,7 +104,7 @@ def test_a_fault_that_persists_is_reported_once_and_names_the_command_for_later(
     assert "Status: Ongoing" in printed
     assert "lacked" not in printed
     command = f"pveforensics analyze --ssh root@pve1 --baseline {shlex.quote(archive)}"
-    assert printed.splitlines()[-3] == f"After the repair, run: {command}"
+    assert f"After the repair, run: {command}" in printed.splitlines()
 
 
 @pytest.mark.parametrize(

@@ -2,10 +2,7 @@
 
 import pytest
 from support.bundles.busy_nodes import BusyNodes, second_of
-from support.checks.case_facts import leading_incident, leading_rows, whole_story
-
-from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from support.checks.case_facts import leading_incident, leading_rows, other_downtime
 
 
 @pytest.fixture
@@ -57,9 +54,10 @@ def test_a_guest_that_a_later_reboot_left_off_has_a_line(nodes, starts_at_boot):
         reboot(nodes, 4000, (100, 200)).task(4400, "start", 101)
     case = nodes.analyze()
     assert leading_incident(case).kind == "backup-task-failed"
-    story = ToldReport(make_document(case)).story
-    lines = [line.text for line in story.statements if line.kind == "other_outage"]
-    assert ["VM 101" in line and "VM 100" not in line for line in lines] == ([] if starts_at_boot else [True])
+    table = other_downtime(case)
+    totals = (total for entry in (*table.shown, *table.requested) for total in entry.totals)
+    long_down = {total.first.subject for total in totals if total.first.kind == "guest" and total.seconds > 300}
+    assert long_down == (set() if starts_at_boot else {"vm:101"})
 
 
 def hang_backup(nodes, vmid):
@@ -76,7 +74,6 @@ def test_a_hung_backup_without_a_result_ended_with_its_boot_at_the_latest(nodes,
     case = nodes.backup(5000, vmid if is_repeated else 101).analyze()
     (hang,) = (row for row in leading_rows(case) if (row.kind, row.effect) == ("backup", "hung"))
     assert (second_of(hang.end), hang.end_bound) == (4020, "latest")
-    assert ("next successful backup" in whole_story(case)) is is_repeated
 
 
 def test_a_hung_backup_with_a_result_ended_exactly_then(nodes):

@@ -3,7 +3,7 @@
 import pytest
 from support.bundles.edited_node import INTERFACES, STORAGES, EditedNode
 from support.bundles.pve import case, pack
-from support.checks.case_facts import all_stories, headline_rules, listed_rows, time_of_day
+from support.checks.case_facts import all_stories, headline_rules, listed_rows, time_of_day, what_happened
 from support.checks.laws_of_networks import LAWS_OF_NETWORKS
 from support.shared_cases import recording_case
 
@@ -60,7 +60,7 @@ def test_a_guest_has_no_row_if_the_interface_of_its_node_is_unknown(device):
 
 
 def test_guests_may_have_been_cut_off_if_that_interface_is_unknown():
-    assert "may have been cut off" in case(bundle(lost_peers(), device="bridge=vmbr0,ip=dhcp")).summary.headline
+    assert "may have been cut off" in what_happened(case(bundle(lost_peers(), device="bridge=vmbr0,ip=dhcp")))
 
 
 REMOTE_LOGIN = ("02:14:30", "sshd[5]: Accepted password for root from 203.0.113.9 port 5151 ssh2")

@@ -161,7 +161,7 @@ def test_a_stop_of_corosync_is_planned_unless_the_peer_loses_quorum_with_it(has_
     settings = {"alpha/etc/pve/corosync.conf": f"nodelist {{\n{''.join(members)}}}\ntotem {{\ncluster_name: a\n}}\n"}
     case = lawful(*shared, *stop, *start, files=settings | log_of_beta(*shared, *left, *alone))
     assert [row.planned for row in case.outages if row.subject == "quorum:alpha"] == [not has_peer_lost_quorum]
-    assert ("alpha also lost quorum" in case.summary.headline) is has_peer_lost_quorum
+    assert ("beta lost quorum" in case.summary.headline) is has_peer_lost_quorum
 
 
 @pytest.mark.parametrize(("synced", "expected"), [(1200, [(1000, 1200), (1500, None)]), (900, [(1000, None)])])

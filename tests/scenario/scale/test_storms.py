@@ -5,7 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 from support.bundles.pve import NODES, case_on_disk, corosync
-from support.checks.case_facts import fields_of, leading_incident, main_failure
+from support.checks.case_facts import fields_of, leading_incident, main_failure, printed_headline
 from support.variations import seeds
 
 from pveforensics.case.document import make_document
@@ -142,7 +142,7 @@ def test_a_limit_on_findings_keeps_the_count_and_is_no_damage(tmp_path, monkeypa
     for number in range(12):
         cluster.isolate(600 + number * 200, 50)
     case = cluster.analyze(tmp_path, 3600)
-    assert " 12 times between 01:10 and 01:47" in case.summary.headline
+    assert " 12 times between 01:10 and 01:47" in printed_headline(case)
     assert [incident for incident in case.summary.incidents if incident.category != "risk"] == [leading_incident(case)]
     gaps = [each.text for each in tell_report(make_document(case)).story.statements if each.kind == "unread"]
     assert gaps == ["Not all results are listed, because there are too many."]

@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import case_on_disk
 from support.bundles.repair_logs import GUEST, START, TOO_MANY_CORES, RepairLog, failed_start
 from support.checks.brief_text import brief_text
-from support.checks.case_facts import listed_rows, missing_from, sequence_of
+from support.checks.case_facts import listed_rows, missing_from, printed_headline, sequence_of
 from support.checks.report_text import report_text
 
 from pveforensics.case.document import make_document
@@ -51,7 +51,7 @@ def test_guests_that_were_removed_together_are_counted():
         log.task(600 + 3 * number, "qmstop", 100 + number)
         log.task(602 + 3 * number, "qmdestroy", 100 + number)
     case = log.analyze()
-    assert "80 guests were stopped between 02:10 and 02:13 and then removed" in case.summary.headline
+    assert "80 guests were stopped between 02:10 and 02:13 and then removed" in printed_headline(case)
     assert [(row.at.seconds_since(START), row.count) for row in listed_rows(case)] == [(20, 80), (600, 80), (602, 80)]
 
 
