@@ -38,7 +38,6 @@ from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.affected_guests import list_affected_guests, sum_stops
 from pveforensics.incidents.impact.downtime import row_of_stop
 from pveforensics.incidents.impact.downtime_rows import list_downtimes
-from pveforensics.incidents.impact.exposed_guests import find_storages_without_guests
 from pveforensics.incidents.impact.impact_level import rate_impact, rules_out_downtime
 from pveforensics.incidents.impact.impact_rows import find_effects
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
@@ -267,7 +266,6 @@ def assess_incident(
         graver_effects=find_graver_effects(view, () if recovery else ongoing),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
-        storages_without_guests=() if impact else find_storages_without_guests(index, view.findings),
         absent_nodes=_absent_nodes(index, view, status),
         risks=risks,
         obstacles=_obstacles(index, impact),

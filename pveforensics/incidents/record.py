@@ -93,7 +93,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """A failure that came first, and lasted until its node went down for no known reason."""
     later_fault: Finding | None
     """A second fault that kept the node from returning to service."""
-    storages_without_guests: Sequence[str]
     absent_nodes: Sequence[str]
     """The nodes of the main failure that have not rejoined the cluster."""
     risks: Sequence[Finding]

@@ -2,7 +2,7 @@ id: leftover-lockout
 stage: leftovers
 goal: Correct {lockout_file}, which would block access with the firewall on. The firewall has been off since {at}.
 cautions:
-  - Do not turn the firewall on before that, because it would lock you out or cut off a node. A reboot also starts a stopped firewall.
+  - Do not turn the firewall on before that, because it would lock you out or cut off a node. If it was only stopped, and not disabled, a reboot starts it.
 forbids:
   - pve-firewall start
   - systemctl start pve-firewall

@@ -1,6 +1,6 @@
 """The guests whose node went down or became unreachable, although no line shows what became of them."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from msgspec import Struct
 
@@ -15,7 +15,6 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 
 _SHOW_LOSS_OF_PEERS = ("network_failure", "quorum_loss")
 _SHOW_OUTAGES = NODE_ENDING_CLASSES.union(_SHOW_LOSS_OF_PEERS)
-_RULES_WITH_STORAGE_IDS = ("iscsi-lost", "nas-not-responding", "storage-offline")
 _SAME_FAILURE_US = 3 * MINUTE
 """The loss of a node, its reset and its fence all follow each other within this time."""
 
@@ -112,22 +111,3 @@ def _describe(outage: NodeOutage) -> str:
     if outage.is_confirmed:
         return f"On {outage.node} when the node went down. The logs do not show whether it was running"
     return f"On {outage.node} when the node dropped out of the cluster. No log shows whether the node kept running"
-
-
-def find_storages_without_guests(index: CaseIndex, findings: Iterable[Finding]) -> list[str]:
-    """Return the unreachable storages, if nothing else failed and every guest is known to have its disks elsewhere."""
-    failures = list(filter(is_failure, findings))
-    if any(failure.rule == "iscsi-lost" for failure in failures):
-        failures = [failure for failure in failures if failure.rule != "iscsi-session-down"]
-    are_named = all(failure.rule in _RULES_WITH_STORAGE_IDS and failure.storages for failure in failures)
-    # Disks may have been moved away since an outage that is over.
-    are_current = all(failure.id in index.ongoing for failure in failures)
-    if not are_named or not are_current or "vmlist" not in index.source_kinds:
-        return []
-    failed = {name for failure in failures for name in failure.storages}
-    return sorted(failed) if _are_all_disks_elsewhere(index, failed) else []
-
-
-def _are_all_disks_elsewhere(index: CaseIndex, storages: set[str]) -> bool:
-    used = map(index.case.history.guest_storages.get, index.guests)
-    return all(known is not None and storages.isdisjoint(known) for known in used)

@@ -183,7 +183,7 @@ def test_crashes_that_only_login_records_show_are_counted(report):
     rows = (f"reboot   system boot  6.8.12-4-pve     Sat Mar 14 {at}:00 2026 - {end}\n" for at, end in ends.items())
     document = report({}, {"last.txt": "root@birch:~# last -F reboot\n" + "".join(rows)})
     assert [finding.rule for finding in document.findings].count("boot-without-shutdown") == 2
-    assert "twice" in document.summary.headline
+    assert [incident.kind for incident in document.summary.incidents].count("boot-without-shutdown") == 2
 
 
 REBOOT_IN_SYSLOG = [

@@ -13,6 +13,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.rulepack import load_pack
+from pveforensics.summary import pages
 
 FACTOR = 4
 PACK = load_pack(examples=False)
@@ -30,7 +31,8 @@ def write_reports(bundle):
 
 
 @pytest.mark.parametrize("axis", [AXES[name] for name in TESTED_AXES], ids=TESTED_AXES)
-def test_the_work_of_each_function_grows_no_faster_than_the_input(axis, tmp_path):
+def test_the_work_of_each_function_grows_no_faster_than_the_input(axis, tmp_path, monkeypatch):
+    monkeypatch.setattr(pages, "MOST_PAGES", 2)  # Their number is limited, but the small input would not reach ten.
     write_tree(axis.make(axis.test_size), tmp_path / "small")
     write_tree(axis.make(axis.test_size * FACTOR), tmp_path / "large")
     reports = []

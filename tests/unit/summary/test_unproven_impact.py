@@ -1,11 +1,9 @@
 """The impact and the status where no downtime is logged, or only a planned one."""
 
 import pytest
-from msgspec.structs import replace
 from small_cases import END, account, downtime, finding, interval, rebooted, reset
 
-from pveforensics.incidents.assess import assess_case
-from pveforensics.model import Course, Criticality, Ending, Headline, SourceInfo
+from pveforensics.model import Course, Criticality, Ending, Headline
 from pveforensics.rulepack.clauses import CausalPath
 
 TASK = {
@@ -56,17 +54,6 @@ def test_an_outage_begins_when_the_guest_lost_its_network(basis, bound):
     link = finding(start=540, end=600, rule="link", class_="network_failure")
     case = account(link, reset(), intervals=intervals, nodes=[rebooted("alpha")])
     assert [(row.total.seconds, row.total.bound) for row in case.impact] == [(140, bound)]
-
-
-@pytest.mark.parametrize(
-    ("used", "is_unused"), [({"vm:101": ("local",)}, True), ({"vm:101": ("san",)}, False), ({}, False)]
-)
-def test_a_storage_has_no_guests_only_if_all_disks_are_known(used, is_unused):
-    case = account(finding(end=None, rule="iscsi-lost", class_="storage_failure", storages=("san",)))
-    sources = (*case.sources, SourceInfo("beta/guests", "beta", "vmlist", 0, "", 1))
-    history = replace(case.history, guest_nodes={"vm:101": "alpha"}, guest_storages=used)
-    (incident,) = assess_case(replace(case, sources=sources, history=history)).incidents
-    assert bool(incident.storages_without_guests) is is_unused
 
 
 def test_the_end_of_one_daemon_is_not_the_whole_cause_of_a_storage_outage():
