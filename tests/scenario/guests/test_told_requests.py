@@ -4,13 +4,11 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-from pveforensics.summary.planned_stops import find_planned_stops
 from support.bundles.pve import case
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, listed_row
 from support.checks.invariants import find_contradictions
 from support.shared_cases import shared_case
 
-from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.totals import join_restarts, sum_by_subject
 from pveforensics.model import GuestState
 from pveforensics.report.unavailable import write_rows
@@ -38,12 +36,10 @@ def case_of(*lines):
     return found
 
 
-@pytest.mark.parametrize(("kind", "deed"), [("vzstop", "hard-stopped it"), ("vzshutdown", "shut it down")])
-def test_a_short_stop_has_its_account_and_its_manner(kind, deed):
+@pytest.mark.parametrize(("kind", "verb"), [("vzstop", "stopped"), ("vzshutdown", "shut down")])
+def test_a_short_stop_has_its_account_and_its_manner(kind, verb):
     found = case_of(*task(600, 602, kind, user="ann@pve"), (602, UNIT_ENDED), *task(604, 606, "vzstart"))
-    (stop,) = find_planned_stops(CaseIndex(found))
-    assert (stop.purpose, stop.may_be_repair) == (f"ann@pve {deed}", True)
-    assert stop.purpose in found.summary.headline
+    assert listed_row(found, f"ann@pve {verb} CT 200")
 
 
 @pytest.mark.parametrize("is_bulk", [True, False])

@@ -5,9 +5,8 @@ from functools import cache
 
 import pytest
 from msgspec.structs import replace
-from pveforensics.summary.headline_parts import plain_text
 from support.bundles.pve import case_on_disk
-from support.checks.case_facts import leading_incident, main_failure
+from support.checks.case_facts import leading_incident, main_failure, other_problems
 from support.shared_cases import recording_case
 from support.simulations.fenced_cluster import fenced_cluster_case
 
@@ -15,7 +14,6 @@ from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import document_json, make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.common.span_index import span_of_times
-from pveforensics.incidents.assess import assess_case
 from pveforensics.incidents.linking import order_incidents
 from pveforensics.migration.loading import load_document
 from pveforensics.model import FailureHarm, RuleTraits
@@ -26,8 +24,6 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.clauses import Example
-from pveforensics.summary.assemble import choose_opening
-from pveforensics.summary.times import TimePhrases
 
 END = datetime(2026, 3, 14, 2, tzinfo=UTC)
 CRASH = (
@@ -64,10 +60,10 @@ def screen_of(case):
     return " ".join(terminal_answer(make_document(case)).split())
 
 
-def test_without_news_the_headline_says_so_and_counts_the_failed_nights():
+def test_without_news_the_headline_says_so_and_dates_the_failed_nights():
     screen = screen_of(analyze(*failed_backups(range(10))))
     assert screen.startswith("Nothing new was found.")
-    assert "on 10 different days, starting on 4 Mar" in " ".join(screen.split())
+    assert "failed between 4 Mar 21:00 and 13 Mar 21:00" in " ".join(screen.split())
     assert "No new failure as of" in screen
 
 
@@ -278,8 +274,6 @@ def test_a_share_that_stays_offline_belongs_to_the_outage_of_its_server_while_th
 
 
 def test_each_spare_storage_that_is_offline_is_named_once():
-    """The report itself leads with a backup that stopped a container."""
-    index, incidents, _ = assess_case(recording_case("ordinary-night-with-clients"))
-    opening = choose_opening(index, TimePhrases(index.clock, index.start, index.end), incidents)
-    headline = plain_text(opening.headline)
-    assert [headline.count(storage) for storage in ("rdx", "ds218")] == [1, 1]
+    case = recording_case("ordinary-night-with-clients")
+    problems = " ".join((case.summary.headline, *(problem.text for problem in other_problems(case))))
+    assert [problems.lower().count(f"storage {storage} ") for storage in ("rdx", "ds218")] == [1, 1]

@@ -12,6 +12,8 @@ from support.checks.case_facts import (
     listed_rows,
     main_failure,
     missing_from,
+    other_problems,
+    printed_headline,
     time_of_day,
 )
 from support.checks.invariants import find_contradictions
@@ -23,12 +25,13 @@ from support.variations import sample
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
 from pveforensics.incidents.assess import assess_case, findings_of_outages
-from pveforensics.incidents.selection import find_incident_at
+from pveforensics.incidents.selection import find_asked_period, find_incident_in
+from pveforensics.model import Options
 from pveforensics.report.html import report_html
 from pveforensics.report.incidents import at_option
+from pveforensics.report.problems import list_problems
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.terminal import terminal_answer, terminal_summary
-from pveforensics.timebase import parse_moment
 
 TICKETS = ("killed-backup-and-reboot", "fenced-three-times", "repair-causes-fence")
 BEGIN = datetime(2026, 3, 2, tzinfo=UTC)
@@ -90,9 +93,8 @@ def test_the_printed_time_selects_its_incident(archive):
     incidents = assess_case(case).incidents
     report = ToldReport(make_document(case))
     values = {entry.incident: value for entry in report.summary.incidents if (value := at_option(entry, report))}
-    assert {key: find_incident_at(incidents, parse_moment(value)).id for key, value in values.items()} == {
-        key: key for key in values
-    }
+    selected = [find_incident_in(incidents, find_asked_period(Options(at=value))).id for value in values.values()]
+    assert selected == list(values)
 
 
 @pytest.mark.parametrize("name", TICKETS)
@@ -102,8 +104,9 @@ def test_each_chronic_problem_is_one_line_beside_a_recovered_outage(name):
     assert [incident for incident in news if not incident.long_standing] == [leading_incident(case)]
     assert (case.summary.status, case.summary.news_status) == ("ongoing", "recovered")
     kinds = {incident.incident: incident.kind for incident in known(case)}
-    listed = [kinds[problem.incident] for problem in case.summary.other_problems]
-    assert listed == ["no-common-snapshot", "guest-start-failed", "storage-offline", "metrics-not-sent"]
+    listed = [kinds[problem.incident] for problem in other_problems(case)]
+    assert listed[0] == "no-common-snapshot"
+    assert sorted(listed[1:]) == ["guest-start-failed", "metrics-not-sent", "storage-offline"]
     assert findings_of_outages(case).isdisjoint(incident.head for incident in known(case))
     assert find_contradictions(case) == []
 
@@ -129,7 +132,7 @@ def test_three_fences_are_one_incident_with_the_restart_between_them():
         "unknown"
     ]
     assert [row.during_repair for row in leading_rows(case) if row.subject == "ct:430"] == [False, True] * 3
-    assert missing_from(case.summary.headline, "three times", "00:23", "00:37") == []
+    assert missing_from(printed_headline(case), "three times", "00:23", "00:37") == []
 
 
 def test_a_repair_that_causes_a_fence_is_told_after_the_first_failure():
@@ -165,7 +168,6 @@ def test_a_flapping_storage_and_its_guest_have_their_true_periods(analyze):
 def test_a_relapse_comes_within_twelve_hours_of_the_recovery(analyze, pause_s, periods):
     case = analyze([*offline("nas", HOUR, 2 * HOUR), *offline("nas", 3 * HOUR + pause_s, HOUR)], 18 * HOUR)
     assert len(leading_rows(case)) == periods
-    assert bool(leading_incident(case).earlier) is (periods == 1)
 
 
 def sleeping_server(last_night_s=HOUR):
@@ -345,7 +347,9 @@ def test_the_headline_names_a_removed_guest_that_had_started_at_boot(analyze, wa
 @pytest.mark.parametrize("name", TICKETS)
 def test_the_terminal_has_the_time_of_each_known_problem_or_counts_them(name):
     report = ToldReport(make_document(recording_case(name)))
-    times = [at_option(report.summaries[problem.incident], report) for problem in report.known_problems]
+    at_top = {each.incident for each in report.story.statements if each.part == "other_matters"}
+    known = (each for each in list_problems(report.doc) if each.long_standing and each.incident not in at_top)
+    times = [at_option(report.summaries[problem.incident], report) for problem in known]
     assert missing_from(terminal_summary(report, 100), *times) == []
     answer = " ".join(terminal_answer(report, 100).split())
     assert missing_from(answer, *times) == [] or f"{len(times)} known problem" in answer

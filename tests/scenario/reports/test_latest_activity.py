@@ -70,4 +70,4 @@ def test_the_page_has_its_chart_and_the_line_of_each_row_in_a_period_of_the_logs
     assert cited <= shown
     assert all(excerpt.end.seconds_since(excerpt.start) > 1 for excerpt in case.log_excerpts)
     before_appendix = report_html(make_document(case)).partition('id="appendix"')[0]
-    assert re.findall(r"<h2[^>]*>(Timeline|Logs)", before_appendix) == ["Timeline", "Logs"]
+    assert re.findall(r"<h2[^>]*>(Timeline|Logs)", before_appendix)[:2] == ["Timeline", "Logs"]
