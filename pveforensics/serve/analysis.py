@@ -31,12 +31,13 @@ from pveforensics.report.output_files import encode_text
 from pveforensics.report.page.outage_lookup import list_logged_periods
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.prose import plain_headline, plain_prose
+from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import shorten, show_whole_name
 from pveforensics.report.story.compose import ToldReport
 from pveforensics.report.story.reading import StoryReading
 from pveforensics.report.story.statements import StatementKind
 from pveforensics.report.subject_choices import list_choices, name_choices
+from pveforensics.report.text_reading import TextReading
 from pveforensics.rulepack import load_pack
 from pveforensics.serve.case_options import (
     ACCEPT_FILE,
@@ -254,7 +255,7 @@ def _summarize(document: Document, summary: Summary, content: ToldReport) -> Ana
     nodes = [node.name for node in document.nodes if node.name != UNKNOWN_NODE]
     return AnalysisResult(
         exit=0 if document.complete else 4,
-        sentence=_one_line(plain_headline(document.summary)),
+        sentence=_one_line(TextReading(content).headline.plain),
         status=summary.status.value,
         outcome=ShownOutcome(outcome.status, outcome.name),
         alerts=_list_alerts(content),

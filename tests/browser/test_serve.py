@@ -17,14 +17,12 @@ from typing import NamedTuple
 
 import pytest
 from axe_core import AXE, needed, violations
+from support.checks.case_facts import printed_headline
 from support.recordings.unpacking import unpack
 from support.shared_cases import shared_case
 from support.simulations import compose
 from support.simulations.cluster_simulation import tarball
 from support.variations import sample
-
-from pveforensics.case.document import make_document
-from pveforensics.report.prose import plain_headline
 
 pytestmark = pytest.mark.browser
 FILES = compose.SCENARIOS["isolated-node-fenced"]().files
@@ -304,7 +302,7 @@ def test_an_unpacked_archive_gives_the_headline_of_the_archive(site, new_page, t
         chooser.value.set_files(tmp_path / "cluster")
     page.get_by_text(f"{count} files are ready to upload.").wait_for()
     case = upload_and_read(page)
-    assert case["sentence"] == plain_headline(make_document(shared_case(archive)).summary)
+    assert case["sentence"] == printed_headline(shared_case(archive))
     assert case["complete"]
 
 

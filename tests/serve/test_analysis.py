@@ -23,7 +23,8 @@ from pveforensics.migration.loading import load_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.prose import plain_headline
+from pveforensics.report.story.compose import tell_report
+from pveforensics.report.text_reading import TextReading
 from pveforensics.resources import demo_bundle
 from pveforensics.serve import analysis, supervisor
 from pveforensics.serve.messages import ChildOrder
@@ -89,7 +90,11 @@ def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     while (case := client.get(f"{page}?wait=50").json())["exit"] is None:
         pass
     document = load_document(client.get(case["document"]).content, "case.json")
-    assert (case["state"], case["exit"], case["sentence"]) == ("done", 0, plain_headline(document.summary))
+    assert (case["state"], case["exit"], case["sentence"]) == (
+        "done",
+        0,
+        TextReading(tell_report(document)).headline.plain,
+    )
     assert (case["cluster"], case["severity"]) == (document.cluster.name, document.summary.severity)
     assert client.get(case["report"]).text == report_html(document)
     ticket = client.get(case["ticket"]).text
