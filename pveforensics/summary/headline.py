@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import has_left_data, is_power_off, last_lines_of, lines_of
+from pveforensics.incidents.failures import has_left_data, is_power_off, last_lines_of, lines_of, runs_twice
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -160,7 +160,9 @@ def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
     """Return what did more harm than the main failure, and what kept its node from returning."""
     later = incident.later_fault
     is_news = later is not None and later.headline.because and later not in incident.graver_effects
-    groups = (incident.graver_effects, [later] if later and is_news else [])
+    # A sentence without a time would seem to hold for each of several outages.
+    is_of_one_period = incident.has_relapsed and not any(each in incident.ongoing for each in incident.graver_effects)
+    groups = (() if is_of_one_period else incident.graver_effects, [later] if later and is_news else [])
     return [group for group in groups if group and not doubt_about(group[0])]
 
 
@@ -198,6 +200,8 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) ->
     by_course = group_by_key(((not guest.last.ongoing, guest.last.end is None), guest) for guest in guests)
     for course in sorted(by_course):
         alike = by_course[course]
+        if runs_twice(incident.view.head) and not (alike[0].last.end or alike[0].last.ongoing):
+            continue  # Only the second instance may have ended.
         proven = (guest for guest in alike if guest.first.proof)
         lines = [line for guest in proven for line in (*guest.first.proof, *guest.last.proof[-1:])]
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)

@@ -91,6 +91,7 @@ def test_no_missing_log_blames_the_watchdog_or_a_node_that_kept_running(report, 
     assert not any(each.class_ == "fencing" and {"oak", "elm"} & set(each.nodes) for each in case.findings)
     assert not any(row.effect == "down" and row.guest != "vm:203" for row in case.impact)
     assert not any(each.state == "down" for each in (*case.at_end.nodes, *case.at_end.guests))
+    assert not re.search(r"VM \d+.* went down", case.summary.headline)
     if reset or missing != ("ash",):  # Until the merge, the majority cannot tell a forced node from a fenced one.
         stated = FORCED_QUORUM & rules_told_by_headline(case)
         tells_second_instance = bool(stated - {"quorum-forced-beside-others"})
