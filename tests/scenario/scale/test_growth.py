@@ -9,6 +9,7 @@ from support.variations import RUNS_ALL
 from pveforensics.case.document import document_json, make_document
 from pveforensics.common.grouping import group_by_key
 from pveforensics.pipeline import analyze
+from pveforensics.report.clock import ReportClock
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.story.compose import ToldReport
@@ -32,7 +33,9 @@ def write_reports(bundle):
 
 @pytest.mark.parametrize("axis", [AXES[name] for name in TESTED_AXES], ids=TESTED_AXES)
 def test_the_work_of_each_function_grows_no_faster_than_the_input(axis, tmp_path, monkeypatch):
-    monkeypatch.setattr(pages, "MOST_PAGES", 2)  # Their number is limited, but the small input would not reach ten.
+    # Both would otherwise grow in a step: a small input has fewer pages, and hardly a line from another day.
+    monkeypatch.setattr(pages, "MOST_PAGES", 2)
+    monkeypatch.setattr(ReportClock, "date_if_different", ReportClock.date)
     write_tree(axis.make(axis.test_size), tmp_path / "small")
     write_tree(axis.make(axis.test_size * FACTOR), tmp_path / "large")
     reports = []
