@@ -1259,6 +1259,17 @@ healthy.healthy-node:
   status: no_failure
   status_of_bundle: no_failure
 healthy.ipv6-only-with-few-services:
+  lead: orderly-shutdown node:pve1 2026-12-28T07:27:34
+  periods:
+  - vm:103 down planned (2026-12-28T07:27:33, ongoing)
+  - ct:202 down planned (2026-12-28T07:28:10, 2026-12-28T13:51:06)
+  - ct:201 down planned (2026-12-28T07:28:20, 2026-12-28T13:50:54)
+  - ct:200 down planned (2026-12-28T07:28:30, 2026-12-28T13:50:39)
+  - vm:102 down planned (2026-12-28T07:28:35, 2026-12-28T13:50:19)
+  - vm:101 down planned (2026-12-28T07:28:43, 2026-12-28T13:50:02)
+  - vm:100 down planned (2026-12-28T07:28:49, 2026-12-28T13:49:40)
+  - node:pve1 down planned (2026-12-28T07:29:32, 2026-12-28T13:48:54)
+  cause: unknown
   status: no_failure
   status_of_bundle: no_failure
 healthy.link-flaps-once:
@@ -1371,8 +1382,6 @@ healthy.scripted-guests:
   status: no_failure
   status_of_bundle: no_failure
 healthy.second-node-off:
-  lead: left-cleanly node:pve2 2026-12-28T19:19:48
-  cause: unknown
   status: unknown
   status_of_bundle: unknown
 healthy.shutdown-task-aborted:
@@ -1609,6 +1618,14 @@ network.lan-renumbered:
   status: unknown
   status_of_bundle: unknown
 network.lan-renumbered-repaired:
+  lead: orderly-shutdown node:pve1 2026-12-29T10:08:43
+  periods:
+  - ct:201 down planned (2026-12-29T10:08:34, 2026-12-29T16:53:53)
+  - ct:200 down planned (2026-12-29T10:08:34, 2026-12-29T16:53:48)
+  - vm:101 down planned (2026-12-29T10:08:44, 2026-12-29T16:53:42)
+  - vm:100 down planned (2026-12-29T10:08:48, 2026-12-29T16:53:38)
+  - node:pve1 down planned (2026-12-29T10:09:15, 2026-12-29T16:53:24)
+  cause: unknown
   status: no_failure
   status_of_bundle: no_failure
 network.member-link-drops-briefly:
