@@ -161,7 +161,9 @@ def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
     later = incident.later_fault
     is_news = later is not None and later.headline.because and later not in incident.graver_effects
     # A sentence without a time would seem to hold for each of several outages.
-    is_of_one_period = incident.has_relapsed and not any(each in incident.ongoing for each in incident.graver_effects)
+    are_failed_starts = all(each.impact.effect == "down" for each in incident.graver_effects)
+    are_over = not any(each in incident.ongoing for each in incident.graver_effects)
+    is_of_one_period = incident.has_relapsed and are_failed_starts and are_over
     groups = (() if is_of_one_period else incident.graver_effects, [later] if later and is_news else [])
     return [group for group in groups if group and not doubt_about(group[0])]
 

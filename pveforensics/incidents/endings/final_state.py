@@ -54,15 +54,19 @@ def label_nodes(index: CaseIndex, rows: Sequence[OutageRow]) -> dict[str, str]:
     if uplink and uplink.has_lost_link:
         cut_off.add(uplink.node)  # It may have been plugged into another network.
     hosts = {guest.node for guest in at_end.guests if guest.state is GuestState.RUNNING}
-    out = {row.subject.removeprefix("node:") for row in rows if row.kind == "node" and row.ongoing}
+    known = hosts | cut_off | _find_nodes_still_out(rows)
     labels = {}
     for node in at_end.nodes:
         label, basis = _label_node(node), index.nodes[node.name].name_basis
         # A bare corosync ID may be a named node that is already listed.
-        is_needless_doubt = label == "unknown" and (basis == "id" or node.name in hosts | cut_off | out)
+        is_needless_doubt = label == "unknown" and (basis == "id" or node.name in known)
         if basis != "placeholder" and not is_needless_doubt and not (label == "online" and node.name in cut_off):
             labels[node.name] = label
     return labels
+
+
+def _find_nodes_still_out(rows: Sequence[OutageRow]) -> set[str]:
+    return {row.subject.removeprefix("node:") for row in rows if row.kind == "node" and row.ongoing}
 
 
 def _label_node(node: NodeAtEnd) -> str:
@@ -90,9 +94,13 @@ def label_guests(index: CaseIndex, findings: Sequence[Finding], rows: Sequence[O
     ends = sorted({guest for finding in findings if finding.is_node_end for guest in finding.guests})
     guests = dict.fromkeys((*_list_impaired_guests(index, findings), *last_rows, *ends, *_find_stranded_guests(index)))
     labels = {guest: _label_beside_row(index, guest, last_rows.get(guest)) for guest in guests}
-    left_off = (row.subject for row in of_guests if row.planned and row.end is None)
-    labels.update({guest: "not_restarted" for guest in left_off if labels.get(guest) == "unknown"})
-    return {guest: label for guest, label in labels.items() if label}
+    return _with_guests_left_off({guest: label for guest, label in labels.items() if label}, of_guests)
+
+
+def _with_guests_left_off(labels: dict[str, str], rows: Sequence[OutageRow]) -> dict[str, str]:
+    """Return the states without a doubt about guests whose rows show that they were stopped on request."""
+    left_off = (row.subject for row in rows if row.planned and row.end is None)
+    return labels | {guest: "not_restarted" for guest in left_off if labels.get(guest) == "unknown"}
 
 
 def _list_impaired_guests(index: CaseIndex, findings: Sequence[Finding]) -> list[str]:
