@@ -72,7 +72,7 @@ def _open_with_stop(
     index: CaseIndex, incidents: Sequence[AssessedIncident], headlines: Headlines, stops: Sequence[OutageRow]
 ) -> Opening | None:
     """Return the opening about what users can have noticed on the last day, because that is no all-clear."""
-    if removal := _state_removal(index):
+    if removal := state_removal(index):
         return Opening([removal], Status.NO_FAILURE)
     if not stops:
         return None
@@ -82,7 +82,7 @@ def _open_with_stop(
     return Opening(headlines.write(lead), lead.status, lead) if lead else open_with_row(index, stops[0])
 
 
-def _state_removal(index: CaseIndex) -> Sentence | None:
+def state_removal(index: CaseIndex) -> Sentence | None:
     """Return the removal of guests that were in use. Their rows have no duration, and no incident has them."""
     stops = find_stops_before_removal(index)
     moments = [stop.down_from for stop in stops if stop.down_from]

@@ -50,7 +50,7 @@ from pveforensics.summary.accepted_findings import (
     describe_ongoing_accepted,
     without_accepted,
 )
-from pveforensics.summary.all_clear import open_without_failure
+from pveforensics.summary.all_clear import open_without_failure, state_removal
 from pveforensics.summary.explanation.assemble import explain_incident
 from pveforensics.summary.gaps import list_gaps
 from pveforensics.summary.headline import Headlines, list_stated_effects
@@ -118,12 +118,14 @@ def choose_opening(
 ) -> Opening:
     """Return the headline of the requested or highest-ranked incident, or one that says that nothing new failed."""
     first = first_ranked(incidents)
-    lead = find_requested(index, incidents)
-    if lead is None and first and not first.long_standing:
-        lead = first if first.has_failed or first.is_requested_stop or first.is_undone_stop else None
-    if lead is None:
+    if requested := find_requested(index, incidents):
+        return Opening(headlines.write(requested), requested.status, requested)
+    is_news = first is not None and (first.has_failed or first.is_requested_stop or first.is_undone_stop)
+    if first is None or first.long_standing or not is_news:
         return open_without_failure(index, incidents, headlines, has_accepted=has_accepted)
-    return Opening(headlines.write(lead), lead.status, lead)
+    # A failure that stopped nothing must not hide that a guest in use is gone.
+    removal = state_removal(index) if first.category is IncidentCategory.WARNING else None
+    return Opening([*headlines.write(first), *filter(None, [removal])], first.status, first)
 
 
 def describe_incidents(

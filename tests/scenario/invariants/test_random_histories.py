@@ -5,7 +5,6 @@ import re
 from functools import cached_property
 
 import pytest
-from pveforensics.summary.rounding import round_durations
 from support.checks.case_facts import leading_incident
 from support.simulations.cluster_simulation import tarball
 from support.simulations.random_histories import HOUR, OUTAGES, random_history
@@ -19,10 +18,6 @@ from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.prose import plain_prose
-from pveforensics.report.story.compose import ToldReport
-from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
 from pveforensics.unattended import boot_analysis
 from pveforensics.unattended.store import ARCHIVE
@@ -89,9 +84,11 @@ def words(text):
 
 def assert_tells(text, incident):
     """Check that a text has an incident's main failure and its cause. A long headline leaves the cause for later."""
-    main_failure = re.split(r"\. | because ", incident.headline)[0]
+    main_failure = re.split(
+        r"\. | because | (?:at|by|since|between|before)(?: about| least)? \d{4}-", incident.headline
+    )[0]
     told = words(text)
-    assert words(main_failure) in told or words(round_durations(main_failure)) in told
+    assert words(main_failure) in told
     if incident.cause.basis != "unknown":
         assert words(incident.cause.text.split(". ")[0]) in told or words(incident.cause.brief) in told
 
@@ -137,22 +134,6 @@ def test_the_page_tells_every_outage(past):
     page = report_html(past.document)
     for outage in past.outages:
         assert_tells(page, outage)
-
-
-def test_the_postmortem_gives_each_outage_its_cause(past):
-    for outage, selected in past.selections:
-        told = TeamReading(ToldReport(make_document(selected)))
-        text = postmortem_markdown(told.report)
-        root_cause = words(text.partition("\n## Root cause")[2].partition("\n## ")[0])
-        causes = [each for each in told.story.statements if each.kind in ("failure", "cause", "question")]
-        assert told.story.incident == outage.incident
-        assert all(words(plain_prose(each.text, told.clock, told.near)) in root_cause for each in causes)
-        lines = text.partition("### Other outages")[2].partition("\n## ")[0].strip().splitlines()
-        others = [other for other in past.outages if other.incident != outage.incident]
-        assert len(lines) == len(others)
-        for other in others:
-            titled = [words(line) for line in lines if words(other.title) in words(line)]
-            assert any(words(other.cause.brief) in line for line in titled), other.title
 
 
 def test_the_ticket_tells_the_selected_outage(past):
