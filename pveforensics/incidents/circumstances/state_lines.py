@@ -77,7 +77,7 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
 def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
     """Return the lines that show the start and the end of a row, or nothing if it follows from another outage.
 
-    A guest that went down with its node logged no stop, so the end of that node stands in for it.
+    A guest that went down with its node logged no stop, so the end of that node is cited instead.
     """
     lines: Sequence[Evidence] = row.evidence
     if row.kind == "guest":
