@@ -21,7 +21,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all test-debian golden facts timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-debian test-latest golden facts timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -63,6 +63,18 @@ test-all: system $(DEV) wheel
 # Proxmox VE runs Debian's Python, which is older than that of .python-version and lacks features of later patch releases.
 test-debian:
 	@$(MAKE) -s types test PYTHON=/usr/bin/python3 VENV=build/debian TESTS='tests/cli tests/golden'
+
+# Users also have a newer Python than that of .python-version. There, pip compiles lz4, which has no wheel for it.
+# Optimizing it would take a minute. pip also builds the program, unless WHEEL_FILE names a built wheel.
+LATEST_PYTHON ?= python3.15
+LATEST_BIN    := build/latest/bin
+WHEEL_FILE    ?= .
+test-latest:
+	@$(LATEST_PYTHON) -m venv --clear build/latest
+	@CFLAGS=-O0 PIP_BUILD_CONSTRAINT=$(CURDIR)/constraints.txt $(LATEST_BIN)/python -m pip install -q --disable-pip-version-check \
+		--no-compile --no-cache-dir -c constraints.txt -r requirements-test.txt $(WHEEL_FILE)
+	@$(LATEST_BIN)/pveforensics demo --quiet --output build/latest/demo.html
+	@$(LATEST_BIN)/python -P -m pytest -q --suite=short $(or $(TESTS),tests/golden/test_reports.py)
 
 # Update the golden files from the checkout, and list those that changed. Read the diff.
 GOLDEN := tests/golden tests/unit/case/test_document.py tests/unit/advice/test_repair_trials.py

@@ -41,7 +41,7 @@ _COMMON_LICENSES = {
 """The texts that every Debian system has, and that a copyright file must refer to instead (Debian Policy 12.5)."""
 
 _REVIEWED_BINARIES = frozenset(
-    {"backports", "chardet", "hyperscan", "isal", "lz4", "markupsafe", "msgspec", "numpy", "yaml"}
+    {"backports", "chardet", "hyperscan", "isal", "lz4", "markupsafe", "msgspec", "numpy", "pydantic_core", "yaml"}
 )
 """The directories whose compiled modules were searched for embedded code, which copyright.txt lists."""
 

@@ -105,10 +105,6 @@ add_commands(
 )
 
 
-# This is the base class of typer's usage errors. Since 0.20, typer bundles its own click, so only the name is reliable.
-_CallError: type[Exception] = next(kind for kind in typer.BadParameter.__mro__ if kind.__name__ == "ClickException")
-
-
 def main() -> None:
     """Run the command line. An error gives one line on standard error and an exit code, but never a traceback."""
     answer_shell()
@@ -125,7 +121,7 @@ def _guarded(run: Callable[[], Any]) -> int:
         # Typer exits with 1 after a broken pipe, which a script would take for a finding.
         code = EXIT_INTERRUPTED if isinstance(leaving.__context__, BrokenPipeError) else leaving.code
         return code if isinstance(code, int) else 0
-    except _CallError as error:
+    except typer.TyperException as error:
         return _wrong_call(error)
     except PveForensicsError as error:
         return _print_error(str(error), EXIT_NOTHING if isinstance(error, InputError) else EXIT_USAGE)
@@ -155,7 +151,7 @@ def _describe_unexpected(error: Exception) -> str:
     )
 
 
-def _wrong_call(error: Any) -> int:
+def _wrong_call(error: typer.TyperException) -> int:
     """Print a usage error in one line, or the help if no command was given, and return the exit code."""
     if type(error).__name__ == "NoArgsIsHelpError":
         typer.echo(error.format_message(), err=True)

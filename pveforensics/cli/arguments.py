@@ -134,11 +134,11 @@ def fail_on_option(subject: str) -> Any:
 
 _BUNDLE_HELP = "An archive, a directory or a single file. Use '-' to read an archive or a log file from standard input."
 Bundles = Annotated[
-    list[str], typer.Argument(metavar="BUNDLE...", help=_BUNDLE_HELP, show_default=False, callback=check_inputs)
+    list[str], typer.Argument(metavar="BUNDLE", help=_BUNDLE_HELP, show_default=False, callback=check_inputs)
 ]
 OptionalBundles = Annotated[
     list[str] | None,
-    typer.Argument(metavar="[BUNDLE]...", help=_BUNDLE_HELP, show_default=False, callback=check_inputs),
+    typer.Argument(metavar="BUNDLE", help=_BUNDLE_HELP, show_default=False, callback=check_inputs),
 ]
 Timezone = Annotated[
     str | None,

@@ -28,7 +28,7 @@ def explain(
     line_parts: Annotated[
         list[str] | None,
         typer.Argument(
-            metavar="[LINE]...",
+            metavar="LINE",
             help="A log line. The timestamp, host and program are optional. "
             "Without a line, or with -, lines are read from standard input.",
             show_default=False,

@@ -27,7 +27,7 @@ def fleet(
     locations: Annotated[
         list[str] | None,
         typer.Argument(
-            metavar="SOURCE...",
+            metavar="SOURCE",
             help="A directory to search for bundles, or a single bundle. The first directory below it names the customer.",
             show_default=False,
         ),

@@ -8,7 +8,7 @@ from typing import Annotated
 import typer
 
 from pveforensics.cli import outputs
-from pveforensics.cli.help_sections import OptionsInSections
+from pveforensics.cli.help_sections import OptionsInSections, PlainCommand
 from pveforensics.errors import UsageError
 
 COMPLETES = "_PVEFORENSICS_COMPLETE"
@@ -21,7 +21,7 @@ def add_commands(app: typer.Typer, commands: dict[str, Callable[..., None]]) -> 
     """Register commands. An explicit summary is wrapped, whereas typer truncates its own."""
     for name, command in commands.items():
         summary = (command.__doc__ or "").partition("\n")[0]
-        kind = OptionsInSections if name in _WITH_MANY_OPTIONS else None
+        kind = OptionsInSections if name in _WITH_MANY_OPTIONS else PlainCommand
         app.command(name, short_help=summary, cls=kind)(command)
 
 
@@ -29,7 +29,7 @@ def show_help(
     context: typer.Context,
     command: Annotated[
         list[str] | None,
-        typer.Argument(metavar="[COMMAND]", help="The name of a command, for example analyze.", show_default=False),
+        typer.Argument(metavar="COMMAND", help="The name of a command, for example analyze.", show_default=False),
     ] = None,
 ) -> None:
     """Show the help for the program or for one command."""

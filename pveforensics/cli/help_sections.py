@@ -1,7 +1,7 @@
 """The sections of `--help`, which list the common commands and options first."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, ClassVar
 
 from typer.core import TyperCommand, TyperGroup
 
@@ -27,15 +27,17 @@ _OPTIONS: Sections = {
 class CommandsInSections(TyperGroup):
     """The program, whose help groups its commands by purpose."""
 
-    # Typer's context and formatter have no public type, because some of its versions bundle their own click.
+    # Typer's context and formatter have no public type.
     def format_commands(self, ctx: Any, formatter: Any) -> None:  # noqa: ARG002
         """Write each command with its whole summary."""
         rows = {name: (name, command.short_help or "") for name, command in self.commands.items()}
         _write_sections(formatter, rows, _COMMANDS, "Other commands")
 
 
-class OptionsInSections(TyperCommand):
-    """A command with so many options that its help groups them by purpose."""
+class PlainCommand(TyperCommand):
+    """A command whose help names its arguments without their Python types."""
+
+    option_sections: ClassVar[Sections] = {}
 
     def format_options(self, ctx: Any, formatter: Any) -> None:
         """Write the arguments, and then the options."""
@@ -46,11 +48,18 @@ class OptionsInSections(TyperCommand):
             if row is None:
                 continue
             if parameter.param_type_name == "argument":
-                arguments.append(row)
+                arguments.append((str(parameter.metavar), row[1]))
             else:
                 options[max(parameter.opts, key=len)] = row
         _write_section(formatter, "Arguments", arguments)
-        _write_sections(formatter, options, _OPTIONS, "Other options")
+        last_title = "Other options" if self.option_sections else "Options"
+        _write_sections(formatter, options, self.option_sections, last_title)
+
+
+class OptionsInSections(PlainCommand):
+    """A command with so many options that its help groups them by purpose."""
+
+    option_sections = _OPTIONS
 
 
 def _write_sections(formatter: Any, rows: Mapping[str, HelpRow], sections: Sections, last_title: str) -> None:

@@ -24,7 +24,7 @@ rules_app = typer.Typer(
 Folders = Annotated[
     list[str] | None,
     typer.Argument(
-        metavar="[DIR]...",
+        metavar="DIR",
         help="Limit the command to these rule packs. They can refer to the built-in definitions.",
         show_default=False,
     ),
@@ -99,7 +99,7 @@ def rules_test(
     folders: Annotated[
         list[str] | None,
         typer.Argument(
-            metavar="[DIR]...",
+            metavar="DIR",
             help="Test only these rule packs. In place of a directory, give the ID of a rule, benign message or signature.",
             show_default=False,
         ),

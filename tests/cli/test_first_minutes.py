@@ -68,6 +68,15 @@ def test_help_lists_each_option_once_and_the_common_ones_first(desk, name):
     assert set(unsorted) <= {"--jobs", "--now", "--quiet", "--verbose", "--help"}
 
 
+@pytest.mark.parametrize(
+    ("command", "usage"), [("analyze", "[BUNDLE]..."), ("timeline", "{BUNDLE}..."), ("rules lint", "[DIR]...")]
+)
+def test_help_names_an_argument_without_its_python_type(desk, command, usage):
+    text = run(*command.split(), "--help", cwd=desk).stdout
+    assert text.splitlines()[0].endswith(f"{command} [OPTIONS] {usage}")
+    assert re.search(rf"^Arguments:\n  {usage.strip('[]{}.')}  [A-Z]", text, re.MULTILINE)
+
+
 def test_help_lists_each_command_once_and_the_common_ones_first(desk):
     listing = run("--help", cwd=desk).stdout.partition("Common commands:")[2].partition("Examples:")[0]
     listed = re.findall(r"^  ([a-z]+) ", listing, re.MULTILINE)

@@ -1,6 +1,5 @@
 """Help and list commands respond immediately, and no command loads modules that it does not use."""
 
-import importlib.metadata
 import os
 import subprocess
 import sys
@@ -20,10 +19,6 @@ except SystemExit as done:
     print("code", done.code, file=sys.stderr)
 print("\\n".join(sys.modules), file=sys.stderr)
 """
-
-
-def _version(name):
-    return tuple(map(int, importlib.metadata.version(name).split(".")[:2]))
 
 
 @pytest.fixture
@@ -116,8 +111,6 @@ def test_a_short_log_needs_no_arrays_and_nothing_that_reads_other_things(loaded,
     }
     others = {"pveforensics.timeline", "pveforensics.inventory.stock", "pveforensics.summary.one_guest.restrict"}
     assert not modules & (libraries | readers | others)
-    if _version("typer") < (0, 29):  # what pyproject.toml asks for; later ones load it for any option
-        assert "pydantic" not in modules
 
 
 def test_a_long_log_needs_neither_the_reader_of_journals_nor_many_processes(loaded, tmp_path):
