@@ -11,6 +11,7 @@ from urllib.parse import urlsplit
 from markupsafe import Markup, escape
 from msgspec import Struct
 
+from pveforensics.clocks.dating.window import in_zone
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
 from pveforensics.report.page_parts import inline_asset, policy_hash, template_environment
@@ -29,6 +30,7 @@ CONTENT_SECURITY_POLICY = (
 
 _SIZE_UNITS = (("TiB", 2**40), ("GiB", 2**30), ("MiB", 2**20), ("KiB", 2**10))
 _TIME_UNITS = (("day", 86_400), ("hour", 3_600), ("minute", 60))
+_ISO_TIME = LazyPattern(r"(?P<date>[\d-]{10})T(?P<clock>\d\d:\d\d:\d\d)(?:\.\d+)?(?P<offset>Z|[+-]\d\d:\d\d)")
 # Earlier releases stored the message of the command line, which names the file twice.
 _EARLIER_REASON = LazyPattern(r".*?: no file was recognized \((?P<reason>.*)\)\. Provide .*")
 
@@ -38,6 +40,7 @@ class PageSettings(Struct, frozen=True):
 
     max_size_bytes: int
     keep_s: int
+    field_labels: Mapping[str, str]
 
 
 class TypedForm(Struct, frozen=True):
@@ -84,10 +87,13 @@ def preparing_page(case_id: str) -> str:
     return _render("preparing", case_id=case_id)
 
 
-def key_page(path: str, *, is_key_wrong: bool = False, has_expired: bool = False) -> str:
-    """Return the page that asks for the access key and then opens `path`."""
+def key_page(
+    path: str, query: Sequence[tuple[str, str]] = (), *, is_key_wrong: bool = False, has_expired: bool = False
+) -> str:
+    """Return the page that asks for the access key and then opens `path` with its `query`."""
     is_local_path = path.startswith("/") and path.isprintable() and not path.startswith(("//", "/\\"))
-    return _render("key", path=path if is_local_path else "/", is_key_wrong=is_key_wrong, has_expired=has_expired)
+    target = path if is_local_path else "/"
+    return _render("key", path=target, query=query, is_key_wrong=is_key_wrong, has_expired=has_expired)
 
 
 def error_page(reason: str, case_id: str | None = None) -> str:
@@ -112,6 +118,7 @@ def _render(name: str, **values: object) -> str:
         period_words=_period_words,
         date_words=date_words,
         time_words=_time_words,
+        stated_time_words=_stated_time_words,
         files_words=_files_words,
         name_uploads=_name_uploads,
         progress_words=_progress_words,
@@ -148,6 +155,14 @@ def _time_words(time: str) -> str:
     return f"{date_words(time)} {time[11:16]} UTC"
 
 
+def _stated_time_words(text: str, zone: str | None = None) -> str:
+    """Return the time of an option as it was typed, with the `zone` that applies. A link brings one in ISO 8601."""
+    if found := _ISO_TIME.fullmatch(text):
+        offset = found["offset"].removeprefix("Z").removeprefix("+00:00")
+        return f"{found['date']} {found['clock'].removesuffix(':00')} UTC{offset}"
+    return in_zone(text, zone) if zone else text
+
+
 def _files_words(case: JsonObject) -> str:
     """Return the name of the only file of a case, or `3 files`."""
     files = case["files"]
@@ -156,7 +171,9 @@ def _files_words(case: JsonObject) -> str:
 
 def _name_uploads(case: JsonObject) -> list[str]:
     """Return the name of each single file of a case, and then that of each directory with the number of its files."""
-    singles = [file["name"] for file in case["files"] if file.get("directory") is None]
+    names = {number: file["name"] for number, file in enumerate(case["files"], 1) if file.get("directory") is None}
+    uses = Counter(names.values())
+    singles = [f"{name} (file {number})" if uses[name] > 1 else name for number, name in names.items()]
     in_directories = (file for file in case["files"] if file.get("directory") is not None)
     counts = Counter((file["directory"], file["name"].partition("/")[0]) for file in in_directories)
     return [*singles, *(f"{name}/ with {count_words(count, 'file')}" for (_, name), count in counts.items())]

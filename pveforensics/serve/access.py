@@ -70,7 +70,7 @@ class AccessGate:
 
     def _sign_in(self, request: Request) -> Response:
         """Exchange the key for a cookie, and take it out of the address bar."""
-        query = urlencode([pair for pair in request.query_params.multi_items() if pair[0] != "key"])
+        query = urlencode(_query_without_key(request))
         answer = redirect_answer(_own_path(request) + (f"?{query}" if query else ""))
         # SameSite=Strict would ask for the key after every click on a link in a ticket.
         answer.set_cookie(
@@ -104,9 +104,13 @@ def _key_page(request: Request) -> str:
     """Return the sign-in page, which says why it appears if that is not obvious."""
     path = _own_path(request)
     if request.method in _READ_ONLY:
-        return serve_pages.key_page(path, is_key_wrong="key" in request.query_params)
+        return serve_pages.key_page(path, _query_without_key(request), is_key_wrong="key" in request.query_params)
     # The forms of a case are sent to its own page, but the address of the upload has no page.
     return serve_pages.key_page(path if path.startswith("/cases/") else "/", has_expired=True)
+
+
+def _query_without_key(request: Request) -> list[tuple[str, str]]:
+    return [(name, value) for name, value in request.query_params.multi_items() if name != "key"]
 
 
 def _own_path(request: Request) -> str:

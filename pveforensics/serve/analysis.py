@@ -39,14 +39,7 @@ from pveforensics.report.story.statements import StatementKind
 from pveforensics.report.subject_choices import list_choices, name_choices
 from pveforensics.report.text_reading import TextReading
 from pveforensics.rulepack import load_pack
-from pveforensics.serve.case_options import (
-    ACCEPT_FILE,
-    FIELDS_OF_OPTIONS,
-    describe_window_error,
-    field_of,
-    split_zones,
-    times_of_outage,
-)
+from pveforensics.serve.case_options import ACCEPT_FILE, refuse_option, split_zones, times_of_outage
 from pveforensics.serve.dated_options import date_options, find_day_outside_logs
 from pveforensics.serve.messages import ChildOrder, failure
 from pveforensics.serve.record import (
@@ -70,6 +63,7 @@ from pveforensics.serve.record import (
 )
 from pveforensics.sources.clusters import DifferentClustersError
 from pveforensics.sources.read import NothingRecognizedError
+from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.timebase import Instant
 
 _WEB_PAGE = re.compile(rb"(?:\xef\xbb\xbf)?\s*(?:<\?xml[^>]*>\s*)?<(?:!doctype html|html|head)\b", re.IGNORECASE)
@@ -79,13 +73,7 @@ _BROKEN = re.compile(r"\b(?:cut off|damaged|ends early|truncated)\b")
 _UNRESOLVED_KINDS = (StatementKind.HAZARD, StatementKind.OTHER_PROBLEM)
 _MOST_ALERTS = 8
 _MOST_OFFERED = 10
-_OPTION_LABELS = {
-    "--guest ": "Guest ",
-    "--guest-log ": "Log of guest ",
-    "--timezone ": "Time zone of ",
-    "--accept ": "",
-    f"{ACCEPT_FILE}:": f"{ACCEPT_FILE}, line ",
-}
+_HEAD_BYTES = 8192
 
 
 def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> AnalysisResult:
@@ -245,8 +233,7 @@ def _footer(order: ChildOrder) -> str:
 def _describe_error(error: PveForensicsError, order: ChildOrder) -> AnalysisResult:
     fault = explain_error(error, order)
     status = 3 if isinstance(error, InputError) else 2
-    field = field_of(error) if isinstance(error, UsageError) else None
-    return AnalysisResult(exit=status, reason=_one_line(fault.reason), advice=fault.advice, field=field)
+    return AnalysisResult(exit=status, reason=_one_line(fault.reason), advice=fault.advice, field=fault.field)
 
 
 def _summarize(document: Document, summary: Summary, content: ToldReport) -> AnalysisResult:
@@ -301,6 +288,7 @@ class UploadFault(NamedTuple):
 
     reason: str
     advice: str | None = None
+    field: str | None = None
 
 
 def explain_error(error: PveForensicsError, order: ChildOrder) -> UploadFault:
@@ -310,16 +298,13 @@ def explain_error(error: PveForensicsError, order: ChildOrder) -> UploadFault:
     reason = as_sentence(str(error))
     if isinstance(error, DifferentClustersError):
         return UploadFault(reason, "two_clusters")
-    if isinstance(error, UsageError) and reason.partition(" ")[0] in FIELDS_OF_OPTIONS:
-        return UploadFault(describe_window_error(error), "options")
-    for option, label in _OPTION_LABELS.items():
-        if isinstance(error, UsageError) and reason.startswith(option):
-            return UploadFault(label + reason.removeprefix(option), "options")
+    if isinstance(error, UsageError) and (refusal := refuse_option(error)).field:
+        return UploadFault(str(refusal), "options", refusal.field)
     return UploadFault(reason)
 
 
 def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) -> UploadFault:
-    """Return the most telling fault: the files are empty, or one is a saved web page, encrypted or cut off."""
+    """Return the most telling fault: the files are empty, or one is no bundle, encrypted or cut off."""
     names = order.names or order.inputs
     if fault := _find_wrong_file(names, order.inputs):
         return fault
@@ -339,11 +324,13 @@ def _explain_unreadable_files(error: NothingRecognizedError, order: ChildOrder) 
 
 
 def _find_wrong_file(names: Sequence[str], inputs: Sequence[str]) -> UploadFault | None:
-    """Return that all uploads are empty files, or that one is a saved web page."""
+    """Return that all uploads are empty files, or that one is a report or a saved web page."""
     files = [(name, path) for name, path in zip(names, map(Path, inputs), strict=True) if path.is_file()]
     heads = [(name, _read_head(path)) for name, path in files]
     if len(files) == len(names) and not any(head for _, head in heads):
         return UploadFault(f"{names[0]}: The file is empty.", "empty")
+    if reports := [name for name, head in heads if is_own_output(head)]:
+        return UploadFault(f"{reports[0]}: The file is an output of pveforensics, not a bundle.", "own_output")
     pages = [name for name, head in heads if _WEB_PAGE.match(head)]
     return UploadFault(f"{pages[0]}: The file is a web page, not a bundle.", "web_page") if pages else None
 
@@ -358,4 +345,4 @@ def _upload_of(path: str, inputs: Sequence[str], names: Sequence[str]) -> str:
 
 def _read_head(path: Path) -> bytes:
     with path.open("rb") as file:
-        return file.read(1024)
+        return file.read(_HEAD_BYTES)

@@ -101,6 +101,7 @@ def describe_case(record: CaseRecord, settings: ServerSettings) -> dict[str, Any
         "files": list(map(_describe_file, record.files)),
         "id": record.id,
         "source": record.source,
+        "analysis": record.analysis,
         "by": record.by,
         "uploaded": _timestamp(record.uploaded),
         "until": _timestamp(record.until) if record.until else None,

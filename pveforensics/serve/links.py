@@ -6,6 +6,8 @@ import logging
 import secrets
 from http import HTTPStatus
 
+from msgspec.structs import replace
+
 from pveforensics.serve.on_demand import OnDemandOutputs
 from pveforensics.serve.record import OUTSIDE, CaseRecord, CaseState, OutsideLink, utc_now
 from pveforensics.serve.refusal import RefusedRequestError
@@ -15,7 +17,7 @@ _log = logging.getLogger(__name__)
 
 
 class OutsideLinks:
-    """Creates and resolves the links. A link opens the very file that the case offers for download."""
+    """Creates, revokes and resolves the links. A link opens the very file that the case offers for download."""
 
     def __init__(self, store: CaseStore, outputs: OnDemandOutputs) -> None:
         self._store = store
@@ -30,13 +32,16 @@ class OutsideLinks:
         except RefusedRequestError as refusal:
             raise RefusedRequestError(refusal.status, f"No link was created. {refusal}") from None
         until = utc_now() + datetime.timedelta(seconds=seconds)
-        previous = record.link
-        record.link = OutsideLink(secrets.token_urlsafe(24), min(until, record.until or until))
-        try:
-            self._store.save(record)
-        except OSError:
-            record.link = previous  # Otherwise a restart would bring back a link that seemed to be revoked.
-            raise
+        self._replace(record, OutsideLink(secrets.token_urlsafe(24), min(until, record.until or until)))
+
+    def revoke(self, record: CaseRecord) -> None:
+        """End the link of a case, if it has one."""
+        self._replace(record, None)
+
+    def _replace(self, record: CaseRecord, link: OutsideLink | None) -> None:
+        # If the disk is full, nothing changes. Otherwise a restart would bring back a link that seemed to be revoked.
+        self._store.save(replace(record, link=link))
+        record.link = link
 
     async def resolve(self, token: str) -> CaseRecord:
         """Return the case that a token opens, and write its redacted report if the link is from an earlier release.

@@ -45,6 +45,7 @@ async def prepare_analysis(
     repeated = store.new_record([replace(file) for file in record.files], record.by, options)
     repeated.state = CaseState.WAITING
     repeated.source = record.source or record.id
+    repeated.has_named_folders = record.has_named_folders
     with store.scratch_directory() as scratch:
         await asyncio.to_thread(_share_files, record, store.directory(record), scratch, settings)
         store.get(record.id)  # The case may have been deleted in the meantime.

@@ -178,7 +178,8 @@ class AnalysisResult(Struct, frozen=True, kw_only=True):
 class CaseRecord(Struct, kw_only=True):
     """A case. `tries` counts the analyses that were started and not ended by an orderly stop of the server.
 
-    `source` is the ID of the case that brought the files, if this case analyzes them again.
+    `source` is the ID of the case that brought the files, if this case analyzes them again. `analysis` numbers the
+    cases with the same files.
     """
 
     schema: str = SCHEMA
@@ -194,6 +195,9 @@ class CaseRecord(Struct, kw_only=True):
     link: OutsideLink | None = None
     options: CaseOptions = CaseOptions()
     source: str | None = None
+    analysis: int = 1
+    has_named_folders: bool = False
+    """Whether the first file is stored in `file-1`. Earlier releases called that directory `0`."""
 
     @property
     def is_final(self) -> bool:
@@ -220,10 +224,11 @@ class CaseRecord(Struct, kw_only=True):
     def download_name(self, output: str) -> str:
         """Return the name under which a browser saves an output, such as `lab-2026-03-14-report.html`."""
         day = self.result.day or self.uploaded.date().isoformat()
+        stem = f"{day}-analysis-{self.analysis}" if self.source else day
         if output == OUTSIDE:
-            return f"{day}-redacted-report.html"  # The name of the cluster is among those that the file hides.
+            return f"{stem}-redacted-report.html"  # The name of the cluster is among those that the file hides.
         origin = re.sub(r"[^A-Za-z0-9_]+", "-", self.result.cluster or self.result.node or "").strip("-")
-        return "-".join(filter(None, (origin, day, output)))
+        return "-".join(filter(None, (origin, stem, output)))
 
     def bundle_path(self, number: int) -> Path:
         """Return the path of a complete file within the case. It keeps its name, which can identify the node."""
@@ -233,7 +238,9 @@ class CaseRecord(Struct, kw_only=True):
         name = re.sub(r"[^\w. -]", "_", re.split(r"[/\\]", file.name)[-1])
         # File names are limited in length. The end is kept, because it has the extension.
         ending = name.encode()[-200:].decode(errors="ignore")
-        return Path("bundles", str(number), ending if ending.strip(". ") else "upload")
+        # A report cites this directory if several files have the same name.
+        folder = f"file-{number + 1}" if self.has_named_folders else str(number)
+        return Path("bundles", folder, ending if ending.strip(". ") else "upload")
 
     def inputs(self) -> dict[str, str]:
         """Return the name of each single file and each directory that was uploaded, by its path within the case."""

@@ -53,7 +53,7 @@ class CaseRoutes:
         self._queue = queue
         self._settings = settings
         self._links = OutsideLinks(store, queue.on_demand)
-        self._page_settings = serve_pages.PageSettings(max_size_bytes=settings.max_size_bytes, keep_s=settings.keep_s)
+        self._page_settings = serve_pages.PageSettings(settings.max_size_bytes, settings.keep_s, LABELS)
 
     def table(self) -> list[Route]:
         """Return the routes."""
@@ -198,11 +198,16 @@ class CaseRoutes:
         fields = dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))
         if fields.get("do") == "delete":
             return await self._delete(request)
-        actions = {"link": self._create_link, "analyze": self._analyze_again, "ticket": self._set_ticket_number}
+        actions = {
+            "link": self._create_link,
+            "revoke": self._revoke_link,
+            "analyze": self._analyze_again,
+            "ticket": self._set_ticket_number,
+        }
         action = actions.get(fields.get("do", ""))
         record = self._case_of(request)
         if action is None:
-            reason = "The action is not valid. Send do=link, do=analyze, do=ticket or do=delete."
+            reason = "The action is not valid. Send do=link, do=revoke, do=analyze, do=ticket or do=delete."
             raise bad_request(reason)
         try:
             record, status = await action(record, fields)
@@ -223,6 +228,10 @@ class CaseRoutes:
             raise bad_request(str(error)) from None
         await self._links.create(record, seconds)
         return record, HTTPStatus.CREATED
+
+    async def _revoke_link(self, record: CaseRecord, _: Mapping[str, str]) -> tuple[CaseRecord, HTTPStatus]:
+        self._links.revoke(record)
+        return record, HTTPStatus.OK
 
     async def _analyze_again(self, record: CaseRecord, fields: Mapping[str, str]) -> tuple[CaseRecord, HTTPStatus]:
         """Return the case that analyzes the same files with the given options."""

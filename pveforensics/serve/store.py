@@ -44,6 +44,9 @@ class CaseStore:
             if settings.given_keep_s is not None:
                 self._apply_retention(record)
             self._recover(record)
+            if record.source and record.analysis == 1:  # Earlier releases did not number the analyses.
+                record.analysis = self._next_analysis(record)
+                self.try_to_save(record)
 
     def directory(self, record: CaseRecord) -> Path:
         """Return the directory of a case."""
@@ -56,12 +59,16 @@ class CaseStore:
     def newest_first(self) -> list[CaseRecord]:
         """Return the cases that have not expired."""
         current = (record for record in self._records.values() if not record.is_expired)
-        return sorted(current, key=lambda record: (record.uploaded, record.source is None), reverse=True)
+        return sorted(current, key=lambda record: (record.uploaded, record.analysis), reverse=True)
 
     def with_same_files(self, record: CaseRecord) -> list[CaseRecord]:
         """Return the case that brought the files of a case, and all cases that analyze them again."""
         source = record.source or record.id
-        return [other for other in self._records.values() if source in (other.id, other.source)]
+        cases = (other for other in self._records.values() if source in (other.id, other.source))
+        return sorted(cases, key=lambda other: other.analysis)
+
+    def _next_analysis(self, record: CaseRecord) -> int:
+        return self.with_same_files(record)[-1].analysis + 1
 
     def get(self, case_id: str) -> CaseRecord:
         """Return a case. Raises RefusedRequestError if it does not exist (anymore)."""
@@ -72,7 +79,8 @@ class CaseStore:
 
     def new_record(self, files: list[UploadedFile], by: str | None, options: CaseOptions) -> CaseRecord:
         """Return a case that is not stored yet. Its ID is hexadecimal, so Markdown and shells leave it alone."""
-        return CaseRecord(id=secrets.token_hex(16), files=files, by=by, uploaded=utc_now(), options=options)
+        case_id = secrets.token_hex(16)
+        return CaseRecord(id=case_id, files=files, by=by, uploaded=utc_now(), options=options, has_named_folders=True)
 
     @contextmanager
     def scratch_directory(self) -> Iterator[Path]:
@@ -87,6 +95,7 @@ class CaseStore:
         """Turn a scratch directory into a case. It expires with the `source` of its files, if it has one."""
         record.uploaded = source.uploaded if source else utc_now()
         record.until = source.until if source else self._expiry_of(record)
+        record.analysis = self._next_analysis(source) if source else 1
         disk.replace_file(scratch / _STATE, _encode(record))
         scratch.rename(self.directory(record))
         self._records[record.id] = record

@@ -166,7 +166,7 @@ def test_a_case_by_keyboard_over_a_connection_that_breaks(site, new_page, tmp_pa
     page.get_by_role("heading", name=HEADLINE).wait_for()
     case_url = page.url
     case_directory = site.data / "cases" / case_url.rpartition("/")[2]
-    assert (case_directory / "bundles" / "0" / bundle.name).read_bytes() == bundle.read_bytes()
+    assert (case_directory / "bundles" / "file-1" / bundle.name).read_bytes() == bundle.read_bytes()
     assert page.locator(".verdict").inner_text().split()[:2] == ["Recovered", "Impact:"]
 
     press(page, page.get_by_role("button", name="Copy summary"))
@@ -230,9 +230,10 @@ def test_a_ticket_by_keyboard_on_a_phone(site, new_page, tmp_path):
     for name, content in (("outage.tgz", tarball(FILES)), ("notes.txt", b"Call back")):
         page.locator("#bundle").set_input_files({"name": name, "mimeType": "text/plain", "buffer": content})
     press(page, page.get_by_role("button", name="Upload and analyze"))
+    page.get_by_text('"Until when" (soon): Expected a time').wait_for()
     page.locator("#upload-ended[aria-invalid]:focus").fill("02:16")
     page.keyboard.press("Enter")
-    page.get_by_text("The subject <b>gamma: The bundle shows nothing").wait_for()
+    page.get_by_text('"What was out" (<b>gamma): The bundle shows nothing').wait_for()
     assert page.locator("#again-ended").input_value() == "02:16"
     assert page.get_by_text("outage.tgz, notes.txt").is_visible()
 
@@ -285,6 +286,11 @@ def test_files_with_the_same_name_size_and_time_are_all_sent(site, new_page, tmp
     case = upload_and_read(page)
     nodes = page.request.get(case["document"]).json()["nodes"]
     assert {"pve1", "pve2", "pve3"} <= {node["name"] for node in nodes}
+    assert page.get_by_text("syslog (file 1), syslog (file 2), syslog (file 3)").is_visible()
+    page.get_by_role("link", name="Open the report").click()
+    page.locator("details").evaluate_all("folds => folds.forEach(fold => { fold.open = true; })")
+    cited = re.findall(r"[\w-]+/syslog\b", page.locator("body").inner_text())
+    assert set(cited) >= {"file-1/syslog", "file-2/syslog", "file-3/syslog"}
 
 
 @pytest.mark.parametrize("episode", sample(UNPACKED))
@@ -304,6 +310,77 @@ def test_an_unpacked_archive_gives_the_headline_of_the_archive(site, new_page, t
     case = upload_and_read(page)
     assert case["sentence"] == printed_headline(shared_case(archive))
     assert case["complete"]
+
+
+def list_cut_fields(page):
+    """Returns the text of each visible field that is too narrow for it."""
+    script = """fields => fields.flatMap(field => {
+      const typed = field.value;
+      field.value ||= field.placeholder;
+      const cut = field.scrollWidth > field.clientWidth ? [field.value] : [];
+      field.value = typed;
+      return cut;
+    })"""
+    page.get_by_text("Period, time zone, logs of guests").click()
+    cut = []
+    for width in (390, 1280):
+        page.set_viewport_size({"width": width, "height": 900})
+        cut += page.locator("input[placeholder]:visible").evaluate_all(script)
+    return cut
+
+
+def download_report(page):
+    with page.expect_download() as download:
+        page.get_by_role("link", name="Download the report").click()
+    return download.value
+
+
+def test_a_second_analysis_is_told_from_the_first_and_shared_for_a_while(site, new_page, tmp_path):
+    page = new_page()
+    page.goto(f"{site.url}/?key={site.key}")
+    assert list_cut_fields(page) == []
+    (archive,) = EPISODES.glob("customers-3/05-*/cluster.tgz")
+    page.locator("#bundle").set_input_files(archive)
+    upload_and_read(page)
+    assert download_report(page).suggested_filename == "konttori-2027-01-05-report.html"
+
+    ticket = {"What was out": "411", "Since when": "2027-01-05 09:15", "Until when": "09:20"}
+    for label, text in (ticket | {"Time zone of these times": "UTC+2"}).items():
+        page.get_by_label(label).fill(text)
+    page.get_by_role("button", name="Analyze again").click()
+    page.get_by_role("heading", name="CT 411 (intranet) went down").wait_for()
+    shown = page.locator("main").inner_text()
+    assert "(analysis 2)" in shown
+    assert "since 2027-01-05 09:15 UTC+2 until 09:20 UTC+2" in shown
+    assert "Impact: unknown" not in shown
+    assert list_cut_fields(page) == []
+    report = download_report(page)
+    assert report.suggested_filename == "konttori-2027-01-05-analysis-2-report.html"
+
+    colleague = new_page()
+    colleague.goto(f"{page.url}/report.html?download")
+    colleague.get_by_label("Access key").fill(site.key)
+    with colleague.expect_download() as download:
+        colleague.get_by_role("button", name="Sign in").click()
+    assert download.value.suggested_filename == report.suggested_filename
+
+    page.get_by_role("button", name="Create link").click()
+    external_url = page.get_by_label("This link is valid until").input_value()
+    page.get_by_role("button", name="Revoke link").click()
+    page.get_by_role("button", name="Create link").wait_for()
+    colleague.goto(external_url)
+    assert colleague.get_by_role("heading").inner_text() == "This link has expired or does not exist."
+
+    page.get_by_role("link", name="All cases").click()
+    page.get_by_role("heading", name="Previous cases").wait_for()
+    newer, older = page.locator(".cases tbody tr").all_inner_texts()
+    assert ("Analysis 2" in newer, "outage of 411" in newer, "Analysis" in older) == (True, True, False)
+
+    report.save_as(tmp_path / "report.html")
+    page.locator("#bundle").set_input_files(tmp_path / "report.html")
+    page.get_by_role("button", name="Upload and analyze").click()
+    page.get_by_text("The file is an output of pveforensics, not a bundle.").wait_for()
+    assert "open it in your browser" in page.locator(".steps").inner_text()
 
 
 def test_a_case_without_javascript(site, new_page):

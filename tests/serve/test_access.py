@@ -1,6 +1,7 @@
 """Nothing is shown without the key, and other sites cannot use a signed-in browser."""
 
 import sys
+from urllib.parse import urlsplit
 
 import pytest
 from support.uploads import BROWSER, eventually
@@ -97,6 +98,19 @@ def test_an_outside_link_replaces_the_last_one_and_ends_with_its_time_or_its_cas
     last = new_link("7d")
     client.delete(case["page"])
     assert client.get(last["address"]).status_code == 404
+
+
+@pytest.mark.usefixtures("quick_child")
+def test_a_revoked_link_stays_revoked_and_leaves_its_case(serving):
+    with serving() as client:
+        page = "/cases/" + client.put("/a", content=b"x").json()["id"]
+        address = client.post(page, data={"do": "link"}).json()["link"]["address"]
+        link = urlsplit(address).path
+        assert client.get(link).status_code == 200
+        assert client.post(page, data={"do": "revoke"}).json()["link"] is None
+        assert client.get(link).status_code == 404
+    with serving() as client:
+        assert (client.get(link).status_code, client.get(f"{page}/report.html").status_code) == (404, 200)
 
 
 @pytest.mark.parametrize("can_redact", [True, False])

@@ -167,7 +167,7 @@ def test_a_ticket_leads_the_case_and_a_mistyped_subject_gets_the_nearest(tmp_pat
     mistyped = write(outage="legder")
     assert json.loads((tmp_path / "subjects.json").read_text())[:2] == choices[:2]
     assert (mistyped.advice, mistyped.field) == ("options", "outage")
-    assert mistyped.reason.startswith("The subject legder: ")
+    assert mistyped.reason.startswith('"What was out" (legder): ')
     assert "vm:731 (ledger)" in mistyped.reason
     backward = write(outage="ledger", at="2026-03-14T02:10Z", ended="2026-03-14T02:00Z")
     assert (backward.advice, "--" in backward.reason) == ("options", False)
@@ -189,7 +189,10 @@ def test_a_case_of_one_guest_is_redacted_and_predicts_the_whole_cluster(tmp_path
 
 @pytest.mark.parametrize(
     ("options", "reason"),
-    [({"guest": "105"}, "Guest 105: The bundle shows no guest"), ({"timezone": "zeta=UTC"}, "Time zone of zeta: The")],
+    [
+        ({"guest": "105"}, '"Limit to one guest" (105): The bundle shows no guest'),
+        ({"timezone": "zeta=UTC"}, '"Time zone of the logs" (zeta): The'),
+    ],
 )
 def test_an_option_that_does_not_fit_the_bundle_can_be_corrected(tmp_path, monkeypatch, options, reason):
     monkeypatch.chdir(tmp_path)
@@ -204,6 +207,8 @@ def test_an_option_that_does_not_fit_the_bundle_can_be_corrected(tmp_path, monke
     [
         ([b""], 3, "empty"),
         ([b"\n<!DOCTYPE html><title>Sign in</title>"], 3, "web_page"),
+        ([b'<!doctype html><html><head><meta name="generator" content="pveforensics">'], 3, "own_output"),
+        ([b'{"schema": "pveforensics.case/1"}'], 3, "own_output"),
         ([gzip.compress(LOG, mtime=0)[:14]], 3, "cut_off"),
         ([encrypted_zip()], 3, "password"),
         ([b"Dear team,\nsee the attachment.\n"], 3, "collect"),
@@ -272,7 +277,7 @@ def test_the_period_and_the_accept_file_apply_and_a_mistake_names_its_line(tmp_p
     assert "vault" not in result(accept="- rule: nas-not-responding\n  reason: Known").sentence
     assert result(logs_until="2001-01-01 00:00").sentence.startswith("There is no log line in the period")
     failed = result(accept="# Known\n- rule: nothing-like-it\n  reason: Known")
-    assert (failed.reason.startswith("Accept file, line 2: "), failed.advice) == (True, "options")
+    assert (failed.reason.startswith('"Accept file" (line 2): '), failed.advice) == (True, "options")
 
 
 def test_a_guest_log_is_one_of_the_uploads_and_never_a_path_on_the_server(tmp_path, monkeypatch):
@@ -317,6 +322,7 @@ def test_only_an_upload_with_a_system_log_gets_an_all_clear(start, has_logs):
     [
         ("yesterday 11:10", "Asia/Tokyo", "Asia/Tokyo"),
         ("2026-03-14 11:10", "+09:00", "Asia/Tokyo"),
+        ("yesterday 11:10", "UTC+9", "Asia/Tokyo"),
         ("02:10 UTC", "UTC", "UTC"),
         ("2026-03-14 11:10 +09:00", "Europe/Berlin", "Europe/Berlin"),
     ],
@@ -351,6 +357,24 @@ def test_a_day_after_the_logs_is_refused_with_their_outages(tmp_path, monkeypatc
     assert offer.outage == "vm:105"
     assert "2026-03-14T02:11" < offer.at < "2026-03-14T02:13" < offer.ended < "2026-03-14T02:15"
     assert {"node:gamma"} < {each.outage for each in result.logged_outages}
+
+
+@pytest.mark.parametrize(
+    ("at", "zone", "stored"),
+    [
+        ("Saturday 03:10", "Europe/Berlin", "2026-03-14 03:10"),
+        ("Friday 21:10", "UTC-5", "2026-03-13 21:10"),
+        ("Saturday 11:10 Asia/Tokyo", "Europe/Berlin", "2026-03-14 11:10 Asia/Tokyo"),
+        ("Saturday 04:10 UTC+2", None, "2026-03-14 04:10 +02:00"),
+        ("Saturday 03:10 (02:10 UTC)", None, "2026-03-14 02:10 UTC"),
+    ],
+)
+def test_a_relative_day_is_stored_in_the_time_zone_that_was_stated(tmp_path, monkeypatch, at, zone, stored):
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(analysis, "utc_now", lambda: datetime.datetime(2026, 3, 15, 7, tzinfo=datetime.UTC))
+    (tmp_path / "syslog").write_bytes(LOG)
+    order = order_for(tmp_path, ["syslog"], outage="alpha", at=at, outage_timezone=zone)
+    assert analysis.write_reports(order, lambda _: None).dated_options == {"at": stored}
 
 
 def test_a_case_stores_the_date_of_a_relative_day(tmp_path, monkeypatch):

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from support.uploads import BROWSER, start_hanging_case, stored_files
 
-from pveforensics.serve.case_options import split_zones
+from pveforensics.serve.case_options import read_options, split_zones, times_of_outage
 
 CHOSEN = {
     "ticket_number": "INC-4711",
@@ -60,23 +60,25 @@ def test_secrets_in_notes_are_neither_shown_nor_stored(client, data):
 
 def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
     mistakes = [
-        ({"timezone": "Europe/Atlantis"}, 'The time zone "Europe/Atlantis" is unknown.'),
-        ({"timezone": "UTC, alpha="}, 'The time zone "" is unknown.'),
-        ({"outage_timezone": "Berlin"}, 'The time zone "Berlin" is unknown.'),
-        ({"timezone": "=UTC"}, "The time zone names no node"),
-        ({"ticket_number": "7" * 501}, "The ticket number is longer than 500 characters."),
-        ({"ticket_number": "7" * 5000}, "The ticket number is longer than 500 characters."),
-        ({"guest": "a\x1bb"}, "The guest contains a control character."),
-        ({"notes": "Ticket 7\n25:61 Done"}, "The note begins with an invalid time."),
-        ({"at": "soon"}, 'The incident time "soon" is not valid. Use a time such as'),
-        ({"at": "02:15", "ended": "02:20"}, "The end of the outage needs the subject and the incident time"),
-        ({"outage": "shop", "at": "02:15", "ended": "soon"}, 'The end of the outage "soon" is not valid.'),
-        ({"logs_since": "soon"}, 'The start time "soon" is not valid.'),
+        ({"timezone": "Europe/Atlantis"}, '"Time zone of the logs" (Europe/Atlantis): The time zone is unknown.'),
+        ({"timezone": "UTC, alpha="}, '"Time zone of the logs" (): The time zone is unknown.'),
+        ({"outage_timezone": "Berlin"}, '"Time zone of these times" (Berlin): The time zone is unknown.'),
+        ({"outage_timezone": "UTC+25"}, '"Time zone of these times" (UTC+25): The time zone is unknown.'),
+        ({"timezone": "=UTC"}, '"Time zone of the logs" names no node'),
+        ({"ticket_number": "7" * 501}, '"Ticket number" is longer than 500 characters.'),
+        ({"ticket_number": "7" * 5000}, '"Ticket number" is longer than 500 characters.'),
+        ({"guest": "a\x1bb"}, '"Limit to one guest" contains a control character.'),
+        ({"notes": "Ticket 7\n25:61 Done"}, '"Notes" begins with an invalid time.'),
+        ({"at": "soon"}, '"Since when" (soon): Expected a time such as'),
+        ({"at": "02:15", "ended": "02:20"}, '"Until when" needs "What was out" and "Since when"'),
+        ({"outage": "shop", "at": "02:15", "ended": "soon"}, '"Until when" (soon): Expected a time'),
+        ({"logs_since": "soon"}, '"Start time" (soon): Expected a time'),
         (
             {"logs_since": "2026-03-15 10:00", "logs_until": "2026-03-14 10:00"},
-            "The start time 2026-03-15 10:00 is later",
+            '"Start time" 2026-03-15 10:00 is later than "End time"',
         ),
-        ({"accept": "- rule: a\0"}, "The accept file contains a control character."),
+        ({"guest_logs": "shop"}, '"Uploaded logs of guests" (shop): The value is not valid.'),
+        ({"accept": "- rule: a\0"}, '"Accept file" contains a control character.'),
     ]
     for upload in UPLOADS.values():
         for options, reason in mistakes:
@@ -85,7 +87,7 @@ def test_an_invalid_option_is_refused_and_nothing_is_stored(client, data):
             assert answer.json()["reason"].startswith(reason)
             assert answer.json()["field"] == ("logs_since" if "logs_since" in options else [*options][-1])
     too_long = UPLOADS["form"](client, {"accept": "#" * 32_001})
-    assert too_long.json()["reason"] == "The accept file is longer than 32,000 characters."
+    assert too_long.json()["reason"] == '"Accept file" is longer than 32,000 characters.'
     assert UPLOADS["json"](client, {"guest": ["105"]}).status_code == 400
     assert stored_files(data) == []
 
@@ -117,6 +119,16 @@ def test_time_zones_are_separated_by_commas():
     assert split_zones("beta = +02:00, Asia/Tokyo,") == ("Asia/Tokyo", {"beta": "+02:00"})
 
 
+@pytest.mark.parametrize(
+    ("typed", "zone"),
+    [("UTC+2", "+02:00"), ("gmt -3:30", "-03:30"), ("+0545", "+05:45"), ("CEST", "+02:00"), ("Etc/GMT+2", "Etc/GMT+2")],
+)
+def test_a_time_zone_can_be_an_offset(typed, zone):
+    options = read_options({"timezone": f"{typed}, beta={typed}", "at": "09:15", "outage_timezone": typed})
+    assert split_zones(options.timezone) == (zone, {"beta": zone})
+    assert times_of_outage(options) == (f"09:15 {zone}", None)
+
+
 @pytest.mark.usefixtures("quick_child")
 def test_a_ticket_number_can_be_changed_and_found_after_a_restart(serving):
     with serving() as client:
@@ -138,7 +150,7 @@ def test_a_second_analysis_is_a_case_that_ends_with_the_first(client, data):
     assert client.get(second["postmortem"]).json() == dict.fromkeys(CHOSEN) | {"ticket_number": "7", "guest": "105"}
     assert (second["source"], second["until"]) == (first["id"], first["until"])
     assert client.get(first["page"]).json() == first
-    assert f'href="/cases/{second["id"]}">Guest 105<' in client.get(first["page"], headers=BROWSER).text
+    assert f'href="/cases/{second["id"]}">Analysis 2</a>: Guest 105<' in client.get(first["page"], headers=BROWSER).text
 
     assert analyze_again(client, first, guest="105").json()["id"] == second["id"]
     assert analyze_again(client, second, guest="").json()["id"] == first["id"]
@@ -146,7 +158,7 @@ def test_a_second_analysis_is_a_case_that_ends_with_the_first(client, data):
     assert (third["source"], third["guest"]) == (first["id"], "105")
 
     client.delete(second["page"])
-    assert [case["id"] for case in client.get("/").json()["cases"]] == [first["id"], third["id"]]
+    assert [case["id"] for case in client.get("/").json()["cases"]] == [third["id"], first["id"]]
     client.delete(first["page"])
     assert stored_files(data) == []
 
@@ -167,7 +179,7 @@ def test_files_are_copied_where_they_cannot_be_linked(client, data, monkeypatch)
 
     monkeypatch.setattr(Path, "hardlink_to", refuse_link)
     second = analyze_again(client, client.put("/a", content=b"log").json(), guest="105").json()
-    assert (data / "cases" / second["id"] / "bundles/0/a").read_bytes() == b"log"
+    assert (data / "cases" / second["id"] / "bundles/file-1/a").read_bytes() == b"log"
 
 
 @pytest.mark.usefixtures("quick_child")
@@ -194,7 +206,8 @@ def test_a_case_of_an_earlier_release_has_no_options(serving, data):
     with serving() as client:
         directory = data / "cases" / client.put("/a", content=b"x").json()["id"]
     state = json.loads((directory / "state.json").read_text())
-    del state["options"], state["source"]
+    del state["options"], state["source"], state["analysis"], state["has_named_folders"]
+    (directory / "bundles/file-1").rename(directory / "bundles/0")
     (directory / "state.json").write_text(json.dumps(state))
     (directory / "jira.txt").unlink()
     with serving() as client:
@@ -202,3 +215,27 @@ def test_a_case_of_an_earlier_release_has_no_options(serving, data):
         assert (case["guest"], case["complete"]) == (None, True)
         assert "jira.txt?download" in client.get(case["page"], headers=BROWSER).text
         assert client.get(case["jira"]).text == "jira.txt"
+        second = finished(client, analyze_again(client, case, guest="105"))
+        assert (data / "cases" / second["id"] / "bundles/0/a").read_bytes() == b"x"
+
+
+@pytest.mark.usefixtures("quick_child")
+def test_each_analysis_has_its_own_file_names_also_if_an_earlier_release_stored_it(serving, data):
+    def list_names(client, output):
+        cases = client.get("/").json()["cases"]
+        return [client.get(case[output]).headers["Content-Disposition"].split('"')[1] for case in cases]
+
+    names = [f"lab-1-2026-03-14-{part}report.html" for part in ("analysis-3-", "analysis-2-", "")]
+    with serving() as client:
+        first = client.put("/a", content=b"x").json()
+        for guest in ("105", "106"):
+            finished(client, analyze_again(client, first, guest=guest))
+        assert [case["guest"] for case in client.get("/").json()["cases"]] == ["106", "105", None]
+        assert list_names(client, "report") == names
+        assert list_names(client, "redacted")[0] == "2026-03-14-analysis-3-redacted-report.html"
+    for path in data.glob("cases/*/state.json"):
+        state = json.loads(path.read_text())
+        del state["analysis"]
+        path.write_text(json.dumps(state))
+    with serving() as client:
+        assert list_names(client, "report") == names

@@ -32,7 +32,7 @@ def test_a_form_keeps_files_apart_and_their_names_out_of_the_paths(client, data)
     files = [("bundle", (name, b"\r\n--")) for name in names]
     answer = client.post("/cases", files=files, data={"other": "field"}, headers=BROWSER)
     assert [file["name"] for file in client.get(answer.headers["Location"]).json()["files"]] == names
-    stored = ["0/syslog", "1/syslog", "2/x_y_.log", "3/upload", f"4/{'ä' * 98}.tgz"]
+    stored = ["file-1/syslog", "file-2/syslog", "file-3/x_y_.log", "file-4/upload", f"file-5/{'ä' * 98}.tgz"]
     assert bundle_files(data) == dict.fromkeys(stored, b"\r\n--")
 
 
@@ -48,7 +48,7 @@ def test_a_directory_keeps_its_paths_and_times_apart_from_one_of_the_same_name(c
     assert client.get(f"{page}?wait=50").json()["state"] == "done"
     (bundles,) = data.glob("cases/*/bundles")
     stored = {str(path.relative_to(bundles)) for path in bundles.rglob("*") if path.is_file()}
-    assert stored == {f"directory-0/{task}", "directory-0/log/syslog", "directory-1/log/syslog", "3/syslog"}
+    assert stored == {f"directory-0/{task}", "directory-0/log/syslog", "directory-1/log/syslog", "file-4/syslog"}
     assert (bundles / "directory-0" / task).stat().st_mtime == 1_700_000_000
     assert "notes/syslog, log/ with 2 files, log/ with 1 file" in client.get(page, headers=BROWSER).text
     assert client.post(page, data={"do": "analyze", "guest": "100"}).status_code == 202
@@ -94,7 +94,7 @@ def test_pieces_must_continue_the_file(client, data):
     assert send_piece(client, f"{page}/2", 0, b"x", 6).status_code == 404
     assert send_piece(client, f"{page}/0", 3, b"def", 6).status_code == 200
     assert client.get(f"{page}?wait=50").json()["state"] == "done"
-    assert bundle_files(data) == {"0/a": b"abcdef", "1/empty": b""}
+    assert bundle_files(data) == {"file-1/a": b"abcdef", "file-2/empty": b""}
 
 
 def test_an_upload_resumes_while_its_dead_connection_is_still_open(client, data):
@@ -104,7 +104,7 @@ def test_an_upload_resumes_while_its_dead_connection_is_still_open(client, data)
         assert send_piece(client, f"{path}/0", 4, b"456789", 10).status_code == 200
         stale.sendall(b"xxxxxx")
         assert b" 409 " in stale.recv(100)
-    assert bundle_files(data) == {"0/a": b"0123456789"}
+    assert bundle_files(data) == {"file-1/a": b"0123456789"}
 
 
 def test_a_broken_upload_leaves_nothing(client, data):

@@ -11,7 +11,7 @@ from pveforensics.clocks.dating.typed_times import TypedTime, read_time, seconds
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.errors import UsageError
 from pveforensics.model import Coverage, NodeClock, Options, WallClock
-from pveforensics.model.wording import full_time_words, local_time
+from pveforensics.model.wording import full_time_words
 from pveforensics.timebase import DAY, Instant, find_main_zone, load_zone, parse_moment
 
 _FORMS = "-2h, '2 hours ago', 'yesterday 22:00', 'Friday 22:00', 09:00, 'Nov 22 09:00' or 2026-11-22T09:00:00Z"
@@ -56,15 +56,6 @@ def present_of(options: Options) -> Instant:
 def has_relative_day(text: str) -> bool:
     """Return whether a time such as `yesterday 22:00` or `Friday` would mean another date on a later day."""
     return seconds_back(text) is None and any(typed.has_relative_day for typed in read_time(text))
-
-
-def with_date(text: str, moment: Instant, clock: WallClock) -> str:
-    """Return a time that has a relative day with the date of its `moment` instead, in the form that it was typed."""
-    typed, *_ = read_time(text)
-    if typed.zone or typed.utc_time:
-        return moment.iso()
-    local = local_time(moment, clock)
-    return f"{local:%Y-%m-%d %H:%M:%S}".removesuffix(":00") if typed.has_clock else f"{local:%Y-%m-%d}"
 
 
 def in_zone(text: str, zone: str) -> str:

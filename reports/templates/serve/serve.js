@@ -135,7 +135,7 @@
     const message = Object.assign(document.createElement("p"), { className: "mistake", role: "alert" });
     message.id = "upload-mistake";
     message.textContent = error.message;
-    field.parentElement.after(message);
+    field.after(message);
     field.setAttribute("aria-invalid", "true");
     field.setAttribute("aria-describedby", message.id);
     field.closest("details")?.setAttribute("open", "");

@@ -6,9 +6,10 @@ import re
 import pytest
 
 from pveforensics.report.serve_pages import PageSettings, case_page, error_page, key_page, start_page
+from pveforensics.serve.case_options import LABELS
 from pveforensics.serve.record import OUTPUTS
 
-SETTINGS = PageSettings(max_size_bytes=4 << 30, keep_s=30 * 86_400)
+SETTINGS = PageSettings(max_size_bytes=4 << 30, keep_s=30 * 86_400, field_labels=LABELS)
 MARKUP = '</textarea><blink title="x">'
 STATES = ("receiving", "waiting", "reading", "done", "failed")
 
@@ -28,6 +29,7 @@ def make_case(state, text="text", **changes):
         "advice": None,
         "complete": True,
         "source": None,
+        "analysis": 1,
         "files": [{"name": text, "size": 9, "received": 4}],
         "day": "2026-03-14",
         "uploaded": "2026-03-15T01:40:00Z",
@@ -92,12 +94,33 @@ def test_the_badge_is_that_of_the_shown_outage_and_hides_no_other():
         assert "VM 103 is down." in page
 
 
+@pytest.mark.parametrize(("level", "is_shown"), [("unknown", False), ("minor", True), ("none", True)])
+def test_only_a_known_impact_is_shown_beside_the_headline(level, is_shown):
+    for page in pages_of(make_case("done", impact_level=level, impact_reason="The reason.")):
+        assert (f"Impact: {level}." in page, "The reason." in page) == (is_shown, is_shown)
+
+
+@pytest.mark.parametrize(
+    ("at", "shown"),
+    [
+        ("2027-01-05T07:17:00.000Z", "2027-01-05 07:17 UTC"),
+        ("2027-01-05T09:17:02+02:00", "2027-01-05 09:17:02 UTC+02:00"),
+        ("2027-01-05 08:17", "2027-01-05 08:17 Europe/Berlin"),
+        ("07:17 UTC", "07:17 UTC"),
+    ],
+)
+def test_each_stated_time_is_shown_with_the_one_zone_that_applies(at, shown):
+    case = make_case("done", outage="411", at=at, ended="08:20", outage_timezone="Europe/Berlin")
+    for page in pages_of(case):
+        assert f"outage of 411 since {shown} until 08:20 Europe/Berlin" in page
+
+
 def test_a_failed_case_keeps_its_options_and_marks_the_wrong_one():
     wrong_file = case_page(make_case("failed", advice="empty", at="22:00"), SETTINGS, None)
     assert 'id="upload-at" name="at" value="22:00"' in wrong_file
     assert 'aria-invalid="true"' not in wrong_file.partition("<script>")[0]
     wrong_subject = case_page(make_case("failed", advice="options", field="outage", reason="No such."), SETTINGS, None)
-    assert re.search(r'id="again-outage"[^>]* aria-invalid[^>]*></div><p class="mistake"[^>]*>No such', wrong_subject)
+    assert re.search(r'id="again-outage"[^>]* aria-invalid[^>]*><p class="mistake"[^>]*>No such', wrong_subject)
 
 
 @pytest.mark.parametrize(
@@ -119,7 +142,7 @@ def test_a_failure_has_one_name_and_one_reason(reason, shown):
     [(0, "kept until they are deleted"), (86_400, "after 1 day."), (36 * 3600, "after 36 hours."), (90, "90 seconds.")],
 )
 def test_the_start_page_states_the_limits(keep_s, sentence):
-    page = start_page({"cases": [], "total": 0, "query": ""}, PageSettings(600 << 20, keep_s))
+    page = start_page({"cases": [], "total": 0, "query": ""}, PageSettings(600 << 20, keep_s, LABELS))
     assert sentence in page
     assert "up to 600 MiB" in page
 
@@ -128,3 +151,8 @@ def test_the_start_page_states_the_limits(keep_s, sentence):
 def test_the_key_is_never_sent_to_another_host(path):
     assert 'action="/"' in key_page(path)
     assert 'action="/cases/abc"' in key_page("/cases/abc")
+
+
+def test_markup_in_the_query_of_the_sign_in_page_stays_text():
+    page = key_page("/", [(MARKUP, MARKUP)])
+    assert ("<blink" in page, html.unescape(page).count(MARKUP)) == (False, 2)
