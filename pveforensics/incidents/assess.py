@@ -32,7 +32,6 @@ from pveforensics.incidents.failures import (
     is_orderly_shutdown,
     is_risk,
     is_undone_stop,
-    nodes_of,
 )
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.affected_guests import list_affected_guests, sum_stops
@@ -260,15 +259,12 @@ def assess_incident(
         end=_last_sign(view, impact),
         main=main,
         is_main_failure_over=has_recovered(index, view.head),
-        restarted_guests=evidence.restarted_guests,
         is_unconfirmed=view.head.id in index.case.at_end.unconfirmed,
         ongoing=ongoing,
         graver_effects=find_graver_effects(view, () if recovery else ongoing),
         interrupted_fault=find_interrupted_fault(view),
         later_fault=find_later_fault(view, index.outages_in(view.incident.id)),
-        absent_nodes=_absent_nodes(index, view, status),
         risks=risks,
-        obstacles=_obstacles(index, impact),
         planned_downtimes=sum_stops(index, _find_planned_stops(index, view)),
         lost_uplinks=find_lost_uplinks(index, view.guests, view.incident.start),
         fence=find_fence_facts(index, view.group, view.head),
@@ -377,18 +373,6 @@ def _first_faults(view: IncidentView, root: Finding) -> list[Finding]:
     logged = {finding.id for finding in view.problems if finding.start and is_failure(finding)}
     unexplained = (problem for problem in view.problems if logged.isdisjoint(view.causes_of.get(problem.id, ())))
     return [root, *(fault for fault in unexplained if fault.start)]
-
-
-def _obstacles(index: CaseIndex, impact: Sequence[AffectedGuest]) -> list[Finding]:
-    found = (obstacle for row in impact if row.ongoing for obstacle in index.start_obstacles.get(row.guest, ()))
-    return list({obstacle.id: obstacle for obstacle in found}.values())
-
-
-def _absent_nodes(index: CaseIndex, view: IncidentView, status: Status) -> Sequence[str]:
-    if status is Status.RECOVERED:
-        return ()
-    failed = nodes_of(view.group)
-    return [node.name for node in index.case.at_end.nodes if node.absent and node.name in failed]
 
 
 def _last_sign(view: IncidentView, impact: Sequence[AffectedGuest]) -> Instant | None:

@@ -17,7 +17,7 @@ from pveforensics.history.nodes.last_period import CURRENT_US, SAME_TIME_US
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
-from pveforensics.incidents.failures import is_failed_start, is_failure, lines_of, role_of_requirement
+from pveforensics.incidents.failures import is_failed_start, is_failure, lines_of
 from pveforensics.incidents.impact.guest_reports import AttributedOutages
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.reported_outages import ReportedOutages
@@ -67,7 +67,6 @@ class CaseIndex:
         self._logs = {source.path for source in case.sources if source.format}
         self.has_logs = bool(self._logs)
         self._logs -= _outputs_without_messages(case)
-        self.source_kinds = {source.kind for source in case.sources}
         self._node_series = {node.name: NodeSeries(node.boots, node.coverage) for node in case.nodes}
         self._interval_series: dict[tuple[str, str], IntervalSeries] = {}
         self._event_series: dict[tuple[str, str], EventSeries] = {}
@@ -92,12 +91,6 @@ class CaseIndex:
         narrowed.case = replace(self.case, at_end=replace(self.case.at_end, ongoing=ongoing, guests=guests))
         narrowed.ongoing = frozenset(ongoing)
         return narrowed
-
-    @cached_property
-    def start_obstacles(self) -> Mapping[str, Sequence[Finding]]:
-        """The unmet requirements that explain why a guest does not start, by guest."""
-        causes = (finding for finding in self.case.findings if role_of_requirement(finding) == "cause")
-        return group_by_key((guest, cause) for cause in causes for guest in cause.guests)
 
     @cached_property
     def size(self) -> ClusterSize:

@@ -93,15 +93,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     """A failure that came first, and lasted until its node went down for no known reason."""
     later_fault: Finding | None
     """A second fault that kept the node from returning to service."""
-    absent_nodes: Sequence[str]
-    """The nodes of the main failure that have not rejoined the cluster."""
     risks: Sequence[Finding]
     fence: FenceFacts
     milestones: Sequence[Milestone]
     changes: Sequence[CandidateChange]
     """The changes that touch one of its first faults, the newest first."""
-    obstacles: Sequence[Finding] = ()
-    """The unmet requirements that keep its guests from starting, also those of another incident."""
     outages: Sequence[Outage] = ()
     """What failed in it, each with its last success before and its first one after, in order of time."""
     is_without_downtime: bool = False
@@ -114,8 +110,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     aggravations: Sequence[Aggravation] = ()
     start_delay: StartDelay | None = None
     details: IncidentDetails = IncidentDetails()
-    restarted_guests: frozenset[str] = frozenset()
-    """The guests that it stopped, and that are running at the end of the logs."""
     is_unconfirmed: bool = False
     """Whether the main failure is that of a replication job which may have succeeded since."""
     lost_uplinks: Sequence[LostUplink] = ()
@@ -179,12 +173,6 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def lasting_failures(self) -> Sequence[Finding]:
         """The ongoing failures, unless they only concern that data."""
         return () if self.is_over_for_guests else self.ongoing
-
-    @property
-    def aftermath(self) -> Sequence[Finding]:
-        """The failures that keep it ongoing. There are none while its main failure persists."""
-        main = {failure.id for failure in self.view.group}
-        return () if any(failure.id in main for failure in self.ongoing) else self.ongoing
 
     @property
     def has_relapsed(self) -> bool:

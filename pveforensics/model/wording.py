@@ -124,11 +124,6 @@ def full_time_words(local: datetime.datetime) -> str:
     return f"{local.day} {MONTHS[local.month - 1][:3]} {local.year} {local:%H:%M:%S} {zone_words(local)}"
 
 
-def is_same_day(one: Instant, other: Instant, clock: WallClock) -> bool:
-    """Return whether two moments fall on the same calendar day of the wall clock."""
-    return local_time(one, clock).date() == local_time(other, clock).date()
-
-
 def without_parentheses(text: str) -> str:
     """Return a text without its remarks in parentheses, for a label that has little space."""
     return re.sub(r" \([^()]*\)", "", text)

@@ -82,7 +82,6 @@ class ReportContent:
         self.sequences = {sequence.incident: sequence for sequence in doc.sequences}
         self.timelines = group_by_key((row.incident, row) for row in doc.story)
         self.impacts = group_by_key((row.incident, row) for row in doc.impact)
-        self.outages = group_by_key((row.incident or "", row) for row in doc.outages)
         self._rows_by_incident: dict[str, list[OutageRow]] = {}
         self.repairs, self.actions = self._read_advice()
 

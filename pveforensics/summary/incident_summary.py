@@ -21,7 +21,7 @@ from pveforensics.model.summary import IncidentLines
 from pveforensics.model.wording import sort_names
 from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.citations import first_lines
-from pveforensics.summary.clauses import describe, title_of, write_clause
+from pveforensics.summary.clauses import describe
 from pveforensics.summary.fix import word_fix
 from pveforensics.summary.headline import write_onset
 from pveforensics.summary.newer_data import describe_hazard
@@ -40,7 +40,7 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: S
     onset = write_onset(logs, incident)
     summary = IncidentSummary(
         incident=incident.id,
-        title=_with_ongoing_failure(logs, incident, title),
+        title=title,
         head=view.head.id,
         kind=view.head.rule,
         kind_title=f"{title}, and similar incidents",
@@ -74,14 +74,6 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: S
     has_fault = is_failure(view.head) and not is_only_ticket(view.head)
     is_stop = view.head.class_ == "guest_stopped"
     return summary if has_fault or not (is_stop or incident.tickets) else replace(summary, detection="")
-
-
-def _with_ongoing_failure(logs: LogContext, incident: AssessedIncident, title: str) -> str:
-    """Add what makes the incident ongoing, if that is not the failure in its title."""
-    ongoing = incident.aftermath
-    if not ongoing:
-        return title
-    return f"{title}. {write_clause(ongoing[:1], 'present', logs) or title_of(ongoing[0])}"
 
 
 def most_severe(findings: Sequence[Finding], preferred: Finding) -> Finding:

@@ -59,8 +59,6 @@ class Explanation(Struct, frozen=True):
     clause: str
     confidence: float | None
     finding: Finding | None = None
-    brief: str = ""
-    """A shorter clause for a headline that has no room for the full one."""
     is_complete: bool = False
     """Whether the clause names every fault, so that no single finding is the root cause."""
 
@@ -190,8 +188,7 @@ def _explain(index: CaseIndex, view: IncidentView) -> Explanation | None:
     linked = _linked_reason(view, weighed)
     if linked is not None:
         confidence = _confidence_of_link(head, linked, weighed)
-        brief = _brief_clause(index, view, linked, weighed)
-        return Explanation(_reason_clause(view, linked), confidence, linked, brief)
+        return Explanation(_reason_clause(view, linked), confidence, linked)
     if weighed is None:
         return None
     clause = mechanism_clause(index, view.group, weighed.cause) or CAUSES.get(weighed.cause, {}).get("clause")
@@ -202,18 +199,6 @@ def _is_storage_without_network(view: IncidentView) -> bool:
     """Return whether a network failure led to that of a storage, whose own error then only says how this showed."""
     causes = view.look_up(view.causes_of.get(view.head.id, ()))
     return view.head.class_ == "storage_failure" and any(cause.class_ == "network_failure" for cause in causes)
-
-
-def _brief_clause(index: CaseIndex, view: IncidentView, linked: Finding, weighed: Cause | None) -> str:
-    """Return a short, general reason for a fence, for a headline that has no room for the detailed one.
-
-    `linked` is the finding that gives the detailed reason, and `weighed` the likely cause of the fence. The result is
-    empty unless the main failure is a fence and `linked` is a finding about that cause.
-    """
-    if view.head.class_ != "fencing" or weighed is None or not _describes(linked, weighed):
-        return ""
-    entry = CAUSES.get(weighed.cause, {})
-    return mechanism_clause(index, view.group, weighed.cause) or entry.get("fence_clause", entry.get("clause", ""))
 
 
 def find_ancestors(view: IncidentView) -> list[Finding]:

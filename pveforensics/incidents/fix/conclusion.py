@@ -40,11 +40,6 @@ class IncidentFix(Struct, frozen=True):
     changes: Sequence[JudgedAction] = ()
 
     @property
-    def is_known(self) -> bool:
-        """Whether the steps show what removed the fault."""
-        return self.kind not in (FixKind.UNKNOWN, FixKind.UNSEEN_CORRECTION)
-
-    @property
     def is_likely(self) -> bool:
         """Whether only their place in the order of events points to all the changes."""
         return all(change.is_likely_fix for change in self.changes)

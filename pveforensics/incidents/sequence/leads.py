@@ -10,20 +10,20 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.causes.certainty import claimed_causes
 from pveforensics.incidents.causes.prerequisites import full_storage_of
-from pveforensics.incidents.failed_objects import is_stated_by
 from pveforensics.incidents.failures import failure_time, is_failure, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.relevance import RelevanceTest
 from pveforensics.incidents.selection import NEAR_US
 from pveforensics.incidents.sequence.entries import Entry, Weight
 from pveforensics.incidents.sequence.subjects import period_of
-from pveforensics.model import LIKELY, CauseBasis
+from pveforensics.model import LIKELY, CauseBasis, Finding
 from pveforensics.model.actions import Action
 from pveforensics.model.changes import ChangeRole
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.timebase import SECOND, Instant
 
 _MOST_LEADS = 3
+_QUOTED_CHARACTERS = 60
 _CLIENTS_OF_STORAGES = {
     "nfs": {"nfs", "nfs4", "lockd", "sunrpc"},
     "cifs": {"cifs", "smb"},
@@ -125,7 +125,16 @@ def _select_errors(incident: AssessedIncident, rows: Sequence[Entry], first_us: 
     nodes = nodes_of(incident.view.findings)
     for row in rows:
         error = row.source
-        if not isinstance(error, ErrorMessage) or error.signature or is_stated_by(error, incident.view.group):
+        if not isinstance(error, ErrorMessage) or error.signature or _is_stated_by(error, incident.view.group):
             continue
         if first_us <= row.at.us <= last_us and (error.node in nodes or not nodes):
             yield row
+
+
+def _is_stated_by(message: ErrorMessage, findings: Sequence[Finding]) -> bool:
+    """Return whether a message is the one that a finding quotes or rests on."""
+    for finding in findings:
+        quote = finding.headline.detail.strip("…")[:_QUOTED_CHARACTERS]
+        if (quote and quote in message.text) or any(message.text in line.text for line in finding.proof):
+            return True
+    return False

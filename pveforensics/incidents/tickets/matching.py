@@ -48,8 +48,6 @@ class TicketMatch(Struct, frozen=True, eq=False):
     """The stated start, or else that of the outage that is meant, or else the end of the logs."""
     measured: Sequence[OutageRow] = ()
     reported: Sequence[OutageRow] = ()
-    stops: Sequence[OutageRow] = ()
-    """The requested stops that are too short to confirm it, and so are only steps in it."""
     recent_stops: Sequence[OutageRow] = ()
     """The requested stops that were over a few minutes before it, and are long enough to be meant."""
     earlier: Sequence[OutageRow] = ()
@@ -113,19 +111,12 @@ def _match_times(
     near = [row for row in own if bears_on(row, match, now_us)]
     if confirming := _find_confirming(match, near, now_us):
         return replace(match, verdict=TicketVerdict.CONFIRMED, measured=_select_nearest(match, confirming, now_us, old))
-    match = replace(match, stops=_find_stops(match, own, near))
     if failures := [row for row in near if not row.planned]:
         nearest = _select_nearest(match, failures, now_us, old)
         match = replace(match, verdict=TicketVerdict.SHORTER_FAILURE, measured=nearest)
     else:
         match = _with_earlier(match, own, old, now_us)
     return _with_reported_rows(match, near, end_of_logs)
-
-
-def _find_stops(match: TicketMatch, own: Sequence[OutageRow], near: Sequence[OutageRow]) -> list[OutageRow]:
-    """Return the requested stops in the time of a ticket. The restart that ended it can be in its last stated minute."""
-    last_minute = [row for row in own if 0 <= row.start_us - match.end_us < MINUTE]
-    return [row for row in own if row.planned and (row in near or row in last_minute)]
 
 
 def _with_earlier(match: TicketMatch, own: Sequence[OutageRow], old: Container[str | None], now_us: int) -> TicketMatch:

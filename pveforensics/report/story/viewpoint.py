@@ -60,8 +60,6 @@ class Viewpoint:
         self.has_proof = self.is_failure and not self.is_only_reported
         """Whether lines prove a failure. That of a change which is only close in time would read as blame."""
         self.guest = report.doc.guest_story
-        self.is_led_by_guest = self.guest is not None
-        """Whether its headline and its status are those of the guest of `--guest`."""
         self.head = report.findings.get(self.incident.head)
         self.is_requested_stop = self.head is not None and self.head.class_ == "guest_stopped"
         """Whether it is about guests that were stopped on request, which is neither a failure nor an all-clear."""
@@ -80,7 +78,7 @@ class Viewpoint:
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""
-        if not self.is_led_by_guest:
+        if self.guest is None:
             return [] if self.is_old_news else worst_first(self.report.impacts[self.id])
         rows = self.report.doc.impact
         return [row for row in rows if row.incident == self.id or row.ongoing or has_lost_data(row)]

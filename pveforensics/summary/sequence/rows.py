@@ -138,7 +138,7 @@ def _word_for_all_readers(logs: LogContext, entry: Entry, others: Sequence[Entry
         return f"{source.user} logged in to {source.node} {_name_origin(source)}{word_repeats(entry)}."
     if isinstance(source, ErrorMessage):
         repeats = f" Similar lines followed until {entry.last.utc_words()}." if entry.last else ""
-        return f"{name_writer(source, opens_sentence=True)} logged {quote_message(source.text)}.{repeats}"
+        return f"{_name_writer(source)} logged {quote_message(source.text)}.{repeats}"
     return source.text if isinstance(source, StoryRow) else word_state_row(logs, entry)
 
 
@@ -191,8 +191,7 @@ def _is_inferred(entry: Entry) -> bool:
     return bool(entry.why) or entry.at.meaning.is_latest
 
 
-def name_writer(message: ErrorMessage, *, opens_sentence: bool = False) -> str:
-    """Return the program and the node of a message."""
-    general = {"kernel": "the kernel", "": "a program"}.get(message.program, "")
-    program = (general.capitalize() if opens_sentence else general) or message.program
+def _name_writer(message: ErrorMessage) -> str:
+    """Return the program and the node of a message, as the subject of a sentence."""
+    program = {"kernel": "The kernel", "": "A program"}.get(message.program, message.program)
     return program + on_node(message.node)
