@@ -123,7 +123,15 @@ def find_lock_setter(view: TimelineIndex, guest: Guest) -> NodeTask | None:
         # A job for several guests is listed only where it broke off, so a later one that worked is not among these.
         unlocked_us = max((backup.at.us for backup in good_backups_of(view, guest.vmid)), default=0)
         setters = [task for task in setters if task.tid or task.start_us > unlocked_us]
-    return max(reversed(setters), key=lambda task: task.start_us, default=None)
+    last = max(reversed(setters), key=lambda task: task.start_us, default=None)
+    return None if last and _was_locked_manually(view, guest, last) else last
+
+
+def _was_locked_manually(view: TimelineIndex, guest: Guest, task: NodeTask) -> bool:
+    """Return whether somebody has set the lock option since a task ended, so that the lock is not from that task."""
+    updates = view.events_with(guest.current_node, "vmid", guest.vmid, "guest.updated")
+    later = (update for at, update in updates if task.end and at > task.end)
+    return any("-lock" in update.fields.get("options", "").split() for update in later)
 
 
 def find_lasting_lock(view: TimelineIndex, guest: str) -> Instant | None:

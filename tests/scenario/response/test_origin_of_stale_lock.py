@@ -28,5 +28,5 @@ def test_a_dead_migration_did_not_leave_a_lock_that_somebody_set_later(is_locked
     case = analyze(log.files() | files)
     story = all_stories(case)
     assert "stale migration lock" in story
-    assert is_locked_anew or "leaves the guest locked" in story
-    assert any("unlocked" in step.text for step in leading_incident(case).response) == is_locked_anew
+    assert ("leaves the guest locked" in story) != is_locked_anew
+    assert ("kim unlocked" in story) == is_locked_anew
