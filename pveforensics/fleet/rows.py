@@ -15,7 +15,6 @@ from pveforensics.compare.reports import parse_spans
 from pveforensics.model import POSSIBLE, BootManner, Criticality, FindingKind, Outcome
 from pveforensics.model.outages import RELAPSE_US
 from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_headline
 from pveforensics.timebase import HOUR, SECOND, merge_spans
 
 _SURROGATE = re.compile(r"[\ud800-\udfff]")
@@ -211,7 +210,7 @@ def rows_of_document(document: schema.Document) -> CaseRows:
         status=document.summary.status,
         is_unjudged=document.summary.unjudged,
         severity=document.summary.severity,
-        headline=plain_headline(document.summary),
+        headline=document.summary.headline,
         findings=tuple(_finding_rows(document)),
         nodes=tuple(_node_row(node) for node in document.nodes),
         versions=tuple(

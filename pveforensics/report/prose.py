@@ -4,11 +4,9 @@ import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import name_guests
 from pveforensics.report.clock import ReportClock
-from pveforensics.report.phrases import time_us
 
 _SPECIAL = LazyPattern(
     r"`(?P<code>[^`]+)`"
@@ -87,9 +85,3 @@ def times_in(text: str, clock: ReportClock) -> list[int | None]:
 def plain_prose(text: str, clock: ReportClock, near: int | None = None) -> str:
     """Return a sentence without any markup."""
     return "".join(piece.text for piece in split_prose(text, clock, near))
-
-
-def plain_headline(summary: schema.Summary) -> str:
-    """Return the headline for a text without the header of a report, which would have the date."""
-    clock = ReportClock(summary.clock, time_us(summary.at))
-    return plain_prose(summary.headline, clock.with_dates().with_rounding())
