@@ -50,6 +50,8 @@ def open_without_failure(
     if opening is None:
         opening = Opening(headlines.write(lead), lead.status, lead) if lead else Opening((), _status_of_checks(index))
         denial = denial or list(_state_all_clear(index, incidents, has_accepted=has_accepted))
+        if denial == [CANNOT_JUDGE] and not (incidents or has_accepted or index.case.unresolved_errors):
+            denial.append(Sentence("The other files show no failure"))
     elif lead and not lead.is_routine_work and opening.incident is None:
         opening = replace(opening, headline=(*opening.headline, headlines.write(lead)[0]), incident=lead)
     remarks = [*_state_known_problem(incidents, headlines, opening), *_state_unjudged(index)]

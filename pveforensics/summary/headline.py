@@ -22,6 +22,7 @@ from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.sentences import Sentence
+from pveforensics.summary.sequence.remarks import word_reason
 from pveforensics.summary.tickets.headline import state_tickets
 from pveforensics.summary.times import at_time
 from pveforensics.summary.total_words import describe_guests, has_stated_duration
@@ -70,7 +71,7 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: Sequence
     is_repeat = is_same and (is_as_long or is_lasting)
     # Two durations of the same outage would read as a contradiction.
     main = _state_main(logs, incident, rows, with_duration=is_repeat or not (is_as_long or is_same))
-    failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident)]
+    failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident, main)]
     on_guests = () if is_repeat else _state_guests(incident, guests)
     return add_names(logs, [*failures, *on_guests, *(_state_threat(logs, incident) or _state_detail(incident, main))])
 
@@ -124,19 +125,13 @@ def _word_cause(incident: AssessedIncident) -> str:
     return f"{conjunction} {name_guests(action_as_reason(incident) or reason.clause)}"
 
 
-def _word_own_cause(failure: Finding) -> str:
-    because = failure.headline.because
-    likely = f", {hedge(SentenceBasis.LIKELY)}" if failure.headline.inferred else " "
-    return f"{likely}because {name_guests(because)}" if because else ""
-
-
 def _put_in_order(logs: LogContext, incident: AssessedIncident, main: Sentence) -> list[Sentence]:
     """Return the main failure, after the one during which it happened. Only a failure that lasts always comes first."""
     view, interrupted = incident.view, incident.interrupted_fault
     earlier = view.failures_under_repair or ([interrupted] if interrupted else [])
     if not earlier or incident.lasting_failures or incident.has_relapsed or doubt_about(view.head):
         return [main]
-    first = state_failure(logs, earlier)._replace(cause=_word_own_cause(earlier[0]))
+    first = state_failure(logs, earlier)._replace(cause=word_reason(earlier[:1]))
     return [first, main._replace(clause=f"During the outage, {in_mid_sentence(main.clause, logs.nodes)}")]
 
 
@@ -160,19 +155,19 @@ def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
     """Return what did more harm than the main failure, and what kept its node from returning."""
     later = incident.later_fault
     is_news = later is not None and later.headline.because and later not in incident.graver_effects
-    # A sentence without a time would seem to hold for each of several outages.
-    are_failed_starts = all(each.impact.effect == "down" for each in incident.graver_effects)
-    are_over = not any(each in incident.ongoing for each in incident.graver_effects)
-    is_of_one_period = incident.has_relapsed and are_failed_starts and are_over
-    groups = (() if is_of_one_period else incident.graver_effects, [later] if later and is_news else [])
+    groups = (incident.graver_effects, [later] if later and is_news else [])
     return [group for group in groups if group and not doubt_about(group[0])]
 
 
-def _state_effects(logs: LogContext, incident: AssessedIncident) -> Iterator[Sentence]:
+def _state_effects(logs: LogContext, incident: AssessedIncident, main: Sentence) -> Iterator[Sentence]:
     for failures in list_stated_effects(incident):
         worst = failures[0]
         is_state = worst.course is not Course.EVENT and worst in incident.ongoing
-        yield Sentence(describe(failures, logs, is_state=is_state), lines_of(failures), cause=_word_own_cause(worst))
+        effect = Sentence(describe(failures, logs, is_state=is_state), lines_of(failures))
+        # Without a time, it would seem to hold for each of several outages.
+        dated = state_failure(logs, failures) if incident.has_relapsed else effect
+        cause = word_reason([worst])
+        yield dated if cause == main.cause else dated._replace(cause=cause)
 
 
 def _sum_guests(incident: AssessedIncident, rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
@@ -262,7 +257,7 @@ def _state_detail(incident: AssessedIncident, main: Sentence) -> Iterator[Senten
         yield Sentence(known)
     elif reason and root and root.class_ == "service_failure" and root.headline.because not in reason.clause:
         lines = sorted(lines_of([root]), key=lambda line: " systemd[" in line.text)  # systemd gives no reason.
-        yield Sentence("The service failed", lines, cause=_word_own_cause(root), further_lines=root.proof)
+        yield Sentence("The service failed", lines, cause=word_reason([root]), further_lines=root.proof)
     elif error and not (main.cause or repeats_error(main.clause, error) or is_shortened_command(error)):
         lines = sorted(lines_of([head]), key=lambda line: error not in line.text)
         yield Sentence(f"The log states: {quote_error(error)}.", lines)

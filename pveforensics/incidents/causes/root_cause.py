@@ -28,6 +28,7 @@ from pveforensics.model import (
     Course,
     Criticality,
     Ending,
+    FailureHarm,
     Finding,
     GuestOutage,
 )
@@ -211,10 +212,11 @@ def find_ancestors(view: IncidentView) -> list[Finding]:
 
 
 def find_graver_effects(view: IncidentView, ongoing: Sequence[Finding]) -> list[Finding]:
-    """Return the worst kind of failure that HA made of the main one, or that persists and harms guests more."""
+    """Return the worst kind of failure that HA made of the main one, a second instance, or a graver one that lasts."""
     lasting = (failure for failure in ongoing if failure.course is not Course.EVENT and view.is_headed_by_depth)
     graver = [failure for failure in lasting if _can_harm_guests(failure) and is_more_harmful(failure, view.head)]
     graver += (problem for problem in view.problems if _is_failed_recovery(problem, view))
+    graver += _find_second_instances(view)
     worst = max(graver, key=seriousness_of, default=None)
     return [problem for problem in view.problems if is_same_failure(worst, problem)] if worst else []
 
@@ -226,10 +228,19 @@ def _can_harm_guests(failure: Finding) -> bool:
     return bool(failure.guests) or failure.class_ == "storage_failure"
 
 
+def _find_second_instances(view: IncidentView) -> list[Finding]:
+    """Return the findings that guests ran or may have run twice, unless the main failure says that of them."""
+    doubled = [problem for problem in view.problems if _is_second_instance(problem)]
+    stated = {guest for problem in doubled if problem in view.group for guest in problem.guests}
+    return [problem for problem in doubled if not stated.issuperset(problem.guests)]
+
+
+def _is_second_instance(problem: Finding) -> bool:
+    return problem.traits.harm is FailureHarm.RUNS_TWICE or problem.rule == "recovered-without-majority-unseen"
+
+
 def _is_failed_recovery(problem: Finding, view: IncidentView) -> bool:
-    """Return whether HA could not start a guest of a lost node, or may have started it twice. A boot is no recovery."""
-    if problem.rule == "recovered-without-majority-unseen":
-        return problem not in view.group
+    """Return whether HA could not start a guest of a lost node. A boot is no recovery."""
     ended = {node for end in view.group if end.is_node_end for node in end.nodes[:1]}
     is_elsewhere = bool(ended) and ended.isdisjoint(problem.nodes[:1])
     return is_elsewhere and problem.class_ in HA_CLASSES and problem.impact.effect == "down"

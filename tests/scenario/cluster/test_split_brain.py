@@ -66,6 +66,8 @@ def test_a_healed_split_names_the_forced_node_and_each_guest_with_its_nodes(repo
     ends = {each.guests[0]: each.end for each in case.findings if each.rule == "recovered-without-majority"}
     assert None not in ends.values()
     assert {row.guest: row.end for row in case.impact} == ends
+    assert "VM 201, VM 202 and VM 203 ran on two nodes" in case.summary.headline
+    assert case.summary.headline.count("because") == 1
     assert places(case) == {"vm:201": "oak", "vm:202": "elm", "vm:203": "oak"}
     assert "stop" not in steps(case).lower()
 

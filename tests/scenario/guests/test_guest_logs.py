@@ -261,4 +261,5 @@ def test_the_lines_of_a_guest_are_not_counted_as_those_of_its_node():
 def test_the_log_of_a_guest_alone_gives_no_all_clear_for_its_node():
     report = case({**FILES, "inside.log": log_of("b", (BOOT, *started(0), LAST))})
     assert report.history.logged_guests == {"ct:201"}
-    assert report.summary.headline == "Without system logs, an outage cannot be judged."
+    assert report.summary.headline.startswith("Without system logs, an outage cannot be judged.")
+    assert report.summary.status == "unknown"
