@@ -139,9 +139,9 @@ def describe_edit(action: Action) -> str:
     return f"{name_object(action)} was {_participle(action)}{_name_detail([action])}"
 
 
-def describe_setting(change: Change, phrase: EditPhrase, *, names_owner: bool = True) -> str:
+def describe_setting(change: Change, phrase: EditPhrase) -> str:
     """Return the clause for a changed setting, such as `ops@pve moved the NIC of VM 100 to bridge vmbr1`."""
-    thing, rest = phrase.words_for(name_subject(change.subject) if names_owner else "")
+    thing, rest = phrase.words_for(name_subject(change.subject))
     participle = _participle_of(phrase.verb)
     deed = f"{change.actor} {participle} {thing}" if change.actor else f"{thing} was {participle}"
     return f"{deed} {rest}".rstrip()

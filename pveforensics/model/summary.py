@@ -233,7 +233,7 @@ class CauseBasis(enum.StrEnum):
 
 
 class IncidentCause(Struct, frozen=True, gc=False):
-    """The cause of an incident in full sentences (`text`) and in a few words (`brief`, which is empty if it is unknown).
+    """The cause of an incident in a few words (`brief`, which is empty if it is unknown), and with its origin (`text`).
 
     `finding` is the id of the first finding in the chain, which is the main failure if nothing else led to that.
     """

@@ -72,7 +72,7 @@ class Outline:
 
 def _needs_explanation(report: ReportContent, incident: schema.IncidentSummary) -> bool:
     """Return whether an incident is a failure, or a request with a known origin, such as the stop of a guest."""
-    has_known_origin = incident.category == IncidentCategory.PLANNED and bool(incident.cause.text)
+    has_known_origin = incident.category == IncidentCategory.PLANNED and bool(incident.cause.finding)
     return report.is_failure(incident.incident) or has_known_origin
 
 

@@ -85,9 +85,9 @@ def _closed_summary(summary: schema.Summary, explained: Mapping[str, schema.Anno
 
 
 def _closed(incident: schema.IncidentSummary) -> schema.IncidentSummary:
-    """Return an incident without its questions. The short form of its cause has only what the logs show."""
+    """Return an incident without its questions."""
     known = [each for each in incident.explanation if each.kind not in (*QUESTIONS, ExplanationKind.NEXT_TEST)]
-    return replace(incident, explanation=known, cause=replace(incident.cause, text=incident.cause.brief))
+    return replace(incident, explanation=known)
 
 
 def _searches_cause(step: schema.AdvisedStep, findings: set[str]) -> bool:

@@ -4,8 +4,8 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.causes.candidate_changes import CandidateChange
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Change, Evidence
@@ -16,9 +16,7 @@ from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_nodes
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.triggers import describe_trigger, told_trigger
-from pveforensics.timebase import MINUTE, Instant
-
-_Dated = tuple[Instant, Change]
+from pveforensics.timebase import MINUTE
 
 
 def _is_only_likely(incident: AssessedIncident) -> bool:
@@ -36,32 +34,30 @@ def name_revealed_cause(logs: LogContext, incident: AssessedIncident) -> str:
     # The reason in a headline covers a wrong setting, but neither an upgrade nor a new key.
     is_news = cause.is_suspected_upgrade or cause.change.subject == HOST_KEYS
     has_story = is_news or incident.correction or incident.trigger or cause.change.actor
-    return name_candidate_cause(logs, incident) if has_story else ""
+    return _name_trigger(logs, incident) if has_story else ""
 
 
-def name_candidate_cause(logs: LogContext, incident: AssessedIncident) -> str:
-    """Return a sentence on the change that best accounts for the first fault, or an empty string."""
+def _name_trigger(logs: LogContext, incident: AssessedIncident) -> str:
+    """Return a sentence on the newest change that touches the first fault, if that is its cause."""
     of_root = (candidate for candidate in incident.changes if candidate.failure.id == incident.cause.finding.id)
     touching = [candidate for candidate in of_root if candidate.role is not ChangeRole.KEEPS_DOWN]
-    if not touching:
-        return ""
-    equal = _group_equal([(candidate.at, candidate.change) for candidate in touching])[0]
     likely = hedge(likely_if(_is_only_likely(incident)))
-    if action := told_trigger(incident):
+    if touching and (action := told_trigger(incident)):
         return f"This was {likely}triggered at {action.at.utc_words()}, when {describe_trigger(action)}."
-    if touching[0].role is not ChangeRole.CAUSE:
-        is_suspect = not touching[0].change.has_unknown_content
-        return f"A candidate cause is that {_describe_change(logs, equal)}." if is_suspect else ""
+    if not touching or touching[0].role is not ChangeRole.CAUSE:
+        return ""
     cause = touching[0].change
-    deed = _describe_edit(cause) or f"{cause.what}{_name_author(cause)}"
+    # The same change by the same actor on several nodes is one change.
+    equal = [each for each in touching if (each.change.what, each.change.actor) == (cause.what, cause.actor)]
+    clause = _describe_edit(cause) or f"{cause.what}{_name_author(cause)}"
     where = "" if cause.guest else _name_nodes(logs, equal)
-    return f"The failure was {likely}triggered{_name_time(equal)}, when {deed}{where}."
+    return f"The failure was {likely}triggered{_name_time(equal)}, when {clause}{where}."
 
 
-def _describe_edit(cause: Change, *, names_owner: bool = True) -> str:
+def _describe_edit(cause: Change) -> str:
     """Return the clause in which an administrator would put the edit behind a failure, or an empty string."""
     phrase = phrase_of(cause)
-    return describe_setting(cause, phrase, names_owner=names_owner) if phrase else ""
+    return describe_setting(cause, phrase) if phrase else ""
 
 
 def name_cause_briefly(incident: AssessedIncident) -> str:
@@ -83,33 +79,22 @@ def lines_of_change(incident: AssessedIncident) -> tuple[Evidence, ...]:
     return causes[0].change.evidence if causes else ()
 
 
-def _group_equal(changes: Sequence[_Dated]) -> list[list[_Dated]]:
-    """Group the changes in their order. The same change by the same actor on several nodes is one change."""
-    return list(group_by_key(((change.what, change.actor), (at, change)) for at, change in changes).values())
-
-
-def _describe_change(logs: LogContext, equal: Sequence[_Dated]) -> str:
-    """Return a clause with the actor, the nodes and the latest time of a change."""
-    _, change = equal[0]
-    return f"{change.what}{_name_author(change)}{_name_nodes(logs, equal)}{_name_time(equal)}"
-
-
 def _name_author(change: Change) -> str:
     # The text of a command begins with its user.
     is_command = change.kind == "config" and change.is_about("command", "service")
     return f" by {change.actor}" if change.actor and not is_command else ""
 
 
-def _name_nodes(logs: LogContext, equal: Sequence[_Dated]) -> str:
+def _name_nodes(logs: LogContext, equal: Sequence[CandidateChange]) -> str:
     # The HA master logs the mode of every node, so its own name would only mislead.
-    names = {change.node for _, change in equal if change.subject != "ha:mode"} - {"", UNKNOWN_NODE}
-    return f" on {list_nodes(names, logs.count_nodes(equal[0][0]))}" if names else ""
+    names = {each.change.node for each in equal if each.change.subject != "ha:mode"} - {"", UNKNOWN_NODE}
+    return f" on {list_nodes(names, logs.count_nodes(equal[0].at))}" if names else ""
 
 
-def _name_time(equal: Sequence[_Dated]) -> str:
-    at, change = equal[0]
+def _name_time(equal: Sequence[CandidateChange]) -> str:
+    at, change = equal[0].at, equal[0].change
     if change.is_time_exact:
-        when = ", most recently at" if at.seconds_since(equal[-1][0]) > 1 else " at"
+        when = ", most recently at" if at.seconds_since(equal[-1].at) > 1 else " at"
     elif change.after and at.us - change.after.us > MINUTE:
         when = f" between {change.after.utc_words()} and"
     else:

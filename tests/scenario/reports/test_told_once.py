@@ -45,7 +45,7 @@ def test_what_several_nodes_point_to_is_only_likely():
 
 
 def test_an_unknown_cause_names_all_nodes_of_the_failure():
-    assert "douro and tejo" in leading_incident(recording_case("nas-dies")).cause.text
+    assert "douro and tejo" in leading_incident(recording_case("nas-dies")).headline
 
 
 def test_a_reading_of_load_is_a_finding_but_no_incident_beside_an_outage():
