@@ -21,7 +21,7 @@ from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.notebook import notebook_fragment, one_line_summary
 from pveforensics.report.output_files import check_postmortem_output, write_file
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.story.compose import ToldReport, add_stories
+from pveforensics.report.story.compose import StoryReport, add_stories
 from pveforensics.sources.table_libraries import require_libraries
 
 if TYPE_CHECKING:
@@ -86,7 +86,7 @@ class CaseOutputs:
 
     def to_downtime_csv(self, path: AnyPath | None = None) -> str | None:
         """Return or write the downtime of each guest as CSV. Unlike `to_pandas`, this needs no further library."""
-        return self._return_or_write(downtime_csv(ToldReport(self.document)), path)
+        return self._return_or_write(downtime_csv(StoryReport(self.document)), path)
 
     def to_json(self, path: AnyPath | None = None) -> str | None:
         """Return or write the JSON report, which `pveforensics.load` and `pveforensics render` read."""
@@ -110,7 +110,7 @@ class CaseOutputs:
         if table == "metrics":
             return frames.metrics_frame(document)
         if table == "downtime":
-            return frames.records_frame(DowntimeCells, downtime_cells(ToldReport(document)))
+            return frames.records_frame(DowntimeCells, downtime_cells(StoryReport(document)))
         if table == "events":
             frame, total = self._event_frame(), document.events_total
         else:
@@ -122,11 +122,11 @@ class CaseOutputs:
 
     def __repr__(self) -> str:
         """Summarize the case in one line, because all of its fields would be far too long."""
-        return f"<{one_line_summary(ToldReport(self.document))}>"
+        return f"<{one_line_summary(StoryReport(self.document))}>"
 
     def _repr_html_(self) -> str:
         """Return what a Jupyter notebook shows for the case."""
-        return notebook_fragment(ToldReport(self.document))
+        return notebook_fragment(StoryReport(self.document))
 
     def _event_frame(self) -> pd.DataFrame:
         """Return the events that this kind of case holds, with the columns of the timeline."""

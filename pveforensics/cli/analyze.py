@@ -132,16 +132,16 @@ def analyze(
     del pack  # The reports reuse its memory.
     forget_loaded_forms()
     forget_searches()
-    from pveforensics.report.story.compose import ToldReport  # Until here, the workers would have inherited it.
+    from pveforensics.report.story.compose import StoryReport  # Until here, the workers would have inherited it.
 
     keeps_events = bool(timeline or verbose)
     case, document = finish_case(case, redaction.redactor, keeps_events=keeps_events)
     case = case if keeps_events else drop_events(case)
     return_free_memory()
 
-    def write_files(document: "Document") -> tuple[OutputSet, ToldReport, bytes, str]:
+    def write_files(document: "Document") -> tuple[OutputSet, StoryReport, bytes, str]:
         with redaction.writing(timeline) as files:
-            content = ToldReport(document)
+            content = StoryReport(document)
             if json:
                 files.write(json, document_pieces(content.with_stories(document)))
             return_free_memory()  # The buffers of the JSON report are gone, and the page needs others.

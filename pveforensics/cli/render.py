@@ -47,7 +47,7 @@ def render(
     """
     from pveforensics.case.document import keep_cited_lines
     from pveforensics.migration.loading import read_document
-    from pveforensics.report.story.compose import ToldReport
+    from pveforensics.report.story.compose import StoryReport
 
     output, markdown = reports.sort_by_name(output, markdown)
     texts = reports.TextPaths(markdown, jira, postmortem, downtime, brief)
@@ -67,7 +67,7 @@ def render(
         redaction = Redaction([case], None, output, redact=False)
     check_outputs([output, *texts, redaction.map_path], [case], default=None if output else report)
     check_postmortem_output(texts.postmortem)
-    content = ToldReport(redaction.redactor.redact_document(document) if redaction.redactor else document)
+    content = StoryReport(redaction.redactor.redact_document(document) if redaction.redactor else document)
     with redaction.writing() as files:
         reports.write_reports(files, content, report, texts, is_default=not output)
     if not quiet:

@@ -15,7 +15,7 @@ from pveforensics.report.output_files import STDOUT, OutputSet, encode_text
 
 if TYPE_CHECKING:
     from pveforensics.case.schema import Document
-    from pveforensics.report.story.compose import ToldReport
+    from pveforensics.report.story.compose import StoryReport
 
 _Written = TypeVar("_Written")
 _OUTAGE_HINT = "For an outage that the logs do not show, add --outage GUEST --at TIME."
@@ -51,7 +51,7 @@ def reject_json_name(output: str | None) -> None:
 
 
 def print_summary(
-    content: "ToldReport",
+    content: "StoryReport",
     report: str,
     redaction: Redaction,
     after_repair: str = "",
@@ -82,7 +82,7 @@ def print_summary(
     print_file_names(report, redaction)
 
 
-def _has_outage(content: "ToldReport") -> bool:
+def _has_outage(content: "StoryReport") -> bool:
     """Return whether a report can answer a ticket."""
     is_new_failure = content.is_failure(content.lead_id) and not content.has_found_nothing
     return is_new_failure or bool(content.story.impact or content.quote_statements(content.lead_id))
@@ -127,7 +127,9 @@ def choose_page(output: str | None, given: str, command: str, *, show: bool, is_
     return OptionalPage(name, name, opens=True)
 
 
-def write_reports(files: OutputSet, content: "ToldReport", report: str, texts: TextPaths, *, is_default: bool) -> bytes:
+def write_reports(
+    files: OutputSet, content: "StoryReport", report: str, texts: TextPaths, *, is_default: bool
+) -> bytes:
     """Write the HTML report and the text outputs, and return the HTML. See `OutputSet.open` for `is_default`."""
     from pveforensics.report.brief.html import brief_html
     from pveforensics.report.downtime_table import downtime_csv

@@ -12,7 +12,7 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import StoryReading, TeamReading
 from pveforensics.report.story.statements import StatementKind, StoryPart
 
@@ -156,14 +156,14 @@ def _is_marked_as_fix(reading: StoryReading, statement: schema.StoryStatement) -
     return bool(statement.label) and (statement.at, statement.evidence) in fixes
 
 
-def _only_checks_status(report: ToldReport) -> bool:
+def _only_checks_status(report: StoryReport) -> bool:
     """Return whether the only steps are checks, which replace a repair while the outcome is open."""
     checks = {step.remedy.command for step in report.doc.steps if step.replaces_repair and not _has_fix(report, step)}
     steps = (each for each in report.story.statements if each.part == StoryPart.REPAIR)
     return not report.story.repairs and all(step.command and step.command.line in checks for step in steps)
 
 
-def _has_fix(report: ToldReport, check: schema.AdvisedStep) -> bool:
+def _has_fix(report: StoryReport, check: schema.AdvisedStep) -> bool:
     """Return whether a check quotes the fix of its finding, which an ongoing outage still needs."""
     remedies = (remedy for key in check.findings if key in report.findings for remedy in report.findings[key].remedies)
     return any(remedy.text.rstrip(".") in check.remedy.text for remedy in remedies)

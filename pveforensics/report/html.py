@@ -9,7 +9,7 @@ from pveforensics.report.page_parts import inline_asset, render_page
 from pveforensics.report.page_seal import SAVED_FORMAT
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.subject_choices import list_choices, name_guests_of
 
 _TICKET_OPTIONS = ("guest", "at", "since", "until", "baseline")
@@ -20,7 +20,7 @@ _EDITOR_SCRIPTS = (
 """They come first, because `source.js` needs the page before any script has changed it."""
 
 
-def report_html(document: AnyDocument | ToldReport) -> str:
+def report_html(document: AnyDocument | StoryReport) -> str:
     """Return the page of a JSON report; equal reports give equal bytes. Raises UsageError if the report is damaged."""
     report = tell_report(document)
     has_many_guests = len(report.doc.impact) > MOST_UNGROUPED
@@ -62,7 +62,7 @@ def report_html(document: AnyDocument | ToldReport) -> str:
     )
 
 
-def _origins(report: ToldReport) -> list[object]:
+def _origins(report: StoryReport) -> list[object]:
     """Return the input of a report, and each thing that somebody typed for it.
 
     The input is the files that were read. The checksum of a directory would change once the report is written into it.

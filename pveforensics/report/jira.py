@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.report.content import AnyDocument
 from pveforensics.report.markup import ZERO_WIDTH_SPACE, TextMarkup, break_links
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.ticket import write_ticket
 
 _SPECIAL = LazyPattern(
@@ -57,7 +57,7 @@ class JiraMarkup(TextMarkup):
         return "\n".join((f"||{'||'.join(header)}||", *(f"| {' | '.join(cells)} |" for cells in rows)))
 
 
-def jira_summary(document: AnyDocument | ToldReport, footer: str = "") -> str:
+def jira_summary(document: AnyDocument | StoryReport, footer: str = "") -> str:
     """Return the summary for Jira in at most 4,000 characters. Raises UsageError if the report is damaged.
 
     A `footer` is always kept as the last paragraph.

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.model.wording import count_words
 from pveforensics.report.content import AnyDocument
 from pveforensics.report.markup import TextMarkup, break_links
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.ticket import write_ticket
 
 _SPECIAL = re.compile(r"([\\`*_\[\]<>|#~!&@$])")
@@ -59,7 +59,7 @@ class MarkdownMarkup(TextMarkup):
 MARKDOWN = MarkdownMarkup()
 
 
-def markdown_summary(document: AnyDocument | ToldReport, footer: str = "") -> str:
+def markdown_summary(document: AnyDocument | StoryReport, footer: str = "") -> str:
     """Return the summary in at most 4,000 characters. Raises UsageError if the report is damaged.
 
     A `footer` is always kept as the last paragraph.

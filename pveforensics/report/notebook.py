@@ -11,7 +11,7 @@ from pveforensics.report.clock import timestamp
 from pveforensics.report.page_parts import template_environment
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, shorten
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.text_reading import LIST_LENGTHS, TextReading
 
 MOST_BYTES = 20_000  # A notebook stores the fragment in its own file.
@@ -30,7 +30,7 @@ class NotebookRow(NamedTuple):
     rule: str
 
 
-def one_line_summary(report: ToldReport) -> str:
+def one_line_summary(report: StoryReport) -> str:
     """Return the size of a case and its headline."""
     doc = report.doc
     counts = {"node": len(doc.nodes), "event": doc.events_total, "finding": len(doc.findings)}
@@ -38,7 +38,7 @@ def one_line_summary(report: ToldReport) -> str:
     return f"Case of {size}: {as_one_line(_headline(report))}"
 
 
-def notebook_fragment(report: ToldReport) -> str:
+def notebook_fragment(report: StoryReport) -> str:
     """Return the story and a table of the most severe findings, with as many rows as fit into `MOST_BYTES`."""
     findings = sorted(report.doc.findings, key=lambda finding: -severity_rank(finding.criticality))
     rows = [_row(report, finding) for finding in findings[:_MOST_ROWS]]
@@ -66,11 +66,11 @@ def _tell_story(reading: TextReading) -> Iterator[str]:
         yield "The report has the repair, with its steps and cautions."
 
 
-def _headline(report: ToldReport) -> str:
+def _headline(report: StoryReport) -> str:
     return shorten(TextReading(report).headline.plain, _LONGEST_TEXT)
 
 
-def _row(report: ToldReport, finding: schema.Finding) -> NotebookRow:
+def _row(report: StoryReport, finding: schema.Finding) -> NotebookRow:
     title = plain_prose(finding.title, report.clock, report.near([finding.id]))
     title = f"{title} (accepted)" if finding.accepted else title
     cells = (

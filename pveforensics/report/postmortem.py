@@ -22,7 +22,7 @@ from pveforensics.report.postmortem_outline import Outline
 from pveforensics.report.repairs import RepairSelection
 from pveforensics.report.response import RESULTS
 from pveforensics.report.safe_text import as_one_line, show_whole_name
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.story.statements import StatementKind, StoryBasis
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading
 from pveforensics.sources.saved_text.postmortems import SECTIONS, seal
@@ -32,7 +32,7 @@ from pveforensics.timebase import FOREVER_US
 _NO_REASONS = "No evidence for or against this cause was identified."
 
 
-def postmortem_markdown(document: AnyDocument | ToldReport) -> str:
+def postmortem_markdown(document: AnyDocument | StoryReport) -> str:
     """Return the draft, with its checksum in the first line. Raises UsageError if the report is damaged."""
     return seal("\n\n".join(filter(None, _Postmortem(tell_report(document)).blocks())) + "\n")
 
@@ -40,7 +40,7 @@ def postmortem_markdown(document: AnyDocument | ToldReport) -> str:
 class _Postmortem(MarkupWriter):
     """Writes the blocks of one draft. An empty block is left out."""
 
-    def __init__(self, report: ToldReport) -> None:
+    def __init__(self, report: StoryReport) -> None:
         super().__init__(MARKDOWN, report.clock)
         self.report = report
         self.reading = TextReading(report)

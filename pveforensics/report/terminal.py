@@ -18,7 +18,7 @@ from pveforensics.report.page.background import describe_background
 from pveforensics.report.problems import Problem, list_problems
 from pveforensics.report.repairs import DisplayedStep, RepairSelection
 from pveforensics.report.safe_text import VERBATIM, as_one_line, show_command, wrap_behind, wrap_lines
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading, describe_rows
 from pveforensics.report.text_screen import BOLD, BULLET, RED, WIDTH, TextScreen, join_blocks, verbatim_line
 
@@ -57,7 +57,7 @@ _ADDITIONS: tuple[Mapping[str, int], ...] = (
 
 
 def terminal_summary(
-    document: AnyDocument | ToldReport,
+    document: AnyDocument | StoryReport,
     width: int = WIDTH,
     *,
     colour: bool = False,
@@ -79,7 +79,7 @@ def terminal_summary(
 
 
 def terminal_answer(
-    document: AnyDocument | ToldReport, width: int = WIDTH, *, colour: bool = False, followed_by: str = ""
+    document: AnyDocument | StoryReport, width: int = WIDTH, *, colour: bool = False, followed_by: str = ""
 ) -> str:
     """Return the short form for a person at a terminal.
 

@@ -13,7 +13,7 @@ from pveforensics.report.labels import OTHER_DOWNTIME
 from pveforensics.report.markup import MarkupWriter, TextMarkup
 from pveforensics.report.repairs import RepairSelection, select_repairs
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.proofs import best_lines
 from pveforensics.report.text_reading import LIST_LENGTHS, StoryPassage, TextReading
 
@@ -35,7 +35,7 @@ class _Layout(NamedTuple):
     has_story: bool = True
 
 
-def write_ticket(report: ToldReport, markup: TextMarkup, footer: str = "") -> str:
+def write_ticket(report: StoryReport, markup: TextMarkup, footer: str = "") -> str:
     """Return the summary in at most 4,000 characters.
 
     Lists get shorter until it fits, and then repairs are reduced to their goals. Those that protect data keep as

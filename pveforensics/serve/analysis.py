@@ -33,7 +33,7 @@ from pveforensics.report.phrases import as_sentence
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import shorten, show_whole_name
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import StoryReading
 from pveforensics.report.story.statements import StatementKind
 from pveforensics.report.subject_choices import list_choices, name_choices
@@ -89,7 +89,7 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     except PveForensicsError as error:
         return _describe_error(error, order)
     document = make_document(case)
-    content = ToldReport(document)
+    content = StoryReport(document)
     guests = list_known_guests(case.history, case.events)
     choices = list_choices(document, guests)
     _store(order, SUBJECTS, [msgspec.json.encode(choices)])
@@ -108,7 +108,7 @@ def write_reports(order: ChildOrder, progress: Callable[[str], None]) -> Analysi
     )
 
 
-def _refuse_day(meant: Instant, case: Case, content: ToldReport) -> AnalysisResult:
+def _refuse_day(meant: Instant, case: Case, content: StoryReport) -> AnalysisResult:
     """Return the result for a stated time that the logs do not have, with the outages that they do have."""
     stated, end = (
         full_time_words(local_time(moment, case.summary.clock)) for moment in (meant, case.at_end.at or meant)
@@ -126,7 +126,7 @@ def write_missing_texts(order: ChildOrder) -> AnalysisResult:
     """Write the texts that an earlier release did not store, from the JSON report of the case."""
     try:
         document = load_document(Path(order.directory, DOCUMENT).read_bytes())
-        _write_texts(ToldReport(document), order)
+        _write_texts(StoryReport(document), order)
     except FileNotFoundError:
         return failure("The JSON report of this case is no longer on the server.")
     except PveForensicsError as error:
@@ -211,7 +211,7 @@ def _make_options(chosen: CaseOptions) -> Options:
     )
 
 
-def _write_texts(content: ToldReport, order: ChildOrder) -> None:
+def _write_texts(content: StoryReport, order: ChildOrder) -> None:
     _store(order, JIRA, jira_summary(content, footer=_footer(order)))
     _store(order, POSTMORTEM, postmortem_markdown(content))
     _store(order, DOWNTIME, downtime_csv(content))
@@ -236,7 +236,7 @@ def _describe_error(error: PveForensicsError, order: ChildOrder) -> AnalysisResu
     return AnalysisResult(exit=status, reason=_one_line(fault.reason), advice=fault.advice, field=fault.field)
 
 
-def _summarize(document: Document, summary: Summary, content: ToldReport) -> AnalysisResult:
+def _summarize(document: Document, summary: Summary, content: StoryReport) -> AnalysisResult:
     """Return what the server shows about a finished case. Exit code 4 means that part of the upload was not read."""
     outcome = content.story.outcome
     nodes = [node.name for node in document.nodes if node.name != UNKNOWN_NODE]
@@ -257,7 +257,7 @@ def _summarize(document: Document, summary: Summary, content: ToldReport) -> Ana
     )
 
 
-def _list_alerts(content: ToldReport) -> list[str]:
+def _list_alerts(content: StoryReport) -> list[str]:
     """Return what the report says below its status, so that the status of one outage is not read as an all-clear."""
     reading = StoryReading(content, content.story, content.story.statements)
     unresolved = [matter for matter in reading.other_matters if matter.kind in _UNRESOLVED_KINDS]

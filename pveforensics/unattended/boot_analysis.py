@@ -10,7 +10,7 @@ from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze, finish_case
 from pveforensics.report.html import report_html
 from pveforensics.report.output_files import write_outputs
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.unattended.accept_file import add_accept_file, collect_accept_warnings, describe_accept_warnings
 from pveforensics.unattended.boot_state import RebootAnalysis
@@ -33,7 +33,7 @@ def analyze_reboots(result: Path, reboots: tuple[NodeEndQuery, ...], accept_file
         options, error = add_accept_file(Options(lead=reboots), accept_file, pack)
         case, document = finish_case(analyze(collected_archives(result / ARCHIVE), pack, options), None)
     notice = f"ACCEPT_FILE is ignored: {error}" if error else describe_accept_warnings(list(accept_warnings.values()))
-    content = ToldReport(document)
+    content = StoryReport(document)
     with write_outputs() as outputs:
         outputs.write(str(result / HTML_REPORT), report_html(content))
         outputs.write(str(result / JSON_REPORT), document_json(content.with_stories(document)))

@@ -8,7 +8,7 @@ from pveforensics.model.wording import count_words, guest_label, list_nodes, sor
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line, wrap_lines
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.terminal import answer_sections, terminal_summary
 from pveforensics.report.text_reading import TextReading
 from pveforensics.unattended.advice_text import advice_part
@@ -17,7 +17,7 @@ from pveforensics.unattended.mail_text import MAIL_WIDTH, MailPart
 _MOST_GUESTS_IN_SUBJECT = 3
 
 
-def describe_outcome(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -> str:
+def describe_outcome(report: StoryReport, incidents: Sequence[schema.IncidentSummary]) -> str:
     """Return the guests and the cause for the subject, which is all that a phone shows."""
     sentences = [_describe_guests([row for incident in incidents for row in report.impacts[incident.incident]])]
     for incident in incidents:
@@ -37,7 +37,7 @@ def _describe_guests(rows: Sequence[schema.ImpactRow]) -> str:
     return f"{'Still down' if still_down else 'Affected'}: {join_names(names, _MOST_GUESTS_IN_SUBJECT)}."
 
 
-def mail_body(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -> str:
+def mail_body(report: StoryReport, incidents: Sequence[schema.IncidentSummary]) -> str:
     """Return the summary of the leading incident, followed by the other `incidents`, which are separate reboots."""
     own_ids = {incident.incident for incident in incidents}
     blocks = [terminal_summary(report, MAIL_WIDTH, offers_others=False)]
@@ -48,7 +48,7 @@ def mail_body(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -
     return "\n\n".join(blocks)
 
 
-def mail_parts(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) -> tuple[MailPart, ...]:
+def mail_parts(report: StoryReport, incidents: Sequence[schema.IncidentSummary]) -> tuple[MailPart, ...]:
     """Return the parts of the short text, in which the status and the advice take precedence over the story."""
     reading = TextReading(report)
     sections = answer_sections(reading, MAIL_WIDTH)
@@ -62,7 +62,7 @@ def mail_parts(report: ToldReport, incidents: Sequence[schema.IncidentSummary]) 
     )
 
 
-def _describe_separately(report: ToldReport, incident: schema.IncidentSummary) -> str:
+def _describe_separately(report: StoryReport, incident: schema.IncidentSummary) -> str:
     """Return the beginning of another story, as one paragraph of the mail."""
     if incident.incident not in report.pages:
         headline = plain_prose(incident.headline, report.clock.with_dates(), time_us(incident.start))

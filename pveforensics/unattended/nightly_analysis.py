@@ -24,7 +24,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence
 from pveforensics.report.safe_text import as_one_line
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.setup.versions.baselines import files_to_store
 from pveforensics.sources.documents import read_page_with
@@ -53,7 +53,7 @@ def examine_result(
     """Analyze the archive of a result and write its pages. Return the new state and the mail, if there is news."""
     with collect_accept_warnings() as accept_warnings:
         document, accept_error = _analyze(result / ARCHIVE, accept_file)
-    report = ToldReport(document)
+    report = StoryReport(document)
     (result / JSON_REPORT).write_bytes(document_json(report.with_stories(document)))
     (result / HTML_REPORT).write_text(report_html(report), encoding="utf-8", errors="backslashreplace")
     if has_only_findings(document.summary):

@@ -67,14 +67,14 @@ def open_report(contexts, tmp_path):
     """
     from pveforensics.case import schema
     from pveforensics.report.html import report_html
-    from pveforensics.report.story.compose import ToldReport
+    from pveforensics.report.story.compose import StoryReport
 
     opened = []
 
     def opener(case, *, script=True, width=1280, scheme="light", fragment="", appendix=False):
         file = case if isinstance(case, Path) else tmp_path / f"report-{len(opened)}.html"
         if file is not case:
-            report = case if isinstance(case, schema.Document | ToldReport) else cases.document(case)
+            report = case if isinstance(case, schema.Document | StoryReport) else cases.document(case)
             file.write_text(report_html(report), encoding="utf-8")
         page = contexts(java_script_enabled=script, color_scheme=scheme).new_page()
         page.set_viewport_size({"width": width, "height": 900})

@@ -8,7 +8,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.report.phrases import time_us
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import MINUTE, rfc3339
 
 MARKUP = '<img src=x onerror="window.hit=1"><b>bold</b> $& </main></script></template>'
@@ -22,7 +22,7 @@ _READ_CLIPBOARD = """async () => {
 }"""
 
 
-class ReportWithActivity(ToldReport):
+class ReportWithActivity(StoryReport):
     """A report whose story has the same three rows of other activity, whatever its logs show."""
 
     @cached_property

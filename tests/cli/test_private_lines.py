@@ -13,7 +13,7 @@ from support.simulations.cluster_simulation import write_tree
 
 from pveforensics.migration.loading import load_document
 from pveforensics.redaction.collect import Collector
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.unattended.boot_text import mail_body
 
 SUDO = "sudo[51]:      ops : TTY=pts/0 ; PWD=/root ; USER=root ; COMMAND="
@@ -110,7 +110,7 @@ def test_no_argument_or_failed_login_reaches_an_output(seed, tmp_path):
     report = outputs_of(tmp_path / "report", *ANALYZE)
     lines = outputs_of(tmp_path / "lines", "timeline", "--all", "../bundle")
     document = load_document((tmp_path / "report/r.json").read_bytes())
-    mail = mail_body(ToldReport(document), document.summary.incidents)
+    mail = mail_body(StoryReport(document), document.summary.incidents)
     assert "quorum" in mail
     assert "qm guest exec 105 [withheld]" in report
     assert "qm guest exec 105 [withheld]" in lines
@@ -126,7 +126,7 @@ def test_no_argument_of_an_unknown_program_and_no_free_text_option_reaches_an_ou
     report = outputs_of(tmp_path / "report", *ANALYZE)
     lines = outputs_of(tmp_path / "lines", "timeline", "--all", "../bundle")
     document = load_document((tmp_path / "report/r.json").read_bytes())
-    mail = mail_body(ToldReport(document), document.summary.incidents)
+    mail = mail_body(StoryReport(document), document.summary.incidents)
     assert leaks(planted, report + lines + mail) == []
     for shown in (report, lines):
         assert f"{program} [withheld] failed: Connection refused" in shown

@@ -8,7 +8,7 @@ from support.recordings.index import recording_path
 
 import pveforensics
 from pveforensics.errors import UsageError
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 BUNDLE = recording_path("power-cut")
 CAUSE = "The switch rebooted for a firmware update."
@@ -68,7 +68,7 @@ def test_the_cause_is_in_every_output_as_a_statement(stated):
 
 def test_the_cause_replaces_the_questions_and_the_search(plain, stated):
     def open_points(case):
-        report = ToldReport(case.document)
+        report = StoryReport(case.document)
         questions = [each.text for each in report.story.statements if each.kind == "question"]
         return questions, [step.text for step in report.immediate if step.purpose == "diagnose"]
 
@@ -94,9 +94,9 @@ def test_a_fix_alone_is_in_every_text_and_leaves_the_cause_open(plain, tmp_path)
     for output in (" ".join(done.stdout.split()), *((tmp_path / name).read_text() for name in texts[1::2])):
         assert FIX in output
         assert "stated by the administrator" in output
-    report = ToldReport(pveforensics.load(tmp_path / "case.json").document)
+    report = StoryReport(pveforensics.load(tmp_path / "case.json").document)
     assert report.doc.annotations == []
-    assert report.summary == ToldReport(plain.document).summary
+    assert report.summary == StoryReport(plain.document).summary
 
 
 def test_render_replaces_only_the_stored_fix_and_redacts_it(stated, tmp_path):

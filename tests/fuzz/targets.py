@@ -51,7 +51,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.postmortem import postmortem_markdown
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import SignatureIndex
@@ -258,7 +258,7 @@ def _analyze(files: dict[str, bytes], options: Options = Options(), redactor: Re
     postmortem_markdown(report)
     report_html(report)
     brief_html(report)
-    downtime_csv(ToldReport(report))
+    downtime_csv(StoryReport(report))
 
 
 def _sample_logs(step: int, count: int, first: int = 0) -> Iterator[bytes]:

@@ -15,7 +15,7 @@ from pveforensics.report.notebook import notebook_fragment
 from pveforensics.report.phrases import time_us
 from pveforensics.report.postmortem import postmortem_markdown
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -35,7 +35,7 @@ OMITTED_STEPS = re.compile(r"report lists [^.]*?(\d+) (?:more )?event")
 
 
 def report_of(name):
-    return ToldReport(make_document(shared_case(ARCHIVES[name])))
+    return StoryReport(make_document(shared_case(ARCHIVES[name])))
 
 
 def letters(text):

@@ -12,7 +12,7 @@ from support.shared_cases import recording_case, shared_case, ticket_case
 from pveforensics.case.document import make_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 ARCHIVES = all_archives()
 WITH_GOLDEN_BRIEF = ("cluster.softdog-after-lost-link", "guests.too-many-vcpus", "healthy.busy-day")
@@ -20,7 +20,7 @@ WITH_GOLDEN_BRIEF = ("cluster.softdog-after-lost-link", "guests.too-many-vcpus",
 
 def checked_page(label, case):
     """Return the page of a case, its facts, and what the consistency checks find in it."""
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     page = report_html(report)
     return page, facts_of(report), find_unlisted_faults(label, case, report, page)
 

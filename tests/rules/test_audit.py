@@ -10,7 +10,7 @@ from support.checks.scrambled_pack import PACK
 
 from pveforensics.authoring.run_examples import case_of_example
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack.clauses import Example
 
 HERE = Path(__file__).parent
@@ -42,5 +42,5 @@ def test_the_words_are_true_in_an_ordinary_situation(situation):
     if "says" in situation:
         assert situation["says"] in " | ".join(map(str, (finding.title, finding.summary, *astuple(finding.headline))))
         return
-    page = " ".join(statement.text for statement in ToldReport(make_document(case)).story.statements)
+    page = " ".join(statement.text for statement in StoryReport(make_document(case)).story.statements)
     assert [words for words in situation["page"] if words not in page] == [], page

@@ -10,7 +10,7 @@ from pveforensics.case import schema
 from pveforensics.report.brief.log_lines import label_line, select_lines
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.impact_table import filled_columns
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.proofs import ProvenClaim
 from pveforensics.report.story.reading import StoryReading
 
@@ -25,7 +25,7 @@ class LabeledText(NamedTuple):
 class Brief(StoryReading):
     """The content of the brief about the leading incident. Every text has been anonymized."""
 
-    def __init__(self, report: ToldReport, private: Anonymizer | None = None) -> None:
+    def __init__(self, report: StoryReport, private: Anonymizer | None = None) -> None:
         self._private = private = private or Anonymizer(report)
         story = report.story
         # Each statement keeps its position, by which the editor knows it in the report too.

@@ -12,7 +12,7 @@ from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.accounts import WORDS_OF_REPORTS
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import StoryReading
 
 _NAME = LazyPattern(r"\b(?:VM|CT) \d+|\w[\w.@!:+-]*\w")
@@ -22,7 +22,7 @@ _PART_OF_NAME = LazyPattern(r"\w[\w.-]*\w")
 class BriefDrafts:
     """`frame` is a page without title and content, and `bodies` has the content by incident."""
 
-    def __init__(self, report: ToldReport) -> None:
+    def __init__(self, report: StoryReport) -> None:
         self._report = report
         self._private = Anonymizer(report)
         self._hidden: set[str] = set()

@@ -10,10 +10,10 @@ from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument
 from pveforensics.report.page_parts import inline_asset, policy_hash, prose_html, template_environment
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 
 
-def brief_html(document: AnyDocument | ToldReport) -> str:
+def brief_html(document: AnyDocument | StoryReport) -> str:
     """Return the brief about the leading incident of a JSON report. Raises UsageError if the report is damaged."""
     brief = Brief(tell_report(document))
     return render_frame(plain_prose(brief.title.text, brief.headline_clock, brief.near), render_body(brief))

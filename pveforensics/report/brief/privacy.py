@@ -9,7 +9,7 @@ from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.mentions import numbers_in_text
 from pveforensics.report.story.accounts import WORDS_OF_REPORTS, MentionRole, any_name
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.mentions import QUOTED
 from pveforensics.report.story.statements import split_sentences
 from pveforensics.report.story.viewpoint import NUMBER
@@ -44,7 +44,7 @@ def _name_roles(phrases: Sequence[schema.StoryPhrase]) -> str:
 class Anonymizer:
     """Words the statements of one report for readers outside the team. What its last check hides is in brackets."""
 
-    def __init__(self, report: ToldReport) -> None:
+    def __init__(self, report: StoryReport) -> None:
         doc = report.doc
         self._private = report.private_names
         self._accounts = report.private_names.accounts

@@ -5,14 +5,14 @@ from collections.abc import Iterator
 from pveforensics.report.details import Fold, Row
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.scope import select_facts
 from pveforensics.report.story.viewpoint import Viewpoint
 
 _TOLD_BY_STORY = ("missing_evidence", "missing_logs")
 
 
-def describe_background(report: ToldReport) -> Iterator[Row]:
+def describe_background(report: StoryReport) -> Iterator[Row]:
     """Yield the rating, the key facts that the story leaves out, and the prevention that is done."""
     incident, summary = report.lead_id, report.lead
     near = time_us(summary.start) if summary else None
@@ -28,7 +28,7 @@ def describe_background(report: ToldReport) -> Iterator[Row]:
             yield Row("Already done:", as_sentence(measure.text))
 
 
-def quote_original_summary(report: ToldReport, incident: str) -> Fold:
+def quote_original_summary(report: StoryReport, incident: str) -> Fold:
     """Return the sentences that an earlier release wrote, because a story has room for only some of them."""
     passages = (each for each in report.doc.original_summary if (each.incident or report.lead_id) == incident)
     rows = [

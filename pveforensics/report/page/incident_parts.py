@@ -21,7 +21,7 @@ from pveforensics.report.page.requirement_chains import MOST_CHAINS, find_chains
 from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import capitalize
 from pveforensics.report.repairs import DisplayedRepair
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.outcome import name_outcome
 from pveforensics.report.story.proofs import best_lines
 from pveforensics.report.story.reading import TeamReading
@@ -55,7 +55,7 @@ class IncidentLimits(NamedTuple):
 class IncidentPart:
     """The page of the incident that leads a report, or of a report that has none. `prefix` begins its HTML ids."""
 
-    def __init__(self, report: ToldReport, prefix: str, lead_up: DrawnLeadUp | None, limits: IncidentLimits) -> None:
+    def __init__(self, report: StoryReport, prefix: str, lead_up: DrawnLeadUp | None, limits: IncidentLimits) -> None:
         self.report = report
         self.id = report.lead_id
         self.anchor = self.id or "result"
@@ -140,7 +140,7 @@ def _list_guests(groups: Sequence[GuestGroup]) -> Iterator[ImpactCells]:
     return (impact_cells(row)._replace(outcome=group.outcome.title) for group in groups for row in group.rows)
 
 
-def _causal_links(report: ToldReport, incident: schema.Incident) -> list[CausalLink]:
+def _causal_links(report: StoryReport, incident: schema.Incident) -> list[CausalLink]:
     """Return the links, with those that would read the same only once."""
     focus = report.doc.guest_story
     shown = (link for link in incident.links if focus is None or {link.cause, link.effect} <= set(focus.findings))
@@ -167,7 +167,7 @@ class IncidentKind(NamedTuple):
     incidents: list[ListedIncident]
 
 
-def list_incidents(report: ToldReport) -> list[IncidentKind]:
+def list_incidents(report: StoryReport) -> list[IncidentKind]:
     """Return the incidents by kind, the most important kind first. The leading one alone needs no list."""
     if report.summaries.keys() <= {report.lead_id}:
         return []
@@ -181,7 +181,7 @@ def list_incidents(report: ToldReport) -> list[IncidentKind]:
     return [group for group in groups if group.incidents]
 
 
-def _describe_kind(report: ToldReport, members: Sequence[schema.IncidentSummary], listed: set[str]) -> IncidentKind:
+def _describe_kind(report: StoryReport, members: Sequence[schema.IncidentSummary], listed: set[str]) -> IncidentKind:
     shown = (each for each in members if each.incident in listed)
     is_one_title = len({each.title for each in members}) == 1
     return IncidentKind(

@@ -16,7 +16,7 @@ from pveforensics.report.page.incident_parts import IncidentLimits, IncidentPart
 from pveforensics.report.page.quotes import Quotes
 from pveforensics.report.problems import Problem, list_problems
 from pveforensics.report.repairs import DisplayedRepair
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.what_to_do import group_actions
 
 _MOST_OTHER_CARDS = 100
@@ -26,7 +26,7 @@ _MOST_CITED_PER_PART = 40
 class Page:
     """Everything that the template needs: the pages of the incidents, and the appendix that they share."""
 
-    def __init__(self, report: ToldReport) -> None:
+    def __init__(self, report: StoryReport) -> None:
         self._report = report
         self.quotes = Quotes(report.doc.evidence)
         lead_ups = draw_lead_ups(report.doc.metrics, [report.lead_id, *report.pages], report.clock)

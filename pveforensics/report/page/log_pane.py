@@ -13,7 +13,7 @@ from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import known_times, time_us
 from pveforensics.report.rerun_commands import timeline_command
 from pveforensics.report.safe_text import shorten
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.proofs import best_lines
 
 MOST_PRINTED = 10
@@ -106,7 +106,7 @@ class LogPane:
         )
 
 
-def make_pane(report: ToldReport, name: str) -> LogPane | None:
+def make_pane(report: StoryReport, name: str) -> LogPane | None:
     """Return the pane of the leading incident, if it has any lines."""
     excerpts = [each for each in report.doc.log_excerpts if each.incident == report.lead_id and each.lines]
     return LogPane(report, report.story, name, excerpts) if excerpts else None

@@ -30,7 +30,7 @@ _ORDER = {part.value: position for position, part in enumerate(StoryPart)}
 _ORDER[StoryPart.STEPS.value] = _ORDER[StoryPart.EVENTS.value]  # The rows of both form one list.
 
 
-class ToldReport(ReportContent):
+class StoryReport(ReportContent):
     """A JSON report with its story, which is written again because options of `render` can change the record."""
 
     def __init__(self, document: AnyDocument) -> None:
@@ -56,11 +56,11 @@ class ToldReport(ReportContent):
         return replace(story, statements=marked, activity=activity)
 
     @cached_property
-    def pages(self) -> dict[str, "ToldReport"]:
+    def pages(self) -> dict[str, "StoryReport"]:
         """The report as each other incident with a page would lead it, by the ID of that incident."""
         stored = {page.summary.incident: page for page in self.stored.pages}
         others = (key for key in stored if key in self.summaries and key != self.lead_id)
-        reports = {key: ToldReport(turn_to_page(self.stored, stored[key])) for key in others}
+        reports = {key: StoryReport(turn_to_page(self.stored, stored[key])) for key in others}
         for report in reports.values():
             report.private_names, report.keys_of_lines = self.private_names, self.keys_of_lines
             report.downtime = self.downtime
@@ -78,14 +78,14 @@ class ToldReport(ReportContent):
         return replace(document, summary=summary, stories=stories)
 
 
-def tell_report(document: AnyDocument | ToldReport) -> ToldReport:
+def tell_report(document: AnyDocument | StoryReport) -> StoryReport:
     """Return a report that several outputs can share. Raises UsageError if it is damaged."""
-    return document if isinstance(document, ToldReport) else ToldReport(document)
+    return document if isinstance(document, StoryReport) else StoryReport(document)
 
 
 def add_stories(document: schema.Document) -> schema.Document:
     """Return a finished JSON report with its stories."""
-    return ToldReport(document).with_stories(document)
+    return StoryReport(document).with_stories(document)
 
 
 def _write_story(view: Viewpoint, downtime: list[DowntimeEntry]) -> schema.Story:

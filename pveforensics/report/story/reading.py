@@ -11,7 +11,7 @@ from pveforensics.report.other_downtime import OtherDowntime, select_other_downt
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import RepairSelection
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.impact import edges_of
 from pveforensics.report.story.outcome import describe_outcome
 from pveforensics.report.story.statements import StatementKind, StoryPart
@@ -23,7 +23,7 @@ _KINDS_OF_EXPLANATIONS = (StatementKind.EVENT, StatementKind.CAUSE)
 class StoryReading:
     """The given statements of a story by their part."""
 
-    def __init__(self, report: ToldReport, story: schema.Story, statements: Iterable[schema.StoryStatement]) -> None:
+    def __init__(self, report: StoryReport, story: schema.Story, statements: Iterable[schema.StoryStatement]) -> None:
         self.report = report
         self.story = story
         self.rows = story.impact
@@ -97,7 +97,7 @@ class StoryReading:
 class TeamReading(StoryReading):
     """The story for those who also get its repair. A goal whose steps follow in full is not repeated."""
 
-    def __init__(self, report: ToldReport) -> None:
+    def __init__(self, report: StoryReport) -> None:
         story = report.story
         super().__init__(report, story, (statement for statement in story.statements if not statement.in_repair))
         self.repairs = RepairSelection([repair for repair in report.repairs if repair.id in story.repairs])

@@ -11,7 +11,7 @@ from pveforensics.advice.plan.drafts import write_goal
 from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 
 SHARE = "nfs: ssd\n\tserver 192.0.2.9\n\texport /vms\n\tcontent images\n"
@@ -19,7 +19,7 @@ SHARE = "nfs: ssd\n\tserver 192.0.2.9\n\texport /vms\n\tcontent images\n"
 
 def follow_ups(case):
     """Return the goals of the brief, the next step first."""
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     brief = Brief(report)
     next_steps = [statement for statement in brief.lead if statement.kind == "next_step"]
     return [goal.text.removeprefix("Next step: ") for goal in (*next_steps, *brief.follow_ups)]

@@ -12,7 +12,7 @@ from pveforensics.case.document import make_document
 from pveforensics.pipeline import analyze
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND
 
@@ -77,7 +77,7 @@ def report_of(tmp_path):
             path.parent.mkdir(parents=True, exist_ok=True)
             path.write_text(text)
         case = analyze([str(tmp_path)], load_pack(examples=False))
-        report = ToldReport(make_document(case))
+        report = StoryReport(make_document(case))
         assert find_all_faults(case, report, report_html(report)) == []
         return case, report
 

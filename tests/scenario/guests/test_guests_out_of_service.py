@@ -6,7 +6,7 @@ from support.checks.case_facts import headline_gives_cause, leading_incident, mi
 from support.checks.invariants import SUMMARY_CHECKS
 
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.terminal import terminal_answer
 from pveforensics.timebase import SECOND, parse_moment
 
@@ -103,7 +103,7 @@ def test_an_undone_stop_leads_if_nothing_failed(tmp_path, before):
 
 
 def test_the_row_of_an_undone_stop_does_not_claim_that_it_was_planned(tmp_path):
-    report = ToldReport(make_document(analyzed(tmp_path, STOP_AND_START)))
+    report = StoryReport(make_document(analyzed(tmp_path, STOP_AND_START)))
     assert [row.effect for row in report.story.impact] == ["Down (requested)"]
 
 

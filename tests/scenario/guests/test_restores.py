@@ -5,7 +5,7 @@ from support.bundles.busy_nodes import BEGIN, BusyNodes
 from support.checks.case_facts import fields_of, found_status, leading_impact
 
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 
 @pytest.fixture
@@ -14,7 +14,7 @@ def nodes(tmp_path):
 
 
 def story_of(case):
-    return ToldReport(make_document(case)).story
+    return StoryReport(make_document(case)).story
 
 
 def warnings_of(case):

@@ -7,7 +7,7 @@ from support.checks.case_facts import found_status, leading_incident, missing_fr
 from support.checks.laws_of_status import no_all_clear_heads_an_interruption
 
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 DAY_S = 86_400
 DENIAL = "No failure was found"
@@ -20,7 +20,7 @@ def nodes(tmp_path):
 
 
 def story_of(case):
-    return ToldReport(make_document(case)).story
+    return StoryReport(make_document(case)).story
 
 
 def title_of(case):

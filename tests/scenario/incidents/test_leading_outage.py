@@ -12,7 +12,7 @@ from support.recordings.text_episodes import KERNEL_START
 from pveforensics.case.document import make_document
 from pveforensics.case.restore import restore_case
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 BEGIN = datetime(2026, 3, 2, tzinfo=UTC)
 HOUR = 3600
@@ -85,7 +85,7 @@ def command_output(command, text):
 
 
 def brief_of(case):
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     return Brief(report)
 
 

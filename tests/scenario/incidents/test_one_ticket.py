@@ -30,7 +30,7 @@ from pveforensics.model import Options
 from pveforensics.report.html import report_html
 from pveforensics.report.incidents import at_option
 from pveforensics.report.problems import list_problems
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.terminal import terminal_answer, terminal_summary
 
 TICKETS = ("killed-backup-and-reboot", "fenced-three-times", "repair-causes-fence")
@@ -91,7 +91,7 @@ def known(case):
 def test_the_printed_time_selects_its_incident(archive):
     case = shared_case(archive)
     incidents = assess_case(case).incidents
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     values = {entry.incident: value for entry in report.summary.incidents if (value := at_option(entry, report))}
     selected = [find_incident_in(incidents, find_asked_period(Options(at=value))).id for value in values.values()]
     assert selected == list(values)
@@ -346,7 +346,7 @@ def test_the_headline_names_a_removed_guest_that_had_started_at_boot(analyze, wa
 
 @pytest.mark.parametrize("name", TICKETS)
 def test_the_terminal_has_the_time_of_each_known_problem_or_counts_them(name):
-    report = ToldReport(make_document(recording_case(name)))
+    report = StoryReport(make_document(recording_case(name)))
     at_top = {each.incident for each in report.story.statements if each.part == "other_matters"}
     known = (each for each in list_problems(report.doc) if each.long_standing and each.incident not in at_top)
     times = [at_option(report.summaries[problem.incident], report) for problem in known]
@@ -356,7 +356,7 @@ def test_the_terminal_has_the_time_of_each_known_problem_or_counts_them(name):
 
 
 def test_planned_downtime_is_stated_without_a_level_that_denies_it():
-    report = ToldReport(make_document(recording_case("routed-nat")))
+    report = StoryReport(make_document(recording_case("routed-nat")))
     assert report.summary.impact_level == "none"
     story = " ".join(statement.text for statement in report.story.statements)
     assert "6 guests were down for 2 to 4 min." in story

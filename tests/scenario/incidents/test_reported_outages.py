@@ -18,7 +18,7 @@ from pveforensics.errors import UsageError
 from pveforensics.model import ImpactLevel, Options, Status
 from pveforensics.pipeline import analyze
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import MINUTE
 
@@ -132,7 +132,7 @@ def test_a_wrong_ticket_is_not_blamed_on_the_real_outage_and_does_not_hide_it(su
     assert {row.basis for row in leading_rows(case)} == {"reported"}
     assert leading_incident(case).cause.basis == "unknown"
     assert (measured_rows(case), repair_ids(case)) == (measured_rows(plain), repair_ids(plain))
-    top = (each for each in ToldReport(make_document(case)).story.statements if each.part != "events")
+    top = (each for each in StoryReport(make_document(case)).story.statements if each.part != "events")
     assert any("VM 505" in each.text for each in top)
     assert find_false_statements(case) == []
 
@@ -203,7 +203,7 @@ def test_a_report_on_one_guest_has_the_status_of_the_outage_on_its_ticket(tmp_pa
     failed = [(at, text.replace(" OK", " start failed: QEMU exited")) for at, text in task(5460, "qmstart", 100)]
     lines = (*killed, *task(420, "qmstart", 100), *task(5400, "qmstop", 100), *failed)
     case = quiet_night(tmp_path, *lines, guest="100", outages=("100",), at=at)
-    story = ToldReport(make_document(case)).story
+    story = StoryReport(make_document(case)).story
     assert (story.outcome.status, story.outcome.is_anything_down) == (status, True)
     assert any("VM 100 is down" in statement.text for statement in story.statements)
 
@@ -226,7 +226,7 @@ def test_a_ticket_about_a_paste_without_a_date_or_a_node_makes_up_neither(tmp_pa
 @pytest.mark.parametrize("at", ["02:31", "02:40"], ids=["in time", "late"])
 def test_no_page_calls_a_stop_planned_that_somebody_reported(tmp_path, at):
     case = quiet_night(tmp_path, *task(1800, "qmstop", 100), *task(2100, "qmstart", 100), outages=("100",), at=at)
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     (stop,) = (row for row in report.story.impact if row.planned)
     assert stop.effect == "Down (requested)"
     assert stop.effect in brief_of(case)

@@ -8,7 +8,7 @@ from support.checks.laws_of_status import LAWS_OF_STATUS
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import document_json, make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 FAILOVER = """\
 root@beta:~# journalctl -u pve-ha-crm
@@ -75,4 +75,4 @@ def test_a_stored_report_shows_the_recovery_that_data_at_risk_had_hidden_from_it
     assert (document.summary.status, document.summary.news_status) == ("ongoing", "recovered")
     stored = msgspec.json.decode(document_json(document))
     stored["summary"]["news_status"] = "unknown"
-    assert ToldReport(stored).story.outcome.status == "recovered"
+    assert StoryReport(stored).story.outcome.status == "recovered"

@@ -7,7 +7,7 @@ from support.recordings.index import names_with_ticket
 from support.shared_cases import recording_case, ticket_case
 
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.statements import StatementKind, StoryPart
 
 NO_POWERDOWN = "VM quit/powerdown failed - got timeout"
@@ -20,7 +20,7 @@ def nodes(tmp_path):
 
 def story_of(case):
     """Return the status, the table and the statements of the leading story, except what the ticket states."""
-    story = ToldReport(make_document(case)).story
+    story = StoryReport(make_document(case)).story
     rows = [(row.what, row.effect, row.start, row.until) for row in story.impact if "reported" not in row.effect]
     told = [(each.part, each.text) for each in story.statements if each.kind != StatementKind.SELECTION]
     return story.outcome.name, story.outcome.end, rows, told

@@ -15,7 +15,7 @@ from pveforensics.incidents.tickets.matching import match_ticket
 from pveforensics.incidents.tickets.needs import RELATED_FAILURES, find_planned_losses
 from pveforensics.model import ImpactLevel, OutageRow, Status
 from pveforensics.report.brief.html import brief_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import SECOND, Instant
 
@@ -80,7 +80,7 @@ def test_the_last_outage_leads_a_late_ticket_without_confirming_it(tmp_path, wit
     case = answer(with_outage(quiet_node(), 30, 50), tmp_path, "erp", at=5 * HOUR)
     assert (measured_subjects(case), case.reported[0].confirmed) == ({VM}, False)
     assert leading_incident(case).status is Status.RECOVERED
-    outcome = ToldReport(make_document(case)).story.outcome
+    outcome = StoryReport(make_document(case)).story.outcome
     assert (outcome.status, outcome.is_over, outcome.end) == (Status.UNKNOWN, False, None)
     assert missing_from(case.summary.headline, "07:00", "02:30", "20 min", "because") == ["because"]
     assert missing_from(brief_of(case), "memory" if with_outage is with_kill else "stopped") == []
@@ -92,14 +92,14 @@ def test_a_ticket_that_is_a_minute_late_gets_the_page_of_that_outage(tmp_path, w
     node = with_outage(quiet_node(hours), first, 59)
     plain, answered = node.analyze(tmp_path), answer(node, tmp_path, "erp", at=61)
     assert (answered.reported[0].confirmed, answered.summary.headline) == (True, plain.summary.headline)
-    with_ticket, without = (ToldReport(make_document(case)).story.outcome for case in (answered, plain))
+    with_ticket, without = (StoryReport(make_document(case)).story.outcome for case in (answered, plain))
     assert (with_ticket.name, with_ticket.end) == (without.name, without.end)
     assert "03:01" in answered.summary.selection
 
 
 @pytest.mark.parametrize(("ended", "until"), [(None, "Unknown"), (45, "02:45")])
 def test_a_ticket_without_an_end_does_not_say_that_the_outage_lasts(tmp_path, ended, until):
-    (row,) = ToldReport(make_document(answer(quiet_node(2), tmp_path, "erp", at=30, ended=ended))).story.impact
+    (row,) = StoryReport(make_document(answer(quiet_node(2), tmp_path, "erp", at=30, ended=ended))).story.impact
     assert until in row.until
 
 

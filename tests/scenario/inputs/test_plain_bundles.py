@@ -12,7 +12,7 @@ from support.simulations.cluster_simulation import Simulation
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 
 SHARES = "".join(
@@ -232,6 +232,6 @@ def test_the_fix_of_a_damaged_pool_is_not_shown_under_the_repair_of_a_share():
         log.say(second, "pvestatd[900]: storage 'nas' is not online")
     report = case({**log.files(), "alpha/etc/pve/storage.cfg": SHARES})
     rules = {finding.id: finding.rule for finding in report.findings}
-    repairs = ToldReport(make_document(report)).repairs
+    repairs = StoryReport(make_document(report)).repairs
     assert [rules[repair.findings[0]] for repair in repairs] == ["thin-pool-damaged", "storage-offline"]
     assert ["lvconvert" in str(repair.steps) for repair in repairs] == [True, False]

@@ -17,7 +17,7 @@ from pveforensics.history.jobs import unfinished_tasks
 from pveforensics.model import Options
 from pveforensics.model.actions import Verb
 from pveforensics.pipeline import analyze
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.logs.routine import activity, select_lines
 from pveforensics.timebase import SECOND, merge_spans
@@ -489,7 +489,7 @@ def test_a_report_states_the_activity_of_its_period_that_was_not_read(tmp_path, 
     case = analyzed(simulation, tmp_path, pack, at=f"{BEGIN + datetime.timedelta(seconds=onset):%F %T}")
     _, omitted = activity_between(case, onset - HOUR // 2, 28 * DAY)
     assert (sequence_of(case).unread, omitted > 0) == (omitted, is_stated)
-    assert (f" {omitted} " in ToldReport(make_document(case)).story.activity_note) == is_stated
+    assert (f" {omitted} " in StoryReport(make_document(case)).story.activity_note) == is_stated
 
 
 def test_the_last_day_is_that_before_until(tmp_path, pack):

@@ -9,7 +9,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.report import details
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 
 ERROR = "TASK ERROR: storage 'archive' is not online\n"
@@ -41,7 +41,7 @@ def document_of(tmp_path):
 
 
 def test_an_undated_file_with_two_readings_is_one_row_without_a_clock(document_of):
-    report = ToldReport(document_of({"ticket/error.txt": ERROR}))
+    report = StoryReport(document_of({"ticket/error.txt": ERROR}))
     assert len(report.doc.sources) == 2
     fold = details.sources(report)
     assert (fold.result, len(fold.rows)) == ("1 source", 1)
@@ -54,14 +54,14 @@ def test_a_name_from_a_path_is_declared_on_page_and_ticket(document_of):
 
 
 def test_a_name_from_a_log_is_stated(document_of):
-    report = ToldReport(document_of({"alpha/syslog": "Mar 14 02:00:21 alpha pveproxy[1900]: starting server\n"}))
+    report = StoryReport(document_of({"alpha/syslog": "Mar 14 02:00:21 alpha pveproxy[1900]: starting server\n"}))
     assert report.subject == ("Node ", "alpha", "")
 
 
 @pytest.mark.parametrize(("local", "assumed"), [("", {"left": "placeholder"}), (" (local)", {})])
 def test_a_directory_is_not_an_additional_member(document_of, local, assumed):
     files = {"left/pve-ha-crm.txt": HOSTLESS_LOG, "left/pvecm-status.txt": MEMBERS.format(local=local)}
-    report = ToldReport(document_of(files))
+    report = StoryReport(document_of(files))
     assert report.summary.node_count == 3
     assert {node.name: node.name_basis for node in report.doc.nodes if node.name_basis != "stated"} == assumed
 

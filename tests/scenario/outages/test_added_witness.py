@@ -19,7 +19,7 @@ from pveforensics.outages.observers.states import failed, worked
 from pveforensics.pipeline import analyze
 from pveforensics.report.downtime_table import downtime_csv
 from pveforensics.report.drawing.lanes import find_lanes
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.timebase import FOREVER_US, MINUTE
 
@@ -42,7 +42,7 @@ def outage(capability, effect, start, end, lines):
 
 
 def bars_of(case, lane_name):
-    lanes, _ = find_lanes(ToldReport(make_document(case)), (0, FOREVER_US), to_scale_us=MINUTE)
+    lanes, _ = find_lanes(StoryReport(make_document(case)), (0, FOREVER_US), to_scale_us=MINUTE)
     return next(lane.bars for lane in lanes if lane.name == lane_name)
 
 
@@ -59,7 +59,7 @@ def assert_outputs_have(case, guest, lane_name, periods):
     edges_ms = [(start.us // 1000, end.us // 1000) for start, end in periods]
     assert [(bar.start // 1000, bar.end // 1000) for bar in bars_of(case, lane_name)] == edges_ms
 
-    table = csv.DictReader(downtime_csv(ToldReport(make_document(case))).splitlines())
+    table = csv.DictReader(downtime_csv(StoryReport(make_document(case))).splitlines())
     unplanned = [(line["start"], line["end"]) for line in table if (line["guest"], line["planned"]) == (guest, "no")]
     assert unplanned == [(start.iso(), end.iso()) for start, end in periods]
 

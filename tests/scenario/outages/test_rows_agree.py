@@ -11,7 +11,7 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.brief.content import Brief
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 CONTAINER = f"{NODE}/lxc/200.conf"
 AT_BOOT = {CONTAINER: "hostname: a\nonboot: 1\nrootfs: thin:vm-200-disk-0,size=8G\n"}
@@ -56,7 +56,7 @@ def backup(second, vmid, error=""):
 
 
 def brief_of(case):
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     return Brief(report)
 
 

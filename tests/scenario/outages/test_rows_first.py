@@ -12,7 +12,7 @@ from pveforensics.case.document import make_document
 from pveforensics.incidents.durations import bounded_duration
 from pveforensics.report.drawing.lanes import guest_spans
 from pveforensics.report.impact_table import duration_text
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import SECOND
 
 ON_SHARE = {
@@ -136,7 +136,7 @@ def test_every_view_includes_the_stop_for_a_restart_that_failed():
     case = recording_case("data-disk-not-mounted")
     (unplanned,) = (row for row in case.downtimes if row.incident == case.summary.incident and not row.planned)
     document = make_document(case)
-    (span,) = guest_spans(ToldReport(document))[unplanned.subject]
+    (span,) = guest_spans(StoryReport(document))[unplanned.subject]
     (impact,) = (row for row in document.impact if (row.guest, row.incident) == (unplanned.subject, unplanned.incident))
     assert impact.duration_s > unplanned.duration_s + 30
     assert (span.end - span.start) / SECOND == pytest.approx(impact.duration_s, abs=0.01)

@@ -6,11 +6,11 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 
 def page_of(name):
-    return report_text(report_html(ToldReport(make_document(recording_case(name)))))
+    return report_text(report_html(StoryReport(make_document(recording_case(name)))))
 
 
 def test_two_firewall_requests_are_not_told_as_one_edit():

@@ -10,7 +10,7 @@ from support.simulations.cluster_simulation import tarball, write_tree
 from support.simulations.demo_cluster import demo_files
 
 import pveforensics
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.resources import demo_bundle
 
 LOST_NETWORK = "VM 105 lost its network connection."
@@ -32,7 +32,7 @@ def test_the_demo_tells_a_recovered_fence_from_the_lost_link_on():
         "VM 105 was started on alpha",
         "gamma was back in the cluster with quorum",
     ]
-    sentences = [each.text for each in ToldReport(report).story.statements if each.part in ("events", "questions")]
+    sentences = [each.text for each in StoryReport(report).story.statements if each.part in ("events", "questions")]
     assert sentences[0].startswith("NIC eno1 on gamma lost its link.")
     assert "Why NIC eno1 on gamma lost its link." in sentences
     assert [row["text"] for row in report["story"]][:2] == ["NIC eno1 on gamma lost its link.", LOST_NETWORK]

@@ -15,7 +15,7 @@ from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Capability
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import Instant
 
 NOT_ONLINE = "storage 'nas' is not online"
@@ -24,7 +24,7 @@ NO_METRICS = "status update error: couldn't create carbon socket [192.0.2.9]:200
 
 def brief_of(name):
     document = make_document(recording_case(name))
-    report = ToldReport(document)
+    report = StoryReport(document)
     return Brief(report)
 
 
@@ -144,7 +144,7 @@ def test_a_backup_that_failed_with_a_storage_has_a_row_beside_the_guests(name, h
 
 
 def text_of_report(name):
-    return report_text(report_html(ToldReport(make_document(recording_case(name)))))
+    return report_text(report_html(StoryReport(make_document(recording_case(name)))))
 
 
 def test_several_rollbacks_are_not_told_as_one_loss():

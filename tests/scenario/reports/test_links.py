@@ -12,19 +12,19 @@ from support.shared_cases import recording_case, shared_case
 from pveforensics.case.document import make_document
 from pveforensics.report.html import report_html
 from pveforensics.report.page.proof_lines import _without_middle
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
 
 
 @cache
 def report_of(episode):
-    return ToldReport(make_document(shared_case(EPISODES / episode / "cluster.tgz")))
+    return StoryReport(make_document(shared_case(EPISODES / episode / "cluster.tgz")))
 
 
 @cache
 def report_of_recording(name):
-    return ToldReport(make_document(recording_case(name)))
+    return StoryReport(make_document(recording_case(name)))
 
 
 def first_line(report, claim):
@@ -250,7 +250,7 @@ def test_a_failed_backup_cites_its_error_instead_of_the_result_of_its_job(tmp_pa
         "2026-03-14T02:13:08+00:00 alpha vzdump[2824]: ERROR: Backup of VM 101 failed - storage 'data' is disabled\n"
         f"2026-03-14T02:13:08+00:00 alpha vzdump[2823]: <root@pam> end task {task} job errors\n"
     )
-    report = ToldReport(make_document(shared_case(tmp_path)))
+    report = StoryReport(make_document(shared_case(tmp_path)))
     for kind in ("failure", "step"):
         assert first_line(report, find_statement(report, kind, "was disabled")).endswith("'data' is disabled")
 
@@ -308,7 +308,7 @@ def test_a_loss_of_quorum_cites_its_own_message_instead_of_the_error_beside_it(t
         "2026-03-14T02:15:00+00:00 alpha corosync[2998]:   [MAIN  ] Corosync Cluster Engine 3.1.9 starting up\n"
         "2026-03-14T02:15:02+00:00 alpha pmxcfs[175]: [status] notice: node has quorum\n"
     )
-    report = ToldReport(make_document(shared_case(tmp_path)))
+    report = StoryReport(make_document(shared_case(tmp_path)))
     row = next(row for row in report.story.impact if "quorum:alpha" in row.subjects)
     assert first_line(report, row).endswith("node lost quorum")
     assert first_line(report, find_statement(report, "occurrence", "Corosync on alpha failed")).endswith("LIBRARY")

@@ -7,13 +7,13 @@ import pytest
 from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-2"
 
 
 def first_line(case, words):
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     statement = next(each for each in report.story.statements if words in each.text)
     return report.doc.evidence[statement.evidence[0]].text
 

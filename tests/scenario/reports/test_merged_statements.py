@@ -16,13 +16,13 @@ from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-3"
 
 
 def line_of(name, words):
-    page = report_text(report_html(ToldReport(make_document(recording_case(name)))))
+    page = report_text(report_html(StoryReport(make_document(recording_case(name)))))
     (line,) = (line for line in page.splitlines() if words in line)
     return line
 

@@ -9,7 +9,7 @@ from pveforensics.incidents.recoveries import RecoveryKind, RecoveryStep
 from pveforensics.incidents.sequence.logged_events import find_recovery_entries
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.summary.sequence.recoveries import word_recoveries
 from pveforensics.timebase import SECOND, Instant
 
@@ -18,7 +18,7 @@ OFFLINE = polls(MISSING, 4400, 5000)
 
 
 def statements(report, part):
-    return [statement for statement in ToldReport(make_document(report)).story.statements if statement.part == part]
+    return [statement for statement in StoryReport(make_document(report)).story.statements if statement.part == part]
 
 
 @pytest.mark.parametrize(("lines", "leads"), [((), True), (OFFLINE, False)])

@@ -16,7 +16,7 @@ from pveforensics.model import Options
 from pveforensics.pipeline import analyze
 from pveforensics.report.html import report_html
 from pveforensics.report.incidents import at_option
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.pages import MOST_PAGES
 from pveforensics.summary.stored_incidents import lead_with_time
@@ -26,7 +26,7 @@ RECORDING = "qemu-process-killed"
 
 def analyzed(name, **options):
     bundles = list(map(str, recording_bundles(name)))
-    return ToldReport(make_document(analyze(bundles, load_pack(examples=False), Options(**options))))
+    return StoryReport(make_document(analyze(bundles, load_pack(examples=False), Options(**options))))
 
 
 def text_of(report, incident=None):
@@ -45,19 +45,19 @@ def test_a_page_equals_the_report_of_its_time(name, guest):
 
 
 def test_a_stored_report_leads_with_a_page_and_keeps_that_of_its_former_lead():
-    report = ToldReport(make_document(recording_case(RECORDING)))
+    report = StoryReport(make_document(recording_case(RECORDING)))
     incident, page = next(iter(report.pages.items()))
     stored = load_document(document_json(report.stored))
-    selected = ToldReport(lead_with_time(stored, at_option(page.lead, report)))
+    selected = StoryReport(lead_with_time(stored, at_option(page.lead, report)))
     assert text_of(selected) == text_of(report, incident)
     assert text_of(selected, report.lead_id) == text_of(report)
 
 
 def test_a_report_from_before_the_pages_gets_them():
-    report = ToldReport(make_document(recording_case(RECORDING)))
+    report = StoryReport(make_document(recording_case(RECORDING)))
     stored = json.loads(document_json(report.stored))
     del stored["pages"]
-    loaded = ToldReport(load_document(json.dumps(stored).encode()))
+    loaded = StoryReport(load_document(json.dumps(stored).encode()))
     assert list(loaded.pages) == list(report.pages) != []
     for incident, page in report.pages.items():
         assert loaded.pages[incident].story.impact == page.story.impact
@@ -65,7 +65,7 @@ def test_a_report_from_before_the_pages_gets_them():
 
 def failovers(folder, guests, times):
     write_tree(repeated_failovers(guests, times), folder)
-    return ToldReport(make_document(shared_case(folder)))
+    return StoryReport(make_document(shared_case(folder)))
 
 
 def test_only_the_most_important_incidents_have_pages_and_the_others_their_command(tmp_path):

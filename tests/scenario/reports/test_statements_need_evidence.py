@@ -9,7 +9,7 @@ from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
 from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 STALL = "disk-stall-hung-tasks"
 POWER_CUT = "power-cut-one-node-returns"
@@ -116,7 +116,7 @@ def test_a_counter_of_the_oom_report_is_no_lead():
 
 
 def test_the_brief_shows_the_management_address_of_a_node_but_no_other():
-    anonymizer = Anonymizer(ToldReport(make_document(recording_case("wrong-bridge-port-reset"))))
+    anonymizer = Anonymizer(StoryReport(make_document(recording_case("wrong-bridge-port-reset"))))
     assert anonymizer.log_line("172.22.4.11 and 172.22.4.90") == "172.22.4.11 and [address]"
 
 

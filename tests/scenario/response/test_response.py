@@ -23,7 +23,7 @@ from support.simulations.random_histories import log_task
 
 from pveforensics.case.document import make_document
 from pveforensics.fleet.rows import rows_of_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import parse_moment
 
 
@@ -211,7 +211,7 @@ def test_the_boot_of_a_node_does_not_end_an_outage_that_ha_had_ended(has_guest_w
     last_guest = "vm:106" if has_guest_without_ha else "vm:105"
     assert incident.milestones.restored == ends[last_guest]
     # The status speaks of the whole incident, which is not over until its node is back in the cluster.
-    report = ToldReport(make_document(case))
+    report = StoryReport(make_document(case))
     until_rejoined_s = 0 if has_guest_without_ha else 20
     recovery = parse_moment(report.story.outcome.end)
     assert recovery.seconds_since(max(ends.values())) == pytest.approx(until_rejoined_s, abs=0.001)

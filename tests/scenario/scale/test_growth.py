@@ -12,7 +12,7 @@ from pveforensics.pipeline import analyze
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.summary import pages
 
@@ -24,7 +24,7 @@ TESTED_AXES = list(AXES) if RUNS_ALL else ["fences", "mixed-faults", "recovered-
 def write_reports(bundle):
     """Analyze a bundle, render its reports and return the JSON report."""
     document = make_document(analyze([str(bundle)], PACK))
-    content = ToldReport(document)
+    content = StoryReport(document)
     document_json(document)
     report_html(content)
     markdown_summary(content)

@@ -10,7 +10,7 @@ from support.checks.report_text import report_text
 from pveforensics.case.document import make_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 CERTIFICATE = "/etc/pve/local/pveproxy-ssl.pem"
 DAY_S = 86_400
@@ -67,7 +67,7 @@ def test_a_page_about_one_guest_chooses_rows_by_their_object_and_not_their_words
     log.update(300, 101, "-cpuunits 100", "cy@pve")
     log.update(400, 100, "-cpuunits 101", "cy@pve")
     files = log.files() | {"alpha/etc/pve/nodes/alpha/qemu-server/101.conf": GUEST.replace("web", "db")}
-    story = ToldReport(make_document(case_on_disk(tmp_path, files, guest=guest))).story
+    story = StoryReport(make_document(case_on_disk(tmp_path, files, guest=guest))).story
     edits = sorted(each.at for each in (*story.statements, *story.activity) if "cy@pve" in each.text)
     assert [edit[11:19] for edit in edits] == [START.plus(second).iso()[11:19] for second in expected]
 
@@ -81,7 +81,7 @@ def test_the_brief_has_the_rows_without_commands_logins_and_accounts_and_no_othe
     log.task(700, "qmsnapshot", 101)
     document = make_document(log.analyze())
     private = ["qm start 100", "192.0.2.5", "logged in", "kim", "ada@pve", "bo@pve", "snapshot of VM 101"]
-    story = ToldReport(document).story
+    story = StoryReport(document).story
     assert missing_from(" ".join(each.text for each in (*story.statements, *story.activity)), *private) == []
     brief = brief_html(document)
     assert missing_from(brief, *private) == private

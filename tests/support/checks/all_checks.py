@@ -17,7 +17,7 @@ KNOWN_CONTRADICTIONS = tomllib.loads(Path(__file__).with_name("known_contradicti
 
 
 def find_all_faults(case, report, page):
-    """Return pairs of the name of a check and its fault, for a case with its `ToldReport` and its HTML page."""
+    """Return pairs of the name of a check and its fault, for a case with its `StoryReport` and its HTML page."""
     faults = find_false_statements(case)
     faults += ((law.__name__, fault) for law in (*LAWS_OF_NETWORKS, *LAWS_OF_STATUS) for fault in law(case))
     document = report.with_stories(report.doc)

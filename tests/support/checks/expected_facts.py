@@ -12,7 +12,7 @@ from pathlib import Path
 import yaml
 
 from pveforensics.case.document import make_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from support.recordings.index import all_archives, names_with_check
 from support.shared_cases import shared_case, ticket_case
 
@@ -77,7 +77,7 @@ def _join(*words):
 
 def _analyze(name):
     case = ticket_case(name.removeprefix(_TICKET)) if name.startswith(_TICKET) else shared_case(all_archives()[name])
-    return facts_of(ToldReport(make_document(case)))
+    return facts_of(StoryReport(make_document(case)))
 
 
 def store_facts(found):

@@ -2,13 +2,13 @@
 
 from pveforensics.report.drawing.lanes import find_lanes, guest_spans
 from pveforensics.report.phrases import time_us
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import FOREVER_US, SECOND
 
 
 def find_differing_periods(document):
     """Yield each measured period of a guest or storage in the table that a chart shows otherwise."""
-    report = ToldReport(document)
+    report = StoryReport(document)
     in_chart = {_period(span.row) for spans in guest_spans(report).values() for span in spans}
     lanes = {lane.name: lane.bars for lane in find_lanes(report, (0, FOREVER_US))[0]}
     measured = [row for row in report.rows_of(report.lead_id) if row.duration_s and row.end and not row.is_reported]

@@ -1,13 +1,13 @@
 """Words a single sentence as the brief of a report would."""
 
 from pveforensics.report.brief.privacy import Anonymizer
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 
 
 class BriefWriter(Anonymizer):
     def __init__(self, document):
-        self._report = ToldReport(document)
+        self._report = StoryReport(document)
         super().__init__(self._report)
 
     def prose(self, sentence):

@@ -18,7 +18,7 @@ from pveforensics.migration.loading import load_document, parse_document
 from pveforensics.model import Event, Options
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.terminal import terminal_summary
 
 GOLDEN = Path(__file__).parents[1] / "report" / "golden" / "fenced.json"
@@ -125,7 +125,7 @@ def test_a_document_read_back_draws_the_same_bytes(name):
 @pytest.mark.parametrize("name", cases.ALL)
 def test_a_summary_that_was_made_once_gives_every_output(name):
     whole = document.case_document(cases.ALL[name]())
-    summary = ToldReport(whole)
+    summary = StoryReport(whole)
     for _ in range(2):
         assert report_html(summary) == report_html(whole)
         assert markdown_summary(summary) == markdown_summary(whole)

@@ -15,7 +15,7 @@ from pveforensics.case.json_schema import make_json_schema
 from pveforensics.migration.loading import load_document
 from pveforensics.redaction.name_map import read_map
 from pveforensics.redaction.redactor import Redactor
-from pveforensics.report.story.compose import ToldReport, add_stories
+from pveforensics.report.story.compose import StoryReport, add_stories
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart
 
 WITH_LOGIN = "access-log-owned-by-root-after"
@@ -64,7 +64,7 @@ def test_people_and_addresses_are_values_of_a_statement():
     document = make_document(recording_case(WITH_LOGIN))
     row = schema.SequenceRow(kind="action", actor="root", text="It ended while root was logged in from 10.170.0.1.")
     sequences = [replace(sequence, rows=[row]) for sequence in document.sequences]
-    story = ToldReport(replace(document, sequences=sequences)).story
+    story = StoryReport(replace(document, sequences=sequences)).story
     (phrases,) = (statement.phrases for statement in story.statements if statement.kind == "step")
     mentions = [(phrase.role, phrase.text) for phrase in phrases if phrase.role]
     assert mentions == [("person", "root"), ("address", " from 10.170.0.1")]

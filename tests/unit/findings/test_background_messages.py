@@ -18,7 +18,7 @@ from pveforensics.model.findings import has_no_effect
 from pveforensics.pipeline import make_case
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.details import unrecognized_errors
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
 
@@ -119,7 +119,7 @@ def test_background_is_listed_once_and_stored_and_counts_for_the_exit_code(tmp_p
     document = make_document(case)
     assert [each.id for each in document.findings if each.background] == [finding.id]
     assert [each.id for each in restore_case(document).background] == [finding.id]
-    (row,) = unrecognized_errors(ToldReport(document)).rows
+    (row,) = unrecognized_errors(StoryReport(document)).rows
     assert "cannot frob the lease" in row.text
 
     path = tmp_path / "accept.yaml"

@@ -8,7 +8,7 @@ import pytest
 from support.shared_cases import demo_json
 
 from pveforensics.migration.loading import parse_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 FOLDER = Path(__file__).parents[2] / "fixtures/stored-reports"
 
@@ -30,7 +30,7 @@ def with_narrative(*sentences):
 
 
 def parts_of(document):
-    return {each.text: each.part for each in ToldReport(document).story.statements}
+    return {each.text: each.part for each in StoryReport(document).story.statements}
 
 
 def test_a_new_report_has_no_narrative():

@@ -14,7 +14,7 @@ import pveforensics
 from pveforensics.case.document import document_json
 from pveforensics.case.json_schema import make_json_schema
 from pveforensics.migration.loading import load_document, parse_document
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 FOLDER = Path(__file__).parents[2] / "fixtures/stored-reports"
 NAMES = sorted(path.name.removesuffix(".json.gz") for path in FOLDER.glob("*.json.gz"))
@@ -44,7 +44,7 @@ def test_a_report_keeps_its_findings_and_lines(name):
 def test_a_report_gains_what_every_current_one_has(name):
     document = loaded(name).document
     assert document.summary.impact_level
-    assert ToldReport(document).story.statements[0].text in document.summary.headline
+    assert StoryReport(document).story.statements[0].text in document.summary.headline
     assert all(incident.rank and incident.headline for incident in document.summary.incidents)
     assert all(incident.head and incident.age for incident in document.incidents)
     assert all(node.periods for node in document.nodes if node.coverage)
@@ -110,7 +110,7 @@ def test_the_short_form_of_a_cause_is_told_if_the_narrative_lacks_it():
     report = stored("0.5.0-custom-rules")
     for incident in report["summary"]["incidents"]:
         incident["cause"]["brief"] = "The cable was cut."
-    causes = [each.text for each in ToldReport(report).story.statements if each.kind == "cause"]
+    causes = [each.text for each in StoryReport(report).story.statements if each.kind == "cause"]
     assert causes == ["The cable was cut."]
 
 

@@ -4,7 +4,7 @@ import cases
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import rfc3339
 
 
@@ -36,5 +36,5 @@ def busy_lead_up():
 
 def report_with(lead_up, case=cases.fenced):
     """Return a report in which every incident has this lead-up."""
-    document = ToldReport(cases.document(case())).doc
+    document = StoryReport(cases.document(case())).doc
     return replace(document, metrics=[replace(lead_up, incident=incident.id) for incident in document.incidents])

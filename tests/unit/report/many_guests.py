@@ -3,7 +3,7 @@
 import cases
 from msgspec.structs import replace
 
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 OUTCOMES = (
     {"restarted_by": "node"},
@@ -14,7 +14,7 @@ OUTCOMES = (
 
 
 def report_with_guests(count):
-    document = ToldReport(cases.document(cases.fenced())).doc
+    document = StoryReport(cases.document(cases.fenced())).doc
     plain = replace(next(row for row in document.impact if row.end), data_age_s=None)
     rows = [
         replace(

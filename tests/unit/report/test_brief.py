@@ -19,7 +19,7 @@ from pveforensics.report.brief.html import brief_html
 from pveforensics.report.brief.log_lines import select_lines
 from pveforensics.report.completeness import may_lack_logs
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 REPORT = schema.Document(
     schema=schema.SCHEMA,
@@ -200,7 +200,7 @@ def test_hundreds_of_guests_are_grouped_and_lost_data_and_lasting_outages_are_st
 
 def test_notes_and_the_cause_are_marked_and_those_of_other_incidents_are_left_out():
     document = cases.document(cases.fenced())
-    document = ToldReport(document).doc
+    document = StoryReport(document).doc
     notes = [
         schema.Annotation(text="Replaced the <cable>"),
         schema.Annotation(text="Earlier work", incident="i-other"),

@@ -10,7 +10,7 @@ from pveforensics.model import WallClock
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.drawing.canvas import WIDE, Canvas, plan_axis
 from pveforensics.report.drawing.incident import draw_incident
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import DAY, HOUR, SECOND
 
 NOON = cases.t(0).us // DAY * DAY + 12 * HOUR
@@ -49,7 +49,7 @@ def words_of(report, rows):
 
 
 def test_the_chart_shows_the_labels_of_the_rows_and_leaves_durations_to_the_table():
-    report = ToldReport(cases.document(cases.fenced()))
+    report = StoryReport(cases.document(cases.fenced()))
     first, *middle, last = [replace(row, label="") for row in report.timelines[report.lead_id]]
     words = words_of(report, [replace(first, label="Cable cut", bound="latest"), *middle, replace(last, label="Fixed")])
     assert words.startswith("By 0")
@@ -58,18 +58,18 @@ def test_the_chart_shows_the_labels_of_the_rows_and_leaves_durations_to_the_tabl
 
 
 def test_a_report_without_labels_is_labeled_with_its_rows():
-    report = ToldReport(cases.document(cases.fenced()))
+    report = StoryReport(cases.document(cases.fenced()))
     rows = [replace(row, label="", text="Something failed.") for row in report.timelines[report.lead_id]]
     assert words_of(report, rows).count("Something failed") == min(5, len(rows))
 
 
 def chart_of_guests(count, **longest):
     """Return the shapes for equal downtimes, followed in the table by a longer one of VM 999."""
-    document = ToldReport(cases.document(cases.fenced())).doc
+    document = StoryReport(cases.document(cases.fenced())).doc
     row = replace(document.impact[0], bound="exact")
     rows = [replace(row, guest=f"vm:{200 + number}") for number in range(count)]
     rows.append(replace(row, guest="vm:999", duration_s=row.duration_s + 1, **longest))
-    report = ToldReport(replace(document, impact=rows))
+    report = StoryReport(replace(document, impact=rows))
     return draw_incident(report, report.timelines[report.lead_id], ()).wide.shapes
 
 

@@ -18,7 +18,7 @@ from pveforensics.report.editable import pack_activity, story_attributes, title_
 from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.missing_logs import MISSING_LOGS
@@ -32,7 +32,7 @@ MARK = re.compile(
 
 
 def titles_of(document):
-    reading = TeamReading(ToldReport(document))
+    reading = TeamReading(StoryReport(document))
     return plain_prose(reading.title.text, reading.headline_clock), *map(title_attributes(reading).get, FORMS)
 
 
@@ -75,7 +75,7 @@ def test_only_a_new_failure_is_an_outage_on_a_page_that_lacks_logs(is_known):
     incidents = [replace(each, long_standing=is_known) for each in document.summary.incidents]
     summary = replace(document.summary, incidents=incidents, facts=[schema.KeyFact(topic=MISSING_LOGS, answer="None.")])
     summary = replace(summary, news_status="unknown" if is_known else None, unjudged=is_known)
-    reading = TeamReading(ToldReport(replace(document, summary=summary)))
+    reading = TeamReading(StoryReport(replace(document, summary=summary)))
     assert reading.story.outcome.status == ("unknown" if is_known else "ongoing")
     assert story_attributes(reading)["data-no-outage"] == ("" if is_known else None)
 
@@ -86,7 +86,7 @@ def rows_at(*times):
 
 
 def test_the_marks_of_the_other_activity_have_only_what_changes():
-    reading = TeamReading(ToldReport(make_document(recording_case("healthy-node"))))
+    reading = TeamReading(StoryReport(make_document(recording_case("healthy-node"))))
     times = ("2026-03-14T02:16:05Z", "2026-03-14T02:16:05Z", None, "2026-03-14T02:17:00Z")
     reading.activity = rows_at(*times)
     first, *rest = pack_activity(reading, ["", None, None, "A guest was started."]).split(",")
@@ -94,7 +94,7 @@ def test_the_marks_of_the_other_activity_have_only_what_changes():
     assert rest == ["", "?", "7:00*"]
 
 
-class BusyReport(ToldReport):
+class BusyReport(StoryReport):
     @cached_property
     def story(self):
         story = super().story

@@ -19,7 +19,7 @@ from pveforensics.report.html import report_html
 from pveforensics.report.impact_table import impact_cells
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.page import incident_parts
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.terminal import terminal_summary
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
@@ -30,7 +30,7 @@ def at(seconds):
 
 
 def completed(case):
-    return ToldReport(cases.document(case)).doc
+    return StoryReport(cases.document(case)).doc
 
 
 @pytest.fixture(scope="module")
@@ -54,7 +54,7 @@ def with_summary(document, **changes):
 
 
 def with_head(document, **changes):
-    head = ToldReport(document).lead.head
+    head = StoryReport(document).lead.head
     return replace(document, findings=[replace(f, **changes) if f.id == head else f for f in document.findings])
 
 
@@ -160,7 +160,7 @@ def test_only_an_https_address_is_linked(fenced, address):
 def test_only_measured_steps_of_a_fence_are_counted(fenced):
     steps = [schema.Measure(step="Step", expected_s=(60, 60), measured_s=seconds) for seconds in (60, 200, None)]
     untimed = replace(fenced, findings=[replace(finding, stopwatch=[]) for finding in fenced.findings])
-    fold = details.fencing_timing(ToldReport(with_head(untimed, stopwatch=steps)))
+    fold = details.fencing_timing(StoryReport(with_head(untimed, stopwatch=steps)))
     assert fold.result == "1 of 2 measured steps as expected; 1 could not be measured"
 
 
@@ -171,7 +171,7 @@ def test_the_appendix_lists_each_change_with_the_newest_first(fenced):
         schema.Change(at=at(-20), what="a backup ran", kind="task", topic="routine"),
         schema.Change(at=at(3000), what="a kernel was installed", kind="kernel"),
     ]
-    report = ToldReport(replace(fenced, changes=changes))
+    report = StoryReport(replace(fenced, changes=changes))
     assert [row.text.lower() for row in details.all_changes(report).rows] == [f"{each.what}." for each in changes[::-1]]
 
 
@@ -188,7 +188,7 @@ def test_a_missing_source_is_stated_once_with_the_areas_that_it_concerns(fenced)
 
 def test_other_incidents_share_rows_and_the_page_says_what_it_leaves_out():
     document = completed(cases.many(incidents=400))
-    kinds = incident_parts.list_incidents(ToldReport(document))
+    kinds = incident_parts.list_incidents(StoryReport(document))
     listed = [each for kind in kinds for each in kind.incidents]
     assert sum(kind.total for kind in kinds) == 400
     assert len(listed) == incident_parts.MOST_LISTED
@@ -204,7 +204,7 @@ def lane_of(document, node, *intervals):
 
 
 def bars_of(document, node):
-    lanes, _ = find_lanes(ToldReport(document), (cases.t(0).us, cases.t(600).us))
+    lanes, _ = find_lanes(StoryReport(document), (cases.t(0).us, cases.t(600).us))
     return [(bar.state, bar.label) for bar in next(lane for lane in lanes if lane.name == node).bars]
 
 

@@ -9,7 +9,7 @@ from pveforensics.case.document import make_document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
 from pveforensics.report.downtime_table import downtime_csv
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.unattended.boot_text import describe_outcome, mail_body
 
 CASE = "qemu-process-killed"
@@ -17,7 +17,7 @@ CASE = "qemu-process-killed"
 
 @pytest.fixture(scope="module")
 def report():
-    return ToldReport(make_document(recording_case(CASE)))
+    return StoryReport(make_document(recording_case(CASE)))
 
 
 @pytest.fixture(scope="module")
@@ -30,7 +30,7 @@ def past_outages(report):
 
 def test_the_actor_is_the_last_column_of_the_downtimes(report):
     row = replace(report.doc.downtimes[0], actor="helpdesk@pve")
-    header, line = downtime_csv(ToldReport(replace(report.doc, downtimes=[row]))).splitlines()
+    header, line = downtime_csv(StoryReport(replace(report.doc, downtimes=[row]))).splitlines()
     assert header.endswith('"incident","actor"')
     assert line.endswith('"helpdesk@pve"')
 
@@ -59,5 +59,5 @@ def test_the_boot_mail_has_the_repair_of_a_past_incident_only_if_it_saves_data(r
     step = schema.RepairStep(text="Copy the disk.", command="zfs send tank/a")
     keys = {"cautions": ["Do not replicate."], "findings": [past_outages[0].head], "immediate": True}
     repair = schema.Repair(id="r-1", goal="Save it.", stage=stage, steps=[step], **keys)
-    body = mail_body(ToldReport(replace(report.doc, repairs=[repair])), [report.lead])
+    body = mail_body(StoryReport(replace(report.doc, repairs=[repair])), [report.lead])
     assert [part in body for part in (step.command, "Do not replicate.")] == [stage == "data"] * 2

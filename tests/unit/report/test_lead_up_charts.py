@@ -9,7 +9,7 @@ from msgspec.structs import replace
 
 from pveforensics.case import schema
 from pveforensics.report.html import report_html
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 
 def page_of(*charts, **fields):
@@ -48,7 +48,7 @@ def test_the_failure_and_the_backups_of_the_period_are_marked():
     ("is_cited", "is_notable", "is_on_top"), [(True, True, True), (False, True, False), (True, False, False)]
 )
 def test_metrics_follow_the_timeline_only_if_a_statement_cites_them(is_cited, is_notable, is_on_top):
-    report = ToldReport(report_with(lead_up_of()))
+    report = StoryReport(report_with(lead_up_of()))
     cited = report.story.statements[0].evidence[:1]
     page = page_of(chart_of({0: 50}), notable=is_notable, evidence=cited if is_cited else [])
     assert page.partition('id="appendix"')[2].count(">Metrics<") == 1

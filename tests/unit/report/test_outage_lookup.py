@@ -10,7 +10,7 @@ from pveforensics.case import schema
 from pveforensics.case.document import make_document
 from pveforensics.report.html import report_html
 from pveforensics.report.page.outage_lookup import prepare_lookup
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 
 @functools.cache
@@ -19,7 +19,7 @@ def document():
 
 
 def lookup_with(**changes):
-    return prepare_lookup(ToldReport(replace(document(), **changes)))
+    return prepare_lookup(StoryReport(replace(document(), **changes)))
 
 
 def outage(subject, day=14):

@@ -12,7 +12,7 @@ from pveforensics.case import document, schema
 from pveforensics.model import NotRead
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.terminal import terminal_summary
 
 EVERY = {**cases.ALL, **golden_cases.GOLDEN}
@@ -21,7 +21,7 @@ EVERY = {**cases.ALL, **golden_cases.GOLDEN}
 def with_pressing(*remedies):
     """Return the report of a fenced node in which these steps are left to do."""
     steps = [schema.AdvisedStep(haste="off", remedy=remedy, immediate=True) for remedy in remedies]
-    return replace(ToldReport(cases.document(cases.fenced())).doc, steps=steps)
+    return replace(StoryReport(cases.document(cases.fenced())).doc, steps=steps)
 
 
 @pytest.mark.parametrize("name", EVERY)

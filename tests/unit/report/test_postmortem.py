@@ -17,7 +17,7 @@ from pveforensics.report.content import location_of
 from pveforensics.report.jira import JiraMarkup, jira_summary
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.postmortem import _describe_equals, postmortem_markdown
-from pveforensics.report.story.compose import ToldReport, add_stories, tell_report
+from pveforensics.report.story.compose import StoryReport, add_stories, tell_report
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.sources.saved_text.postmortems import SECTIONS, is_unedited
 from pveforensics.summary.stored_incidents import lead_with_time
@@ -78,7 +78,7 @@ def switch_outage():
 
 
 def test_a_guest_that_a_user_stopped_has_its_request_as_the_cause():
-    report = ToldReport(make_document(recording_case("wrong-guest-stopped")))
+    report = StoryReport(make_document(recording_case("wrong-guest-stopped")))
     root_cause = split_sections(report)["Root cause"]
     assert report.lead.category == "planned"
     assert root_cause.strip().startswith(
@@ -194,7 +194,7 @@ def test_the_steps_that_are_left_are_one_item_after_their_cautions():
         schema.Remedy(text="Do not clear the log", step="hold"),
     )
     steps = [schema.AdvisedStep(haste="off", remedy=remedy, immediate=True) for remedy in remedies]
-    section = split_sections(replace(ToldReport(cases.document(cases.fenced())).doc, steps=steps))["Action items"]
+    section = split_sections(replace(StoryReport(cases.document(cases.fenced())).doc, steps=steps))["Action items"]
     assert "**Caution:** Do not clear the log.\n\n- [ ] " in section
     assert "\n  1. Check alpha.\n     `uptime`\n  2. Start it.\n     `qm start 100`" in section
     assert section.partition("### Follow-up")[0].count("[ ]") == 1

@@ -9,12 +9,12 @@ from pveforensics.case import schema
 from pveforensics.case.schema import RequirementRow
 from pveforensics.report.html import report_html
 from pveforensics.report.page.requirement_chains import find_chains
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 
 
 def figures_of(*rows):
     """Return the text of each diagram, and the whole page."""
-    document = ToldReport(cases.document(cases.fenced())).doc
+    document = StoryReport(cases.document(cases.fenced())).doc
     line = schema.Evidence(path="alpha/101.conf", line=7, node="alpha", text="net0: bridge=vmbr1")
     rows = [replace(row, incident=row.incident or document.summary.incident, evidence=["e-net0"]) for row in rows]
     page = report_html(replace(document, requirements=rows, evidence={**document.evidence, "e-net0": line}))

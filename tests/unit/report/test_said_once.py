@@ -19,7 +19,7 @@ from pveforensics.report.completeness import may_hide_something
 from pveforensics.report.html import report_html
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.sources.saved_text.own_outputs import is_own_output
 from pveforensics.timebase import parse_moment
 
@@ -35,7 +35,7 @@ def outage(subject, start, end, **fields):
 
 
 def brief_of(document):
-    report = ToldReport(document)
+    report = StoryReport(document)
     return Brief(report)
 
 

@@ -23,7 +23,7 @@ from pveforensics.report.page.incident_parts import list_incidents
 from pveforensics.report.page.log_focus import find_focus
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose
-from pveforensics.report.story.compose import ToldReport
+from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.resources import demo_bundle
 from pveforensics.rulepack import load_pack
@@ -34,12 +34,12 @@ OTHER_FINDING = schema.Finding(id="f-other", class_="storage_failure", title="Po
 
 @pytest.fixture(scope="module")
 def fenced():
-    document = ToldReport(cases.document(cases.fenced())).doc
+    document = StoryReport(cases.document(cases.fenced())).doc
     return replace(document, findings=[*document.findings, OTHER_FINDING], steps=[])
 
 
 def head_of(document):
-    return ToldReport(document).lead.head
+    return StoryReport(document).lead.head
 
 
 def repair(name, finding, **fields):
@@ -66,7 +66,7 @@ def with_status(document, status):
 
 @pytest.mark.parametrize("name", ["power-cut", "switch-reboots", "qemu-process-killed", "nas-share-full"])
 def test_the_top_of_the_report_has_every_statement_of_the_brief(name):
-    report = ToldReport(make_document(recording_case(name)))
+    report = StoryReport(make_document(recording_case(name)))
     reading = TeamReading(report)
     top = " ".join(report_text(report_html(report)).split())
     for statement in report.story.statements:
@@ -183,14 +183,14 @@ def test_a_caution_without_a_step_outlasts_the_outage_only_if_it_protects_data(f
 
 @pytest.mark.parametrize(("delay_s", "is_beginning"), [(0, True), (600, False)])
 def test_only_a_line_from_the_beginning_is_labeled_as_that(delay_s, is_beginning):
-    report = ToldReport(make_document(shared_case(demo_bundle())))
+    report = StoryReport(make_document(shared_case(demo_bundle())))
     began = rfc3339(time_us(report.story.at) - delay_s * SECOND)
     focus = find_focus(report, replace(report.story, at=began), report.doc.log_excerpts)
     assert ("Link is Down" in focus.line.text) == ("began" in focus.label) == is_beginning
 
 
 def test_an_all_clear_has_the_repair_of_a_known_problem_only_as_a_follow_up():
-    report = ToldReport(make_document(recording_case("deployment-loses-page")))
+    report = StoryReport(make_document(recording_case("deployment-loses-page")))
     told = TeamReading(report)
     assert report.lead.long_standing
     assert not told.has_repair
@@ -198,7 +198,7 @@ def test_an_all_clear_has_the_repair_of_a_known_problem_only_as_a_follow_up():
 
 
 def test_the_repair_of_a_storage_goes_on_to_start_each_guest_that_it_left_stopped():
-    told = ToldReport(make_document(recording_case("storage-only-disabled")))
+    told = StoryReport(make_document(recording_case("storage-only-disabled")))
     shown = [repair for repair in told.doc.repairs if repair.id in told.story.repairs]
     commands = [step.command for repair in shown for step in repair.steps]
     assert commands.index("pvesm set synology --disable 0") < commands.index("qm start 105")
@@ -207,14 +207,14 @@ def test_the_repair_of_a_storage_goes_on_to_start_each_guest_that_it_left_stoppe
 
 
 def test_a_disabled_replication_job_of_an_affected_guest_is_a_follow_up():
-    told = ToldReport(make_document(recording_case("manual-recovery")))
+    told = StoryReport(make_document(recording_case("manual-recovery")))
     (leftover,) = (repair for repair in told.doc.repairs if repair.procedure == "leftover-replication")
     assert leftover.id in {statement.repair for statement in told.story.statements}
 
 
 def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and_status():
     bundles = list(map(str, recording_bundles("network-edit-during")))
-    report = ToldReport(make_document(analyze(bundles, load_pack(examples=False), Options(guest="120"))))
+    report = StoryReport(make_document(analyze(bundles, load_pack(examples=False), Options(guest="120"))))
     lead = TeamReading(report)
     assert lead.story.outcome.status == "ongoing"
     assert [alert.kind for alert in lead.alerts] == ["still_affected"]
@@ -226,7 +226,7 @@ def test_in_a_report_on_one_guest_an_earlier_incident_keeps_its_own_headline_and
 
 
 def test_the_line_of_another_incident_has_the_status_of_its_story():
-    report = ToldReport(make_document(recording_case("backup-without-acls")))
+    report = StoryReport(make_document(recording_case("backup-without-acls")))
     others = [other for kind in list_incidents(report) for other in kind.incidents]
     assert "Requested work" in {other.status for other in others}
     failures = [other for other in others if report.is_failure(other.summary.incident)]
@@ -235,7 +235,7 @@ def test_the_line_of_another_incident_has_the_status_of_its_story():
 
 
 def test_a_quotation_in_the_lead_is_repeated_only_in_the_row_of_the_onset():
-    report = ToldReport(make_document(recording_case("bridge-port-corrected-by-reload")))
+    report = StoryReport(make_document(recording_case("bridge-port-corrected-by-reload")))
     (backup,) = (each for each in report.happened if each.kind == "backup-task-failed")
     statements = report.pages[backup.incident].story.statements
     # The row of the onset always has the failure's own reason.

@@ -13,7 +13,7 @@ from pveforensics.case.document import document_json, make_document
 from pveforensics.cli import main
 from pveforensics.report.jira import jira_summary
 from pveforensics.report.markdown import markdown_summary
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.terminal import ANSWER_LINES, terminal_answer, terminal_summary
 from pveforensics.report.text_reading import TextReading
 from pveforensics.sources.saved_text.own_outputs import is_own_output
@@ -82,7 +82,7 @@ def test_a_summary_of_an_earlier_release_is_recognized_but_not_a_log_that_quotes
     [("recovered", "Status: Recovered, last"), ("unknown", "Status: Unknown. Recovery not confirmed as of")],
 )
 def test_scripts_find_the_name_of_the_status_before_that_of_the_story(status, line):
-    document = ToldReport(cases.document(cases.fenced())).doc
+    document = StoryReport(cases.document(cases.fenced())).doc
     outcome = schema.IncidentOutcome(status="recovered" if status == "recovered" else "unconfirmed")
     incidents = [replace(incident, status=status, outcome=outcome) for incident in document.summary.incidents]
     summary = replace(document.summary, status=status, incidents=incidents)

@@ -9,7 +9,7 @@ from pveforensics.case.document import case_document, make_document
 from pveforensics.case.schema import Document
 from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
-from pveforensics.report.story.compose import ToldReport, tell_report
+from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.story.reading import TeamReading
 
 DISK = "rpool/data/vm-100-disk-0"
@@ -162,7 +162,7 @@ def test_a_comparison_says_whether_the_data_was_saved(renamed, status):
 @pytest.mark.parametrize("renamed", [snap("rpool/data/old-vm-100-disk-0", EPOCH, GUID), ""])
 def test_the_story_says_whether_the_newer_data_is_preserved(renamed):
     analyzed = case(configured(alpha__zfs=renamed + RAN_BACK))
-    story = " ".join(statement.text for statement in ToldReport(case_document(analyzed)).story.statements)
+    story = " ".join(statement.text for statement in StoryReport(case_document(analyzed)).story.statements)
     assert ("newer data is preserved on alpha" in story) is bool(renamed)
 
 
