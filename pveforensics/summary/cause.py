@@ -99,7 +99,9 @@ def _name_reason(logs: LogContext, incident: AssessedIncident) -> str:
     if reason and reason.confidence is None:
         return as_sentence(f"After {reason.clause}")
     if reason:
-        return _with_confidence(reason.clause, reason.confidence)
+        # The headline gives the reason of a failed service in a sentence of its own.
+        service = reason.finding if reason.finding and reason.finding.class_ == "service_failure" else None
+        return _with_confidence((service and service.headline.because) or reason.clause, reason.confidence)
     if cause.basis is CauseBasis.LINKED:
         return _with_confidence(describe(incident.view.with_equals(cause.finding), logs), cause.confidence)
     names = " or ".join(cause_name(weighed.cause) for weighed in claimed_causes(incident.view.head))

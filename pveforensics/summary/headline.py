@@ -7,7 +7,14 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import has_left_data, is_power_off, last_lines_of, lines_of, runs_twice
+from pveforensics.incidents.failures import (
+    failure_time,
+    has_left_data,
+    is_power_off,
+    last_lines_of,
+    lines_of,
+    runs_twice,
+)
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -163,11 +170,11 @@ def _state_effects(logs: LogContext, incident: AssessedIncident, main: Sentence)
     for failures in list_stated_effects(incident):
         worst = failures[0]
         is_state = worst.course is not Course.EVENT and worst in incident.ongoing
-        effect = Sentence(describe(failures, logs, is_state=is_state), lines_of(failures))
         # Without a time, it would seem to hold for each of several outages.
-        dated = state_failure(logs, failures) if incident.has_relapsed else effect
-        cause = word_reason([worst])
-        yield dated if cause == main.cause else dated._replace(cause=cause)
+        start = failure_time(worst) if incident.has_relapsed and not is_state else None
+        when, cause = at_time(start) if start else "", word_reason([worst])
+        clause = describe(failures, logs, is_state=is_state)
+        yield Sentence(clause, lines_of(failures), when, "" if cause == main.cause else cause)
 
 
 def _sum_guests(incident: AssessedIncident, rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:

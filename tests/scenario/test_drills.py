@@ -70,7 +70,7 @@ def test_the_chain_is_checked_before_a_firewall_rule_is_added():
 def test_a_repair_ends_its_incident_although_the_node_soon_failed_again():
     incidents = recording_case("restart-without-authkey").summary.incidents
     (fence,) = (incident for incident in incidents if incident.kind == "self-fence")
-    assert "authkey" in fence.headline
+    assert "authkey" in fence.cause.text
     assert fence.cause.basis == "linked"
     assert [step.result for step in fence.response if "authkey" in step.text] == ["prepared"]
     assert "10:45:30" <= time_of_day(fence.response[-1].at) < "10:45:40"
