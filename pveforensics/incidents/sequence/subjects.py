@@ -228,4 +228,6 @@ class IncidentSubjects:
 
 
 def _setting_of(action: Action) -> object:
+    if action.verb is Verb.UNLOCK:
+        return ("lock",)
     return action.is_ha_request or action.options or action.part

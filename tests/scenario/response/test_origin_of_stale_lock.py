@@ -12,6 +12,11 @@ def test_the_steps_have_neither_the_dead_migration_nor_the_removal_of_an_earlier
     assert [time_of_day(step.at) for step in steps] == ["07:17:22", "07:18:09", "07:19:35"]
 
 
+def test_an_earlier_lock_is_listed_with_its_removal():
+    story = all_stories(recording_case("migration-lock-after-manual-lock"))
+    assert story.index("iberg set the lock") < story.index("iberg unlocked") < story.index("tried to migrate")
+
+
 @pytest.mark.parametrize("is_locked_anew", [False, True])
 def test_a_dead_migration_did_not_leave_a_lock_that_somebody_set_later(is_locked_anew):
     log = RepairLog()
