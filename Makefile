@@ -21,7 +21,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all test-debian test-latest golden facts timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-debian install-debian test-latest golden facts timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -61,8 +61,12 @@ test-all: system $(DEV) wheel
 	@$(call test_wheel,VARIATIONS=$(or $(VARIATIONS),1) $(PYTEST))
 
 # Proxmox VE runs Debian's Python, which is older than that of .python-version and lacks features of later patch releases.
-test-debian:
-	@$(MAKE) -s types test PYTHON=/usr/bin/python3 VENV=build/debian TESTS='tests/cli tests/golden'
+ON_DEBIAN := PYTHON=/usr/bin/python3 VENV=build/debian
+test-debian: install-debian
+	@$(MAKE) -s $(ON_DEBIAN) --assume-old=wheel test TESTS='tests/cli tests/golden'
+
+install-debian:
+	@$(MAKE) -s $(ON_DEBIAN) types wheel
 
 # Users also have a newer Python than that of .python-version. There, pip compiles lz4, which has no wheel for it.
 # Optimizing it would take a minute. pip also builds the program, unless WHEEL_FILE names a built wheel.

@@ -4,14 +4,12 @@ The short suite has what `short-suite.toml` requires, and every other test that 
 test is therefore in it until the next measurement.
 """
 
-import os
 import tomllib
 from collections.abc import Container, Iterable
 from pathlib import Path
 
 import pytest
 from support.recordings.index import RECORDINGS, names_with_check
-from support.variations import SHORT_SUITE
 
 SLOW_TESTS = Path(__file__).with_name("slow-tests.tsv")
 """Each row has a test function that `make timings` left out, and its CPU seconds without those of shared work."""
@@ -30,12 +28,6 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--suite", choices=("short", "all"), default="all", help="`make test` runs the short one.")
     parser.addoption("--also", action="append", default=[], metavar="PATH", help="Add these tests to the short suite.")
     parser.addoption("--with-slow", action="store_true", help="Add the tests that slow-tests.tsv lists.")
-
-
-def pytest_configure(config: pytest.Config) -> None:
-    """Let the tests know their suite."""
-    if config.getoption("suite") == "short":
-        os.environ[SHORT_SUITE] = "1"
 
 
 def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:

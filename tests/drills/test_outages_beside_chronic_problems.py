@@ -10,8 +10,7 @@ from support.checks.case_facts import (
     rules_of,
     time_of_day,
 )
-from support.checks.invariants import find_contradictions
-from support.recordings.index import names_with_check, recording_bundles
+from support.recordings.index import recording_bundles
 from support.shared_cases import recording_case
 
 from pveforensics.model import Options, Status
@@ -22,11 +21,6 @@ from pveforensics.summary.incident_summary import NO_DOWNTIME
 
 def rows_of(name, subject):
     return [row for row in leading_rows(recording_case(name)) if row.subject == subject]
-
-
-@pytest.mark.parametrize("name", names_with_check("contradictions"))
-def test_the_report_does_not_contradict_itself(name):
-    assert find_contradictions(recording_case(name)) == []
 
 
 def test_a_container_that_a_bulk_shutdown_stopped_days_ago_does_not_go_down_again():

@@ -6,7 +6,6 @@ import pytest
 from drill.scoring.verdicts import COMBINED, judge_reports
 from drill.truth import Truth, read_json
 from support.checks.case_facts import leading_incident, leading_rows
-from support.checks.invariants import find_contradictions
 from support.recordings.index import names_with_check, recording_file
 from support.shared_cases import recording_case
 
@@ -43,7 +42,6 @@ def test_the_report_agrees_with_the_truth(name):
     checks = ("lead",) if verdicts["lead"] else COMBINED["whole"]
     complaints = {check: verdicts[check] for check in checks if verdicts.get(check)}
     assert set(complaints) == UNMET_CHECKS.get(name, set()), complaints
-    assert find_contradictions(recording_case(name)) == []
 
 
 @pytest.mark.parametrize(

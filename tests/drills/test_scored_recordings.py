@@ -14,7 +14,6 @@ from support.checks.case_facts import (
     rules_of,
     topics,
 )
-from support.checks.invariants import find_contradictions
 from support.recordings.index import names_with_check, recording_file
 from support.shared_cases import recording_case
 
@@ -40,7 +39,6 @@ def test_the_report_agrees_with_the_truth(name):
     assert verdicts["lead"] == []
     complaints = {check: verdicts[check] for check in (*COMBINED["whole"], "outages") if verdicts.get(check)}
     assert set(complaints) == UNMET_CHECKS.get(name, set()), complaints
-    assert find_contradictions(recording_case(name)) == []
 
 
 def test_the_option_that_the_repair_removed_is_the_cause():

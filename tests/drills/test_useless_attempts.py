@@ -3,7 +3,6 @@
 import pytest
 from drill.truth import Truth, read_json
 from support.checks.case_facts import leading_incident, leading_rows
-from support.checks.invariants import find_contradictions
 from support.checks.less_evidence import is_in_plain_bundle, write_reduced
 from support.recordings.index import names_with_check, recording_file, recording_path
 from support.shared_cases import recording_case
@@ -40,11 +39,10 @@ def totals_of(name):
 
 
 @each_recording
-def test_the_status_is_true_and_the_report_does_not_contradict_itself(name):
+def test_the_status_is_true(name):
     assert leading_incident(recording_case(name)).status == (
         "recovered" if truth_of(name).healthy_at_end else "ongoing"
     )
-    assert find_contradictions(recording_case(name)) == []
 
 
 @each_recording

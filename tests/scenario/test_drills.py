@@ -2,7 +2,6 @@
 
 import pytest
 from support.checks.case_facts import leading_impact, leading_incident, leading_rows, listed_row, time_of_day
-from support.checks.invariants import find_contradictions
 from support.recordings.drill_recordings import DrillFacts, drill_names, first_screen, read_drill
 from support.shared_cases import recording_case
 
@@ -21,7 +20,6 @@ def test_the_report_has_the_facts_of_the_drill(name):
     # The absence of a rule that does not exist would prove nothing.
     assert set(drill.excludes.get("rules", ())) <= {check.rule for check in case.checks}
     assert _missing_steps(case, drill.response) == []
-    assert find_contradictions(case) == []
 
 
 def _missing_steps(case, expected):

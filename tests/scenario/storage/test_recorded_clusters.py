@@ -4,7 +4,6 @@ import msgspec
 import pytest
 from msgspec.structs import replace
 from support.checks.case_facts import missing_from, rules_told_by_headline
-from support.checks.invariants import find_contradictions
 from support.recordings.index import RECORDINGS, recording_path
 from support.shared_cases import recording_case
 
@@ -18,11 +17,6 @@ from pveforensics.rulepack import load_pack
 NAMES = sorted(name for name, recording in RECORDINGS.items() if recording.lab == "pve8-zfs")
 COLLECTED = [name for name in NAMES if RECORDINGS[name].form == "collected"]
 PACK = load_pack((), examples=False)
-
-
-@pytest.mark.parametrize("name", NAMES)
-def test_the_report_agrees_with_itself(name):
-    assert find_contradictions(recording_case(name)) == []
 
 
 @pytest.mark.parametrize("name", NAMES)

@@ -25,6 +25,7 @@ _DECORATIONS = ("legend", "break")
 _FIRST_LINE = re.compile(r'class="proof" id="([^"]+)".*?<b>(.*?)</b> <samp>(.*?)</samp>', re.DOTALL)
 _LONGEST_LINE = 160
 _QUOTE = "\0"
+_MAY_HIDE = re.compile(r"<[a-z][^>]*>|</summary>")
 
 
 class _PageReader(HTMLParser):
@@ -35,6 +36,17 @@ class _PageReader(HTMLParser):
         self.text = []
         self._open = []
         """The tag of each open element, and whether it hides its content."""
+
+    def read(self, page):
+        """Parse a page without the content of its hidden elements, which is most of it."""
+        position = 0
+        while tag := _MAY_HIDE.search(page, position):
+            self.feed(page[position : tag.end()])
+            position = tag.end()
+            # The summary of a closed fold is visible.
+            if self._is_hidden() and not tag[0].startswith("<details"):
+                position = _find_end_tag(self._open[-1][0], page, position)
+        self.feed(page[position:])
 
     def _is_hidden(self):
         children = [tag for tag, _ in self._open[1:]] + [""]
@@ -82,12 +94,23 @@ class _PageReader(HTMLParser):
             self.text.append(re.sub(r"\s+", " ", data))
 
 
+def _find_end_tag(name, page, position):
+    """Return where the element ends that is open at a position. A script has no elements, whatever its code says."""
+    pattern = r"<(/)script>" if name == "script" else rf"<(/?){name}[\s>]"
+    depth = 1
+    for tag in re.compile(pattern).finditer(page, position):
+        depth += -1 if tag[1] else 1
+        if not depth:
+            return tag.start()
+    return len(page)
+
+
 def report_text(page, incident=None, *, with_proofs=False):
     """Return the text of the first page, or that which a link to an incident opens."""
     proofs = _FIRST_LINE.findall(page) if with_proofs else ()
     first_lines = {key: " ".join(html.unescape(f"{node} {text}").split()) for key, node, text in proofs}
     reader = _PageReader(incident, first_lines)
-    reader.feed(page)
+    reader.read(page)
     lines = (line for marked in "".join(reader.text).splitlines() for line in _split_off_proofs(marked))
     return "".join(f"{line}\n" for line in lines if line).replace("\n## ", "\n\n## ")
 

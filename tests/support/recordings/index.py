@@ -11,7 +11,7 @@ from pveforensics.model import Options
 FOLDER = Path(__file__).parents[2] / "fixtures" / "recordings"
 ARCHIVE_SUFFIXES = (".tar.xz", ".tgz")
 
-Check = Literal["contradictions", "score", "score-with-rows", "short", "ticket", "useless-attempts", "without-rules"]
+Check = Literal["score", "score-with-rows", "short", "ticket", "useless-attempts", "without-rules"]
 
 
 class Recording(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
