@@ -188,7 +188,7 @@ EPISODES ?= drills/$(BATCH)
 DRILL    := PYTHONPATH=$(CURDIR) $(BIN)/python tests/drills/run.py
 CHECKOUT := --cmd '$(CURDIR)/$(BIN)/python -P -m pveforensics'
 drills: $(DEV)
-	@test -n '$(LAB)' || { echo "Name the settings of your lab: make drills LAB=FILE. See docs/development/drills.md."; exit 2; }
+	@test -n '$(LAB)' || { echo "Name the settings of your lab: make drills LAB=FILE. See tests/drills/README.md."; exit 2; }
 	@$(DRILL) record '$(LAB)' tests/drills/batches/$(BATCH).toml '$(EPISODES)' $(CHECKOUT); status=$$?; \
 	if [ $$status -le 1 ]; then $(DRILL) score '$(EPISODES)' $(CHECKOUT) || status=$$?; fi; \
 	exit $$status

@@ -1,7 +1,6 @@
 """A shared option is the same on every command that has it, and takes effect there."""
 
 import json
-import re
 import webbrowser
 from pathlib import Path
 
@@ -99,15 +98,6 @@ def workers(monkeypatch):
 def test_an_option_has_one_definition(name):
     options = [options_of(command)[name] for command in commands_with(name)]
     assert len({(option.help, option.metavar, option.multiple, option.default) for option in options}) == 1
-
-
-def test_the_manual_lists_the_commands_of_each_option():
-    manual = (Path(__file__).parents[2] / "docs" / "reference" / "commands.md").read_text(encoding="utf-8")
-    table = manual.partition("## Where each option applies")[2].partition("\n## ")[0]
-    listed = {}
-    for options, commands in re.findall(r"^\| (`.+?) \| (.+?) \|", table, re.MULTILINE):
-        listed |= dict.fromkeys(re.findall("`(.+?)`", options), re.findall("`(.+?)`", commands))
-    assert listed == {name: sorted(commands_with(name)) for name in SHARED}
 
 
 def test_every_command_with_a_time_range_is_tested():

@@ -1,4 +1,4 @@
-"""Records and scores drills. docs/development/drills.md describes the method."""
+"""Records and scores drills. README.md describes the lab and the score."""
 
 import sys
 

@@ -1,1 +1,1 @@
-"""Records outages of a throwaway Proxmox VE cluster, and scores the reports. See docs/development/drills.md."""
+"""Records outages of a throwaway Proxmox VE cluster, and scores the reports. See tests/drills/README.md."""

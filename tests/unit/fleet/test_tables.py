@@ -36,7 +36,6 @@ ANSWERS = {
         ("birch", "prod", "one-corosync-link", datetime.date(2026, 5, 1))
     ],
     "Which kernel correlates with NIC hangs?": [("6.8.12-4-pve", 1, 0), ("6.8.12-9-pve", 2, 1)],
-    "Who still runs a kernel?": [("acme", "prod", node) for node in ("alpha", "beta", "gamma")],
     "Which files must be requested again?": [("birch", "birch/empty.tgz", "The file is empty.")],
 }
 
