@@ -37,6 +37,7 @@ _PROXMOX_PACKAGES = [
     )
 ]
 """Lines of Proxmox VE packages. Three of them identify the output of `pveversion -v`."""
+_WHOLE_VERSION = LazyPattern(r"pve\d+$|\)$|/[0-9a-f]+$")
 _RUNNING = LazyPattern(r"running kernel: (\S+)")
 _START_DATE = LazyPattern(r"^Start-Date: \d{4}-\d\d-\d\d +\d\d:\d\d:\d\d\s*$", re.ASCII)
 _KEY = LazyPattern(r"^(?P<key>[A-Z][A-Za-z-]+): (?P<value>.*)$")
@@ -64,7 +65,9 @@ def read_versions(page: DocumentPage) -> DocumentReading:
     fields: dict[str, str] = {}
     output = CommandOutput(page)
     for text in output.printed():
-        if found := _VERSION.match(text) or _SHORT.match(text):
+        # If the data ends within a version, the remainder would read as an old version.
+        may_be_cut = page.data.endswith(text.encode(errors="replace")) and not _WHOLE_VERSION.search(text)
+        if not may_be_cut and (found := _VERSION.match(text) or _SHORT.match(text)):
             row = {"package": "pve-manager", **found.groupdict(default="")}
             output.add(row)
             if row["package"] == "pve-manager":

@@ -230,6 +230,17 @@ def test_versions_and_the_running_kernel():
     assert ("corosync", "3.1.7-pve3") in [(row["package"], row["version"]) for row in document.snapshots[0].rows]
 
 
+@pytest.mark.parametrize(
+    ("version", "is_read"),
+    [("3.1", False), ("3.1.7-pve", False), ("3.1.7-pve3", True), ("3.1.7-1\n", True)],
+)
+def test_a_version_that_may_be_cut_off_is_not_read(version, is_read):
+    text = f"proxmox-ve: 8.2.0\npve-manager: 8.2.2\npve-cluster: 8.0.6\nqemu-server: 8.2.1\ncorosync: {version}"
+    packages = [row["package"] for row in read_document("alpha/x", text.encode(), None).snapshots[0].rows]
+    assert "qemu-server" in packages
+    assert ("corosync" in packages) is is_read
+
+
 def test_zfs_lists_in_all_their_forms():
     plain = rows(ZFS)
     assert plain[0]["name"] == "rpool/data/vm-100-disk-0"
