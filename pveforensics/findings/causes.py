@@ -141,18 +141,18 @@ def _cause(name: str, rows: Sequence[WeighedHypothesis]) -> Cause:
     """Combine the hypotheses of one cause. They are alternatives, so their probabilities add up.
 
     The cause is never certain, and it is at most likely if no line states it. The evidence that would settle it is
-    named only while it is not yet proven.
+    that of its most probable hypothesis, and is named only while it is not yet proven.
     """
     confidence = sum(each.confidence for each in rows)
     if all(each.is_circumstantial for each in rows):
         confidence = min(confidence, CIRCUMSTANTIAL_AT_MOST)
-    deciders = dict.fromkeys(each.hypothesis.decided_by for each in rows if each.hypothesis.decided_by)
+    deciders = (each.hypothesis.decided_by for each in rows if each.hypothesis.decided_by)
     return Cause(
         cause=name,
         confidence=round(min(confidence, 0.99), 2),
         speaks_for=tuple(reason for each in rows for reason in each.speaks_for),
         speaks_against=tuple(reason for each in rows for reason in each.against),
-        decided_by=", as well as ".join(deciders) if confidence < CONFIRMED else "",
+        decided_by=next(deciders, "") if confidence < CONFIRMED else "",
     )
 
 

@@ -91,7 +91,7 @@ causes:
 """
     (finding,) = verdicts(rule(text), facts(ENDED)).findings
     assert [(cause.cause, cause.confidence, cause.decided_by) for cause in finding.causes] == [
-        ("network", 0.67, "the switch, as well as ethtool"),
+        ("network", 0.67, "the switch"),
         ("unknown", 0.33, ""),
     ]
 
