@@ -14,7 +14,7 @@ from pveforensics.report.clock import ReportClock, bounded_timestamp, timestamp
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.incidents import Card
-from pveforensics.report.labels import OTHER_DOWNTIME
+from pveforensics.report.labels import BOUNDS, OTHER_DOWNTIME
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.markup import MarkupWriter
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
@@ -160,7 +160,8 @@ class _Postmortem(MarkupWriter):
         failure = self.outline.failure
         if failure and (row := self.outline.first_sign):
             basis = " (inferred)" if row.basis == "inferred" else ""
-            yield self._prose(f"First sign{basis}, at {timestamp(row.at)}: {row.text}", time_us(row.at))
+            when = f"{BOUNDS.get(row.bound, 'at')} {timestamp(row.at)}"
+            yield self._prose(f"First sign{basis}, {when}: {row.text}", time_us(row.at))
         if failure and failure.detection:
             yield self._prose(failure.detection, time_us(failure.start))
         else:

@@ -5,15 +5,6 @@ from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 _SAME_MOMENT_US = 5 * SECOND
 
 
-def timeline_time(moment: Instant) -> str:
-    """Return the words that qualify the time of a timeline row, such as ` by this time`; empty if it is exact."""
-    if moment.meaning is Meaning.ITSELF:
-        return ""
-    if moment.meaning is Meaning.TASK_START:
-        return " (the time is the start of the task)"
-    return f" {moment.meaning.preposition} this time"
-
-
 def opening_time(moment: Instant) -> str:
     """Return the words that open a sentence with its time, such as `At 2026-03-14 01:15:03 UTC`."""
     phrase = sentence_time(moment)

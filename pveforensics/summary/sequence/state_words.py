@@ -9,7 +9,6 @@ from pveforensics.model import join_names
 from pveforensics.model.wording import list_guests, list_nodes, start_with_nodes
 from pveforensics.summary.clauses import describe, describe_working_again, write_clause
 from pveforensics.summary.sequence.remarks import describe_with_doubt, word_reason
-from pveforensics.summary.times import timeline_time
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _MOST_NAMES = 4
@@ -32,10 +31,8 @@ def word_state_clause(logs: LogContext, entry: Entry) -> str:
 
 
 def word_state(logs: LogContext, entry: Entry) -> str:
-    """Return the sentence for the timeline of the chart, which has no column for the bound of a time."""
-    is_plain = isinstance(entry.source, Milestones) or entry.edge in (Edge.LAST_MESSAGE, *_LOSSES)
-    bound = "" if is_plain or _is_collected_state(entry) else timeline_time(entry.at)
-    return f"{word_state_clause(logs, entry)}{bound or _qualify_time(entry)}.{_word_recurrence(entry)}"
+    """Return the sentence for the timeline of the chart, and for the note on its line in a log excerpt."""
+    return f"{word_state_clause(logs, entry)}{_qualify_time(entry)}.{_word_recurrence(entry)}"
 
 
 def word_state_row(logs: LogContext, entry: Entry) -> str:

@@ -34,7 +34,7 @@ def test_fence_order_is_only_the_latest_time_of_the_loss(tmp_path):
     fence = main_failure(case)
     assert (fence.class_, fence.start.meaning) == ("fencing", Meaning.FENCE_ORDER)
     assert re.findall(r"\d\d:\d\d", case.summary.headline) == ["02:15"]
-    assert case.story[0].text == "oak had been lost by this time."
+    assert (case.story[0].text, case.story[0].bound) == ("oak had been lost.", "latest")
     assert case.impact[0].total.first.start_bound == "latest"
 
 

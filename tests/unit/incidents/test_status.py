@@ -214,17 +214,17 @@ def test_a_guest_that_an_ongoing_failure_describes_gets_no_second_sentence():
 
 
 @pytest.mark.parametrize(
-    ("witness", "meaning", "when", "note"),
+    ("witness", "meaning", "bound", "note"),
     [
-        ("alpha", Meaning.LAST_LINE, "at or after", "This is the last record of the node before it went down."),
-        ("beta", Meaning.PEER_REPORT, "at about", "The time is approximate. It is taken from another node's message."),
+        ("alpha", Meaning.LAST_LINE, "earliest", "This is the last record of the node before it went down."),
+        ("beta", Meaning.PEER_REPORT, "detected", "The time is approximate. It is taken from another node's message."),
     ],
 )
-def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, meaning, when, note):
+def test_the_timeline_says_whose_line_dates_an_unclean_shutdown(witness, meaning, bound, note):
     lines = (line("alpha", 720), line(witness, 600))
     crash = finding(end=720, class_="unclean_boot", course=Course.EVENT, evidence=lines, proof=lines[:1])
     row = account(meant(crash, meaning), nodes=[rebooted("alpha")]).story[0]
-    assert row.text.endswith(f" {when} this time.")
+    assert row.bound == bound
     assert (row.why, row.evidence[0]) == (note, lines[1])
 
 

@@ -59,16 +59,17 @@ def test_a_run_of_equal_rows_is_one_key_row():
 @pytest.mark.parametrize(
     ("needs", "text"),
     [
-        (("running:ct:200",), "CT 200 was running again by this time."),
-        (("running:vm:100", "running:vm:101"), "VM 100 and VM 101 were running again by this time."),
-        (("storage:nas@alpha",), "Storage nas was working again by this time."),
-        (("backup:vm:100:nas",), "A backup of VM 100 had succeeded by this time."),
+        (("running:ct:200",), "CT 200 was running again."),
+        (("running:vm:100", "running:vm:101"), "VM 100 and VM 101 were running again."),
+        (("storage:nas@alpha",), "Storage nas was working again."),
+        (("backup:vm:100:nas",), "A backup of VM 100 had succeeded."),
     ],
 )
 def test_a_recovery_without_words_in_its_rule_names_what_worked_again(needs, text):
     proof = {"recovered_by": at(900), "recovery_proof": (line("alpha", 900),)}
     failure = finding(end=None, class_="service_failure", headline=NIC_HANG, needs_working=needs, **proof)
-    assert account(failure).story[-1].text == text
+    row = account(failure).story[-1]
+    assert (row.text, row.bound) == (text, "latest")
 
 
 def test_the_last_message_of_a_failure_is_worded_as_an_occurrence():

@@ -41,17 +41,17 @@ def test_one_duration_for_several_guests_is_true_of_each():
 @pytest.mark.parametrize(
     ("keys", "in_headline", "in_timeline"),
     [
-        ({"class_": "storage_failure", "end": None}, "since at least 02:10", " by this time."),
-        ({"class_": "storage_failure"}, "by 02:10 for at least 60 s", " by this time."),
-        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min", " by this time."),
-        ({"class_": "hardware_error", "course": Course.EVENT}, "at 02:10", " lost quorum."),
-        ({}, "at 02:10 for 60 s", " lost quorum."),
+        ({"class_": "storage_failure", "end": None}, "since at least 02:10", "latest"),
+        ({"class_": "storage_failure"}, "by 02:10 for at least 60 s", "latest"),
+        ({"class_": "storage_failure", "start": 5}, "by 02:00 for at least 10 min", "latest"),
+        ({"class_": "hardware_error", "course": Course.EVENT}, "at 02:10", "exact"),
+        ({}, "at 02:10 for 60 s", "exact"),
     ],
 )
 def test_the_headline_and_the_timeline_agree_on_whether_a_start_is_a_bound(keys, in_headline, in_timeline):
     case = account(finding(**keys))
     assert in_headline in printed_headline(case)
-    assert case.story[0].text.endswith(in_timeline)
+    assert case.story[0].bound == in_timeline
 
 
 def test_the_impact_table_agrees_with_the_headline_on_a_failure_that_was_detected_late():
