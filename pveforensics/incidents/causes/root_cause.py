@@ -236,7 +236,8 @@ def _find_second_instances(view: IncidentView) -> list[Finding]:
 
 
 def _is_second_instance(problem: Finding) -> bool:
-    return problem.traits.harm is FailureHarm.RUNS_TWICE or problem.rule == "recovered-without-majority-unseen"
+    is_possible = any(match.first.fields.get("by") == "forced_unseen" for match in problem.facts)
+    return is_possible or problem.traits.harm is FailureHarm.RUNS_TWICE
 
 
 def _is_failed_recovery(problem: Finding, view: IncidentView) -> bool:
