@@ -8,6 +8,7 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.findings.failed_capabilities import has_logged_recovery
 from pveforensics.findings.time_order import time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import bound_of, bound_of_edges
@@ -71,6 +72,8 @@ def list_kept_out_rows(index: CaseIndex, view: IncidentView, outages: Sequence[O
     rows = [_row_until_success(view.head, outage) for outage in outages if outage.effect is Effect.CANNOT_START]
     cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
     rows += (_row_of_failure(cut) for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")
+    if has_logged_recovery(view.head):
+        return rows  # It needed no restart, so a later one only shows that the guest obeys commands.
     restarts = (stop for outage in outages for stop in _restarts_that_ended(index, outage))
     return [*rows, *(_unpublished(view.head, stop.down_from, stop.down_to) for stop in restarts)]
 

@@ -5,7 +5,7 @@ from collections.abc import Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.marks import WITHHELD
 from pveforensics.model import join_names
-from pveforensics.model.actions import JOBS, NETWORKING, START_AT_BOOT, Action, Login, Verb
+from pveforensics.model.actions import JOBS, NETWORKING, START_AT_BOOT, THROUGH_HA, Action, Login, Verb
 from pveforensics.model.change_wording import name_subject
 from pveforensics.model.changes import Change
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -95,8 +95,8 @@ def _name_unconfirmed_request(actions: Sequence[Action], thing: str, ending: str
         return f"A stop of {thing}"
     if not had_effect and all(map(_is_unconfirmed_restart, actions)):
         return f"A restart of {thing}{ending}"
-    if first.is_unconfirmed_start:
-        return f"A start of {thing} through HA"
+    if first.is_unconfirmed_start or (first.detail == THROUGH_HA and first.has_succeeded is None):
+        return f"A {first.verb} of {thing} {THROUGH_HA}"
     return ""
 
 

@@ -14,6 +14,7 @@ SHUTDOWN_TIMEOUT_US = 3 * MINUTE
 """By default, Proxmox VE waits this long for a guest to shut down."""
 
 HA = "HA"
+THROUGH_HA = "through HA"
 SCHEDULER = "a scheduled job"
 CRON_JOB = "a cron job"
 TIMER = "a systemd timer"

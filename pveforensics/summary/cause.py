@@ -40,7 +40,7 @@ _COMMON_PARTS = {
     ),
     CommonPart.STORAGE_SERVER: (
         "The nodes lost the storage at the same time and stayed in the cluster, which points to its server{at_address}, or "
-        "to that server's connection."
+        "to the network path to it."
     ),
 }
 

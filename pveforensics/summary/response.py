@@ -25,7 +25,7 @@ _DELIVERIES = {
     Delivery.SENT: "{node} sent a notification at {at}.",
     Delivery.FAILED: "{node} could not send a notification at {at}.",
     Delivery.MAIL_SENT: "{node} sent a mail at {at}. Its subject is not logged.",
-    Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced at {at}, so the alert may have reached nobody.",
+    Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced at {at}, so alerts may not reach anybody.",
 }
 
 

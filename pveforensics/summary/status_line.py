@@ -33,7 +33,7 @@ _BAD_NODES = {
     "down": ("{} is down", "{} are down"),
     "absent": ("{} has not rejoined the cluster", "{} have not rejoined the cluster"),
     "no_quorum": ("{} has no quorum", "{} have no quorum"),
-    "cluster_stopped": ("Corosync is stopped on {}",) * 2,
+    "cluster_stopped": ("Corosync is not running on {}",) * 2,
     "no_reply": ("{} does not respond to SSH", "{} do not respond to SSH"),
     "no_login": ("{} does not accept SSH logins", "{} do not accept SSH logins"),
 }

@@ -1,6 +1,8 @@
 # Ordinary situations in which the words of a rule were once false, and the words that are true in them.
 # An input is the rule's `example` of that name with the `lines` and `files` added, or else only those.
-# `says` must be in the title, summary or headline of the finding, and `page` in the statements of the report.
+# `says` must be in the title, summary or headline of the finding, and `page` in the statements or the table of the
+# report. No explanation has a kind in `lacks`, and the recovery has the time `recovered_at`.
+# `reason` must be in the cause of the incident that the finding heads.
 - situation: the node left corosync, and logs in over its management network
   rule: vanished
   example: seen by the survivors alone
@@ -185,3 +187,141 @@
       Mar 14 02:00:07 image systemd[1]: pve-cluster.service: Failed with result 'exit-code'.
       Mar 14 02:17:01 image CRON[2201]: (root) CMD (true)
   page: [The host name had changed from “alpha” to “image”]
+- situation: pvestatd keeps working while a metric server refuses two connections
+  rule: metric-server-unreachable
+  lines:
+    alpha: |
+      Mar 14 02:10:04 alpha pvestatd[1432]: storage status update error: couldn't create carbon socket [192.0.2.92]:2003 - Connection refused
+      Mar 14 02:14:04 alpha pvestatd[1432]: storage status update error: couldn't create carbon socket [192.0.2.92]:2003 - Connection refused
+      Mar 14 03:17:01 alpha CRON[2201]: (root) CMD (true)
+  page: [may have gaps]
+  lacks: [mechanism]
+- situation: pvestatd keeps working while one part of its update fails
+  rule: pvestatd-degraded
+  example: the metric export fails
+  lacks: [mechanism]
+- situation: pmxcfs keeps /etc/pve readable without corosync
+  rule: pmxcfs-without-corosync
+  example: in the middle of its life
+  lacks: [mechanism]
+- situation: pve-cluster works while the name of another node does not resolve
+  rule: node-name-unresolved
+  example: a node that only corosync knows
+  lacks: [mechanism]
+- situation: pvestatd is really down
+  rule: daemon-crashed
+  example: killed with systemctl kill
+  page: [Without pvestatd]
+- situation: the jobs in vzdump.cron keep running without pvescheduler
+  rule: daemon-crashed
+  lines:
+    alpha: |
+      Mar 14 02:10:00 alpha systemd[1]: pvescheduler.service: Main process exited, code=killed, status=9/KILL
+      Mar 14 02:10:00 alpha systemd[1]: pvescheduler.service: Failed with result 'signal'.
+      Mar 14 02:15:01 alpha CRON[2201]: (root) CMD (vzdump 100 --quiet 1)
+  page: [the backup jobs in jobs.cfg]
+- situation: proxmox-firewall applies the rules without pve-firewall
+  rule: daemon-crashed
+  lines:
+    alpha: |
+      Mar 14 02:10:00 alpha systemd[1]: pve-firewall.service: Main process exited, code=killed, status=9/KILL
+      Mar 14 02:10:00 alpha systemd[1]: pve-firewall.service: Failed with result 'signal'.
+      Mar 14 02:17:01 alpha CRON[2201]: (root) CMD (true)
+  page: [unless it uses nftables]
+- situation: the target of a replication is off, and a migration network is set
+  rule: job-failed
+  lines:
+    alpha: |
+      Mar 14 02:15:04 alpha pvescheduler[4100]: 100-0: got unexpected replication job error - command '/usr/bin/ssh -e none -o 'BatchMode=yes' -o 'HostKeyAlias=beta' root@192.0.2.2 pvecm mtunnel -migration_network 10.0.0.0/24 -get_migration_ip' failed: exit code 255
+  says: takes a working SSH login
+- situation: multipath repeats a failed write on its other path
+  rule: path-failed
+  lines:
+    alpha: |
+      Mar 14 02:10:04 alpha kernel: I/O error, dev sdb, sector 12345678 op 0x1:(WRITE) flags 0x4200 phys_seg 1 prio class 2
+      Mar 14 02:10:04 alpha kernel: device-mapper: multipath: 252:5: Failing path 8:16.
+      Mar 14 02:10:05 alpha multipathd[700]: mpatha: remaining active paths: 1
+  page: [A write to disk sdb on alpha failed.]
+- situation: HA is asked to stop a VM, and cannot
+  rule: stop-fails
+  lines:
+    alpha: |
+      Mar 14 02:00:01 alpha pve-ha-crm[1500]: service 'vm:100': state changed from 'started' to 'request_stop'
+      Mar 14 02:00:06 alpha pve-ha-lrm[4400]: unable to stop stop service vm:100 (still running)
+      Mar 14 02:00:11 alpha pve-ha-crm[1500]: service 'vm:100' stop failed (exit code 1)
+      Mar 14 02:00:11 alpha pve-ha-crm[1500]: service 'vm:100': state changed from 'request_stop' to 'error'
+  page: [A stop of VM 100 through HA was requested]
+- situation: only the QMP socket of a VM is busy, so its hang is an inference
+  rule: guest-not-answering
+  example: pvestatd asks in vain
+  page: [Hung (inferred)]
+- situation: replication keeps working with a snapshot on the replica
+  rule: replica-has-own-snapshot
+  example: made by hand on the target
+  page: [still affects replication]
+- situation: the newest data of a VM is intact on its old node
+  rule: newer-data-on-old-node
+  example: the guest went on from an older copy
+  page: [is missing or damaged]
+- situation: a restore drops a volume, and damages nothing
+  rule: restore-lost-volume
+  example: the backup excluded a volume
+  page: [damaged or lost]
+- situation: corosync crashed, and nobody stopped it
+  rule: corosync-crashed
+  example: dumped core
+  page: [Corosync is not running on alpha]
+- situation: ZFS catches up after one stall, which the kernel does not log
+  rule: slow-storage
+  example: a transaction group hangs
+  lines: *quiet
+  page: [at least once]
+- situation: space is freed on a share without a line
+  rule: share-full
+  example: mkdir below /mnt/pve
+  lines: *quiet
+  page: [has run out of space at least once]
+- situation: a pool is imported manually without a line
+  rule: pool-of-another-host
+  example: after a move of the disks
+  lines: *quiet
+  page: [has had no logged import]
+- situation: the node at the other end of a direct cable reboots
+  rule: recorded-no-carrier
+  example: the cable is out for three minutes
+  says: the device at the other end
+- situation: corosync is restarted on the other one of two nodes, whose log lacks the stop
+  rule: lost-quorum
+  lines:
+    alpha: |
+      Mar 14 02:00:01 alpha CRON[2101]: (root) CMD (true)
+      Mar 14 02:12:01 alpha corosync[1532]:   [CFG   ] Node 2 was shut down by sysadmin
+      Mar 14 02:12:01 alpha corosync[1532]:   [TOTEM ] A new membership (1.22) was formed. Members left: 2
+      Mar 14 02:12:01 alpha corosync[1532]:   [QUORUM] This node is within the non-primary component and will NOT provide any services.
+      Mar 14 02:12:01 alpha corosync[1532]:   [QUORUM] Members[1]: 1
+      Mar 14 02:12:05 alpha corosync[1532]:   [TOTEM ] A new membership (1.27) was formed. Members joined: 2
+      Mar 14 02:12:05 alpha corosync[1532]:   [QUORUM] This node is within the primary component and will provide service.
+      Mar 14 02:12:05 alpha corosync[1532]:   [QUORUM] Members[2]: 1 2
+    beta: |
+      Mar 14 02:00:01 beta CRON[2101]: (root) CMD (true)
+      Mar 14 02:09:01 beta CRON[2102]: (root) CMD (true)
+      Mar 14 02:10:50 beta kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP PREEMPT_DYNAMIC
+      Mar 14 02:10:55 beta systemd-journald[388]: File /var/log/journal/0a/system.journal corrupted or uncleanly shut down, renaming and replacing.
+      Mar 14 02:12:04 beta corosync[2532]:   [MAIN  ] Corosync Cluster Engine 3.1.7 starting up
+      Mar 14 02:12:05 beta corosync[2532]:   [QUORUM] This node is within the primary component and will provide service.
+      Mar 14 02:12:05 beta corosync[2532]:   [QUORUM] Members[2]: 1 2
+  reason: node or its corosync was stopped cleanly
+- situation: a lock ends with its task, and the VM is restarted much later
+  rule: lock-held-by-task
+  lines:
+    alpha: |
+      Mar 14 02:00:01 alpha pvedaemon[1100]: <root@pam> starting task UPID:alpha:00001005:0003E15A:69B4C121:qmshutdown:100:root@pam:
+      Mar 14 02:00:09 alpha pvedaemon[1100]: <root@pam> starting task UPID:alpha:00001006:0003E15B:69B4C129:qmstop:100:root@pam:
+      Mar 14 02:00:19 alpha pvedaemon[1100]: <root@pam> end task UPID:alpha:00001006:0003E15B:69B4C129:qmstop:100:root@pam: can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
+      Mar 14 02:00:36 alpha pvedaemon[1100]: <root@pam> end task UPID:alpha:00001005:0003E15A:69B4C121:qmshutdown:100:root@pam: VM quit/powerdown failed - got timeout
+      Mar 14 02:13:01 alpha pvedaemon[1100]: <root@pam> starting task UPID:alpha:00001007:0003E15C:69B4C42D:qmshutdown:100:root@pam:
+      Mar 14 02:13:08 alpha systemd[1]: 100.scope: Deactivated successfully.
+      Mar 14 02:13:09 alpha pvedaemon[1100]: <root@pam> end task UPID:alpha:00001007:0003E15C:69B4C42D:qmshutdown:100:root@pam: OK
+      Mar 14 02:13:39 alpha pvedaemon[1100]: <root@pam> starting task UPID:alpha:00001008:0003E15D:69B4C453:qmstart:100:root@pam:
+      Mar 14 02:13:41 alpha pvedaemon[1100]: <root@pam> end task UPID:alpha:00001008:0003E15D:69B4C453:qmstart:100:root@pam: OK
+  recovered_at: "02:00:36"

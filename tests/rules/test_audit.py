@@ -42,5 +42,14 @@ def test_the_words_are_true_in_an_ordinary_situation(situation):
     if "says" in situation:
         assert situation["says"] in " | ".join(map(str, (finding.title, finding.summary, *astuple(finding.headline))))
         return
-    page = " ".join(statement.text for statement in StoryReport(make_document(case)).story.statements)
-    assert [words for words in situation["page"] if words not in page] == [], page
+    if "reason" in situation:
+        (incident,) = (incident for incident in case.summary.incidents if incident.head == finding.id)
+        assert situation["reason"] in incident.cause.brief
+        return
+    story = StoryReport(make_document(case)).story
+    page = " ".join((*(statement.text for statement in story.statements), *(row.effect for row in story.impact)))
+    assert [words for words in situation.get("page", ()) if words not in page] == [], page
+    kinds = {sentence.kind for incident in case.summary.incidents for sentence in incident.explanation}
+    assert kinds.isdisjoint(situation.get("lacks", ())), page
+    if "recovered_at" in situation:
+        assert story.outcome.end[11:19] == situation["recovered_at"]

@@ -12,7 +12,7 @@ from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.index.web_requests import WebRequest, web_requests
 from pveforensics.model import ClosedBy, Event
-from pveforensics.model.actions import HA, HA_STACK, QUORUM, Action, ActionTrace, Verb
+from pveforensics.model.actions import HA, HA_STACK, QUORUM, THROUGH_HA, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
@@ -24,9 +24,9 @@ IN_HA = "in HA"
 _REQUESTS_OF_TRANSITIONS = {
     ("error", "stopped"): (Verb.DISABLE, IN_HA),
     ("recovery", "stopped"): (Verb.DISABLE, IN_HA),
-    ("started", "request_stop"): (Verb.STOP, "through HA"),
-    ("stopped", "request_start"): (Verb.START, "through HA"),
-    ("stopped", "started"): (Verb.START, "through HA"),
+    ("started", "request_stop"): (Verb.STOP, THROUGH_HA),
+    ("stopped", "request_start"): (Verb.START, THROUGH_HA),
+    ("stopped", "started"): (Verb.START, THROUGH_HA),
 }
 """The changes of state that HA never makes on its own (pve-ha-manager:src/PVE/HA/Manager.pm)."""
 _SETTLED_US = 2 * SECOND
@@ -102,7 +102,7 @@ def _crm_command(at: Instant, event: Event) -> Iterator[Action]:
         case ["migrate" | "relocate", guest, target]:
             yield replace(action, verb=Verb.MIGRATE, resource=guest_resource(guest), detail=f"to {target}")
         case ["stop", guest, *_]:
-            yield replace(action, verb=Verb.STOP, resource=guest_resource(guest), detail="through HA")
+            yield replace(action, verb=Verb.STOP, resource=guest_resource(guest), detail=THROUGH_HA)
         case ["disarm-ha", *_]:
             yield replace(action, verb=Verb.DISABLE)
         case ["arm-ha"]:

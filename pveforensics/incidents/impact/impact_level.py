@@ -96,8 +96,8 @@ def _rate_report(status: Status) -> ImpactRating:
 
 
 def _describe_disruption(service: str, ongoing: Sequence[Finding]) -> str:
-    verb = "is still" if any(failure.confidence >= LIKELY for failure in ongoing) else "may still be"
-    return f"The failure {verb} disrupting {service}."
+    verb = "still affects" if any(failure.confidence >= LIKELY for failure in ongoing) else "may still affect"
+    return f"The failure {verb} {service}."
 
 
 def _rows_of_shutdowns(index: CaseIndex, shutdowns: Sequence[Finding]) -> list[AffectedGuest]:
@@ -182,7 +182,7 @@ def _critical_state(index: CaseIndex, failures: Sequence[Finding], ongoing: Sequ
     harmful = (failure for failure in failures if _does_harm(failure, FailureHarm.DAMAGES_DATA))
     unrepaired = [failure for failure in harmful if not has_recovered(index, failure)]
     if any(map(_shows_damage, unrepaired)):
-        return "Stored data is damaged."
+        return "Stored data is damaged or lost."
     if unrepaired:
         return "A file system has failed, which puts its data at risk."
     if any(failure.class_ == "quorum_loss" for failure in ongoing) and _is_quorum_lost_everywhere(index):
@@ -293,7 +293,7 @@ def _rate_without_downtime(
     harmful = [failure for failure in failures if not _does_harm(failure, FailureHarm.NONE)]
     if failures and not harmful and status is Status.RECOVERED and _are_fully_logged(index, failures):
         level = ImpactLevel.MINOR if is_reported else ImpactLevel.NONE
-        return ImpactRating(level, "This kind of failure does not affect running guests.")
+        return ImpactRating(level, "No effect on running guests was found.")
     if _have_limited_effect(index, harmful, status):
         return ImpactRating(ImpactLevel.MINOR, _describe_limited_effect(index, harmful, rows))
     if any(failure.breaks(Aspect.GUEST_SERVICE) for failure in failures):
@@ -307,7 +307,7 @@ def _describe_limited_effect(index: CaseIndex, failures: Sequence[Finding], rows
     if not_started := {row.guest for row in rows if row.observed == "not_started"}:
         return f"{count_words(len(not_started), 'guest')} could not be started."
     service = _interrupted_service(index, failures)
-    return f"The failure disrupted {service}." if service else FAILED_OPERATION
+    return f"The failure affected {service}." if service else FAILED_OPERATION
 
 
 def _lack_inside_guest(index: CaseIndex, failures: Sequence[Finding]) -> str:

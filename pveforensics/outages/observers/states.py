@@ -48,7 +48,7 @@ _LOSSES = {
     "guest.kvm_error": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest"),
     "guest.left_paused": _Loss(Aspect.UNPAUSED, Effect.PAUSED, "guest"),
     "guest.reconnected": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest"),
-    _TIMEOUTS: _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest"),
+    _TIMEOUTS: _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", is_inferred=True),
     "guest.silenced": _Loss(Aspect.REACHABLE, Effect.UNREACHABLE, "guest", is_inferred=True),
     "guest.stalled": _Loss(Aspect.UNPAUSED, Effect.HUNG, "guest", is_inferred=True),
     "lock.held": _Loss(Aspect.UNLOCKED, Effect.FAILING, "guest"),

@@ -38,4 +38,4 @@ def _describe_loss(row: schema.ImpactRow, downtimes: Sequence[schema.DowntimeRow
         return f"{guest} was rolled back {len(rollbacks)} times, and lost {missing} each time."
     if row.lost_by_failover and not row.data_age_s:
         return f"{guest} was started from a replica, so any writes after the last sync are missing."
-    return f"{guest} lost {missing}." if row.data_age_s else f"{guest} lost an unknown amount of data."
+    return f"{guest} lost {missing}." if row.data_age_s else f"Some data of {guest} is missing or damaged."

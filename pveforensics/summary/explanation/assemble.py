@@ -25,7 +25,7 @@ from pveforensics.summary.sequence.remarks import describe_with_doubt, list_rema
 from pveforensics.summary.tickets.narrative import tell_answers, tell_report
 
 _WITHOUT_SERVICE: dict[str, str] = read_table(__file__, "services.toml")
-_SELF_FENCE = "An HA node without quorum resets itself after about a minute, so that no guest can run on two nodes."
+_SELF_FENCE = "A node with active HA resets itself after about a minute without quorum, so that no guest runs twice."
 _MOST_STATES = 2
 
 
@@ -91,10 +91,11 @@ def _find_mechanisms(incident: AssessedIncident) -> Iterator[ExplanationSentence
 
 
 def _explain_services(incident: AssessedIncident) -> Iterator[ExplanationSentence]:
-    """Yield what a node lacks without each failed service, unless the rule or the guests show that."""
+    """Yield what a node lacks without each service that was out, unless the rule or the guests show that."""
     head = incident.view.head
     if head.class_ == "service_failure" and not (head.guests or head.headline.consequence):
-        units = (unit for unit in services_of(incident.view.group) if unit in _WITHOUT_SERVICE)
+        out = {row.subject.removeprefix("service:").partition("@")[0] for row in incident.rows if row.kind == "service"}
+        units = (unit for unit in services_of(incident.view.group) if unit in out and unit in _WITHOUT_SERVICE)
         yield from (ExplanationSentence(ExplanationKind.MECHANISM, _WITHOUT_SERVICE[unit]) for unit in units)
 
 

@@ -77,8 +77,8 @@ def _find_open_cause(logs: LogContext, incident: AssessedIncident) -> tuple[list
     if incident.common_part is CommonPart.STORAGE_SERVER:
         server = incident.details.server
         logs_of_server = f"the uptime and log of the storage server{f' at {server.address}' if server else ''}"
-        test = f"To determine the cause, check {logs_of_server}, and then its switch port."
-        return ["What happened on the storage server or on its connection."], [test]
+        test = f"To determine the cause, check {logs_of_server}, and then the network path to it."
+        return ["What happened on the storage server or on the network path to it."], [test]
     if root.headline.question and not (incident.trigger and incident.trigger.is_certain):
         return [as_sentence(root.headline.question)], []
     if root.headline.because or quoted_reason(root) or root.headline.known or _is_answered(incident):

@@ -36,7 +36,7 @@ _MARKS_OF_CHANGES = {
 """The first line of these failures does not show them. Their later lines with this text do."""
 _LOST_ALERTS = {
     Delivery.FAILED: "{node} could not send a notification.",
-    Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced, so the alert may have reached nobody.",
+    Delivery.MAIL_UNDELIVERED: "A mail from {node} was deferred or bounced, so alerts may not reach anybody.",
 }
 
 

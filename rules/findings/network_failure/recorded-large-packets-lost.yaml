@@ -11,7 +11,7 @@ headline:
   now: "is dropping full-size packets (MTU mismatch)"
   recovered: "passed full-size packets again"
   reason: "{path.fields.nic}[[ on {elsewhere}]] lost its full-size packets (MTU mismatch)"
-  lead: "Small packets were answered, which points to a smaller MTU on the switch port."
+  lead: "Small packets were answered, which points to a smaller MTU on the path, such as on a switch port."
 criticality: high
 severity_reason: "storage, cluster and migration traffic stalls if its large packets are dropped"
 criticality_when:

@@ -11,7 +11,7 @@ headline:
   now: "has no link"
   recovered: "had a link again"
   reason: "NIC {path.fields.nic}[[ on {elsewhere}]] lost its link"
-  lead: "The NIC had no carrier, which points to its cable or the switch port."
+  lead: "The NIC had no carrier, which points to its cable or to the device at the other end."
 criticality: high
 severity_reason: "a NIC without a link carries no cluster, storage or guest traffic"
 confidence: 0.97

@@ -11,7 +11,7 @@ headline:
   now: "reaches no peer on {path.fields.nic}"
   now_many: "reach no peer on {path.fields.nic}"
   recovered: "had a network connection again"
-  consequence: "[[The link stayed {path.fields.link}, which points to the switch.]]"
+  consequence: "[[The link stayed {path.fields.link}, which points to the switch or to something beyond it.]]"
   reason: "{path.fields.nic}[[ on {elsewhere}]] lost all peers at once[[ while its link stayed {path.fields.link}]]"
 criticality: high
 severity_reason: "the interface carried no cluster, storage or guest traffic"

@@ -8,7 +8,7 @@ headline:
   since: "has been failing"
   now: "is failing"
   because: "[[sshd on {job.fields.refused_by} refused the login of root ({job.fields.refusing_option})]]"
-  lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network, where each node needs exactly one.]]"
+  lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network. That takes a working SSH login, and exactly one such address.]]"
 check: "Failed replication runs"
 component: replication
 course: fault

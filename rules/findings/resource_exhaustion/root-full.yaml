@@ -9,7 +9,7 @@ headline:
   since: "has been full"
   now: "is full"
   reason: "the root file system[[ on {elsewhere}]] was full"
-  mechanism: "The logs and the configuration are stored on the root file system, so services fail as soon as they have to write."
+  mechanism: "The logs and the configuration are stored on the root file system, so services can fail when they have to write."
 check: "Root file system usage of 100% in df"
 weighed_as: [disk_full]
 criticality: high

@@ -17,7 +17,7 @@ headline:
   now_many: "are likely paused"
   recovered: "resumed"
   nodes_after: on
-  mechanism: "QEMU pauses a VM without a log message when a write fails, so the pause can have begun earlier."
+  mechanism: "QEMU logs nothing when it pauses a VM after an I/O error, so the pause can have begun earlier."
 check: {name: "Pauses that only a resume shows", fallback: true}
 course: outage
 impact: {effect: hung, text: "Likely paused"}

@@ -13,7 +13,7 @@ headline:
   recovered: "resumed"
   nodes_after: on
   lead: "[[Storage {pause.fields.storage} had filled up.]]"
-  mechanism: "When a write fails, QEMU pauses the VM without a log message, and a resume lasts only if there is free space again."
+  mechanism: "When a write fails for lack of space, QEMU pauses the VM without a log message. A resume lasts only if there is free space again."
 check: {name: "Pauses that have ended", fallback: true}
 course: outage
 impact: {effect: hung, text: "Paused"}

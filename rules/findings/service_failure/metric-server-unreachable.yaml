@@ -2,7 +2,7 @@ id: metric-server-unreachable
 class: service_failure
 split_from: [pvestatd-degraded]
 title: "pvestatd[[ on {node}]] could not connect to its metric server {error.fields.metric_server}"
-summary: "pvestatd[[ on {node}]] could not connect to the external metric server {error.fields.metric_server}: “{error.fields.reason}”. Guests keep running, but their metrics are not stored."
+summary: "pvestatd[[ on {node}]] could not connect to the external metric server {error.fields.metric_server}: “{error.fields.reason}”. This does not stop guests, but their graphs may have gaps."
 check: "Connections to external metric servers"
 impact: {harm: none}
 course: outage
@@ -13,7 +13,7 @@ headline:
   since: "has been unable to connect to its metric server {error.fields.metric_server}"
   now: "cannot connect to its metric server {error.fields.metric_server}"
   detail: "{error.fields.reason}"
-  lead: "The graphs of the guests have no data for that time."
+  lead: "The graphs of the guests may have gaps for that time."
 criticality: low
 severity_reason: "only monitoring is affected"
 confidence: 0.95

@@ -12,7 +12,7 @@ headline:
   nodes_after: to
   because: "the server runs in {store.fields.backed_up_server}, which was being backed up"
   inferred: true
-  consequence: "A backup freezes its guest until the backup server responds."
+  consequence: "A backup can stall its guest until the backup server responds."
   reason: "the backup server[[ {store.fields.ids}]] runs in {store.fields.backed_up_server}, which was being backed up"
 course: outage
 impact: {harm: backup_status, interrupts: backups}

@@ -6,7 +6,7 @@ course: fault
 headline:
   subject: "Disk {small.fields.storage}[[ on {node}]]"
   says: "appeared smaller than the volumes on it"
-  since: "has appeared smaller than the volumes on it"
+  since: "has appeared smaller than the volumes on it at least once"
   now: "appears smaller than the volumes on it"
   recovered: "was detected with its new size"
   consequence: "The node may still have been using the old size of an enlarged disk."

@@ -12,7 +12,7 @@ headline:
   because: "[[{fs.fields.metadata} found damaged metadata in the file system]]"
   lead: "[[The file system was mounted again at {unchecked.at} with its errors unrepaired.]][[ At {fs.fields.clean_at}, it was mounted without a warning about errors, which indicates a repair.]]"
   reason: "the file system on {fs.fields.dev}[[ of {elsewhere}]] reported errors"
-  mechanism: "A file system that the kernel has made read-only or shut down needs a check before it is mounted again."
+  mechanism: "A file system that the kernel has made read-only or shut down should be checked before it is used again."
 phrases:
   fs.fields.place:
     guest: "The file system of {fs.fields.owner}"

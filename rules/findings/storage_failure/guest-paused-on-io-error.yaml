@@ -13,7 +13,7 @@ headline:
   nodes_after: on
   reason: "QEMU paused {guests} after an I/O error"
   weight: -1
-  mechanism: "When a write fails, QEMU pauses the VM instead of losing the data, and does not resume it automatically."
+  mechanism: "By default, QEMU pauses a VM whose write fails for lack of space, and does not resume it automatically."
 check: {name: "VMs that are paused after an I/O error", fallback: true}
 course: fault
 kind: state

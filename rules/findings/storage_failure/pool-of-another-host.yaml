@@ -6,8 +6,8 @@ course: fault
 headline:
   subject: "ZFS pool {store.fields.pool}[[ on {node}]]"
   says: "could not be imported"
-  since: "has not been imported"
-  now: "is not imported"
+  since: "has had no logged import"
+  now: "has had no logged import"
   because: "another system used it last"
   reason: "ZFS pool {store.fields.pool}[[ on {elsewhere}]] could not be imported"
 impact: {effect: unknown, text: "Disk on the missing pool"}

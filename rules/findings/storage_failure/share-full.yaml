@@ -6,7 +6,7 @@ course: fault
 headline:
   subject: "Storage {store.fields.storage}"
   says: "ran out of space"
-  since: "has been full"
+  since: "has run out of space at least once"
   now: "is full"
   nodes_after: on
   reason: "storage {store.fields.storage} ran out of space"

@@ -7,10 +7,10 @@ intermittent: {count: {above: 1}}
 headline:
   says: "had stalled storage I/O[[ ({store.fields.storage})]]"
   many: "had stalled storage I/O"
-  since: "has had stalled storage I/O[[ ({store.fields.storage})]]"
-  since_many: "have had stalled storage I/O"
-  now: "has stalled storage I/O[[ ({store.fields.storage})]]"
-  now_many: "have stalled storage I/O"
+  since: "has had stalled storage I/O[[ ({store.fields.storage})]] at least once"
+  since_many: "have had stalled storage I/O at least once"
+  now: "has no logged recovery from stalled storage I/O[[ ({store.fields.storage})]]"
+  now_many: "have no logged recovery from stalled storage I/O"
   reason: "storage I/O[[ on {elsewhere}]] stalled"
 impact: {effect: unknown, text: "Disk on the stalled storage"}
 phrases:

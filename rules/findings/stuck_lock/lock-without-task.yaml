@@ -12,7 +12,7 @@ headline:
   because: "[[the task failed with “{lock.fields.error}”]]"
   consequence: "It blocks starts, migrations and backups."
   reason: "{lock.fields.guest} was left with a stale {lock.fields.lock} lock"
-  mechanism: "[[A task such as {lock.fields.task} removes its lock as its last step, so one that fails or is interrupted leaves the guest locked.]]"
+  mechanism: "[[A task such as {lock.fields.task} can leave its lock behind if it fails or is interrupted.]]"
 phrases:
   lock.fields.lock: {migrate: "migration", create: "creation", import: "live import", suspending: "hibernation", suspended: "hibernation"}
   lock.fields.reason:

@@ -90,7 +90,7 @@ def test_only_data_that_replication_is_about_to_overwrite_is_critical(class_, ru
 def test_any_rule_can_say_what_it_interrupts(service):
     level, reason = rating(account(finding(end=None, class_="service_failure", traits=RuleTraits(interrupts=service))))
     assert level == "major"
-    assert f"disrupting {service}" in reason.lower()
+    assert f"affects {service}" in reason.lower()
 
 
 def test_the_harm_that_a_custom_rule_declares_survives_in_its_stored_report():
