@@ -21,7 +21,7 @@ EDITABLE    := $(VENV)/.editable
 IF_EDITABLE := $(if $(wildcard $(EDITABLE)),--editable)
 PROGRAM     := $(if $(IF_EDITABLE),$(DEV),$(WHEEL))
 
-.PHONY: dev demo serve test test-all test-debian install-debian test-latest golden facts timings check quick lint types contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
+.PHONY: dev demo serve test test-all test-debian install-debian test-latest golden facts timings check quick lint types js contracts rules system wheel package clean screenshots fuzz compare-release drills rewrites
 
 demo: $(STAMP)
 	@mkdir -p demo/out
@@ -91,7 +91,7 @@ facts: $(DEV)
 	@PYTHONPATH=$(CURDIR):$(CURDIR)/tests $(BIN)/python -m support.checks.expected_facts '$(or $(ONLY),^$$)'
 	@git diff -- tests/golden/facts.yaml
 
-check: lint types contracts rules
+check: lint types js contracts rules
 
 # Run the linters, the short suite, and all tests of what changed since this branch left BASE. This uses the checkout.
 BASE ?= main
@@ -110,6 +110,13 @@ types: $(DEV)
 	$(BIN)/mypy
 	$(BIN)/mypy packaging/*.py tests/drills/run.py
 
+# Lint the scripts of the pages, check their types, and test their logic.
+js:
+	@sh .ci/npm-packages
+	npm run --silent lint
+	npm run --silent types
+	npm run --silent test
+
 contracts: $(DEV)
 	$(BIN)/lint-imports
 
@@ -120,7 +127,7 @@ rules: $(PROGRAM)
 # Install the Debian and npm packages that `make test-all` needs, such as a browser and a journal writer.
 system:
 	@PYTHON=$(PYTHON) sh .ci/system-packages
-	@sh tests/browser/install
+	@sh .ci/npm-packages
 
 $(VENV)/bin/python:
 	@$(PYTHON) -c 'import sys; sys.exit(sys.version_info < (3, 11))' || { echo "Python 3.11 or newer is needed; set PYTHON=/path/to/it"; exit 1; }

@@ -783,6 +783,8 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     without_cause: str = ""
     without_status: str = ""
     without_both: str = ""
+    without_time: str = ""
+    guest_sentences: list[str] = []
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -297,6 +297,9 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     without_status: str = ""
     """The same for a stated status. It says when the failure began, but not how long it lasted."""
     without_both: str = ""
+    without_time: str = ""
+    guest_sentences: tuple[str, ...] = ()
+    """The sentences of the headline that sum up the downtime of the guests."""
 
 
 class WallClock(Struct, frozen=True):

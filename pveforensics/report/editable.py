@@ -1,32 +1,37 @@
-"""What the editor in the browser must know about a story. `reports/templates/editor/` has the editor itself."""
+"""What the editor in the browser must know about a story, as the marks that `items.html.j2` describes.
 
+A time is in whole seconds since 1970. `reports/templates/scripts/` has the editor itself.
+"""
+
+import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from itertools import pairwise
 
 from pveforensics.case import schema
-from pveforensics.common.prefixes import shared_length
-from pveforensics.model import ExplanationKind, Status
-from pveforensics.model.case import CAUSE, FIX
+from pveforensics.model import ExplanationKind, Status, StepRole
 from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.sequence import RowMark
-from pveforensics.report.clock import ReportClock
+from pveforensics.report.drawing.certainty import BarCertainty
+from pveforensics.report.drawing.event_labels import EventLabel
+from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_prose
+from pveforensics.report.prose import plain_prose, times_in
+from pveforensics.report.repairs import CAUTIONS_ABOUT_STEPS, DisplayedRepair, DisplayedStep
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import StoryReading, TeamReading
 from pveforensics.report.story.statements import StatementKind, StoryPart
+from pveforensics.timebase import SECOND
 
-_LENGTH_OF_TIME = len("2026-03-14T02:16:05")
 _ABOUT_DATA = (StatementKind.HAZARD, StatementKind.DATA_LOSS)
-_REPLACED_BY: Mapping[str, str] = {
-    StatementKind.CAUSE: CAUSE,
-    StatementKind.QUESTION: CAUSE,
-    StatementKind.TEST: CAUSE,
-    StatementKind.FIX: FIX,
-}
-"""What a stated cause or fix replaces, as it does with `--cause` and `--fix`."""
 _STATUS = "status"
-_ANSWERS_TO_QUESTIONS: Mapping[str, str] = {ExplanationKind.OPEN_FIX: FIX, ExplanationKind.OPEN_END: _STATUS}
+_REPLACED_BY: Mapping[str, str] = {
+    StatementKind.CAUSE: "cause",
+    StatementKind.QUESTION: "open-cause",
+    StatementKind.TEST: "open-cause",
+    StatementKind.FIX: "fix",
+}
+_ANSWERS_TO_QUESTIONS: Mapping[str, str] = {ExplanationKind.OPEN_FIX: "open-fix", ExplanationKind.OPEN_END: _STATUS}
 _MARKS_OF_FIXES = (RowMark.FIX, RowMark.LIKELY_FIX, RowMark.WORKAROUND)
 _OUTCOMES_WITH_EVIDENCE = (OutcomeStatus.POSSIBLY_ONGOING, OutcomeStatus.STILL_STOPPED, OutcomeStatus.FAILED_REQUEST)
 """These say something about the end of the logs even where the status is unknown."""
@@ -37,28 +42,37 @@ Attributes = dict[str, str | None]
 
 def story_attributes(reading: StoryReading) -> Attributes:
     """Return the attributes of the element that holds a story."""
-    story, clock = reading.story, reading.clock
-    day = clock.day or reading.report.end_of_logs
+    story = reading.story
     return {
         "data-story": story.incident,
-        "data-day": local_time(clock, day),
-        "data-zone": None if day is None else clock.zone_name(day),
-        "data-end": local_time(clock, reading.report.end_of_logs),
+        "data-day": _write_time(reading.clock.day or reading.report.end_of_logs),
+        "data-end": _write_time(reading.report.end_of_logs),
         "data-outcome": "" if _is_outcome_open(reading) else as_one_line(story.outcome.name),
-        "data-status": Status.RECOVERED.value if story.outcome.is_over else story.outcome.status,
         "data-no-outage": _flag(is_set=not _has_outage(reading)),
     }
 
 
+def status_attributes(outcome: schema.StoryOutcome) -> Attributes:
+    """Return the attributes of the status, with which its dialog opens."""
+    name = Status.RECOVERED.value if outcome.is_over else outcome.status
+    return {"data-key": _STATUS, "data-name": name, "data-at": _write_time(time_us(outcome.end))}
+
+
 def item_attributes(reading: StoryReading, statement: schema.StoryStatement) -> Attributes:
     """Return the attributes of a statement. It has the same key in the report and in the brief."""
+    key = reading.story.statements.index(statement)
+    incident = reading.report.summaries.get(reading.story.incident)
+    # The brief has other words in the same position.
+    text = reading.report.story.statements[key].text
     return {
-        "data-key": f"s{reading.story.statements.index(statement)}",
+        "data-key": f"s{key}",
         "data-kind": statement.kind,
         "data-about": as_one_line(statement.incident) or None,
+        "data-repair": as_one_line(statement.repair) or None,
         "data-replaced-by": _find_replacement(reading, statement),
         "data-in-repair": _flag(is_set=statement.in_repair),
         "data-warning": _flag(is_set=_is_about_data(reading, statement)),
+        "data-figures": _flag(is_set=incident is not None and text in incident.guest_sentences),
     }
 
 
@@ -67,73 +81,133 @@ def row_attributes(reading: StoryReading, row: schema.StoryStatement, outside: s
     is_alarm = not _has_outage(reading) and not set(row.evidence).isdisjoint(reading.title.evidence)
     return {
         "data-key": item_attributes(reading, row)["data-key"],
-        "data-at": local_time(reading.clock, time_us(row.at)),
-        "data-about": _name_subjects(row),
-        "data-outside": outside,
+        **activity_attributes(row, outside),
         "data-fix": _flag(is_set=_is_marked_as_fix(reading, row)),
         "data-alarm": _flag(is_set=is_alarm),
     }
 
 
-def repair_attributes(reading: TeamReading) -> Attributes:
-    """Return the attributes of the repair. A stated status replaces one that only asks for that status."""
+def activity_attributes(row: schema.StoryStatement, outside: str | None) -> Attributes:
+    """Return the attributes that every timed row has."""
+    subjects = (*row.guests, *([f"node:{row.node}"] if row.node else []))
+    return {"data-at": _write_time(time_us(row.at)), "data-about": _join(subjects), "data-outside": outside}
+
+
+def label_attributes(reading: StoryReading, label: EventLabel) -> Attributes:
+    """Return the attributes of a label of the chart, with the rows of the list that tell the same event."""
+    citing = [row for row in reading.sequence if not set(label.evidence).isdisjoint(row.evidence)]
+    at_once = [row for row in citing if abs((time_us(row.at) or 0) - label.us) < SECOND]
+    rows = at_once or [row for row in citing if label.evidence[0] in row.evidence]
+    return {"data-key": label.key, "data-of": _join(f"s{reading.story.statements.index(row)}" for row in rows)}
+
+
+def impact_attributes(reading: StoryReading, row: schema.StoryImpact) -> Attributes:
+    """Return the period of a row of the Impact table."""
+    start_us, end_us = (next(iter(times_in(cell, reading.clock)), None) for cell in (row.start, row.until))
+    has_open_end = any(period.has_open_end for period in row.periods[-1:])
+    is_exact = all(each.certainty == BarCertainty.MEASURED and not each.has_open_start for each in row.periods)
+    spans = [(time_us(period.start) or 0, time_us(period.end) or 0) for period in row.periods]
     return {
-        "data-key": "repair",
-        "data-warning": _flag(is_set=reading.protects_data),
-        "data-replaced-by": _STATUS if _only_checks_status(reading.report) else None,
+        **_write_period(start_us, None if has_open_end else end_us, spans),
+        "data-ongoing": _flag(is_set=row.ongoing),
+        "data-estimate": _flag(is_set=not is_exact),
+        "data-tone": "planned" if row.planned else "down" if row.is_of_guests else "supporting",
+    }
+
+
+def downtime_attributes(entry: DowntimeEntry) -> Attributes:
+    """Return the key and the period of a row of the other downtime."""
+    ends = [total.last.end.us for total in entry.totals if total.last.end]
+    end_us = max(ends) if len(ends) == len(entry.totals) else None
+    spans = [(period[0].start_us, period[-1].end_us) for period in entry.totals[0].periods]
+    return {
+        "data-key": f"down{entry.number}",
+        "data-about": _join(total.first.subject for total in entry.totals),
+        **_write_period(entry.first.start.us if entry.first.start else None, end_us, spans),
+        "data-ongoing": _flag(is_set=entry.is_ongoing),
+        "data-estimate": _flag(is_set=entry.first.start_bound != "exact"),
+    }
+
+
+def repair_attributes(reading: TeamReading) -> Attributes:
+    """Return the attributes of the section with the repair."""
+    return {"data-group": "", "data-protects": _flag(is_set=reading.protects_data)}
+
+
+def advice_attributes(reading: TeamReading, statement: schema.StoryStatement) -> Attributes:
+    """Return the attributes of a caution or a step outside of a procedure. Such steps have no roles."""
+    attributes = item_attributes(reading, statement)
+    if _only_checks_status(reading.report):
+        attributes["data-replaced-by"] = _STATUS
+    if statement.kind == StatementKind.CAUTION:
+        return attributes | {"data-part": "caution"}
+    guards = "repair" if reading.has_protecting_step else None
+    return attributes | {"data-part": "step", "data-changes": "", "data-guards": guards}
+
+
+def caution_attributes(key: str, caution: str) -> Attributes:
+    """Return the attributes of a caution of a procedure."""
+    return {"data-key": key, "data-part": "caution", "data-about-steps": _flag(is_set=caution in CAUTIONS_ABOUT_STEPS)}
+
+
+def step_attributes(key: str, repair: DisplayedRepair, step: DisplayedStep) -> Attributes:
+    """Return the attributes of a step. Where anything is protected, a change is safe only after all steps before it."""
+    is_guarded = repair.protects_data or any(each.role == StepRole.PROTECT for each in repair.steps)
+    reach = "all" if repair.protects_data else "repair"
+    return {
+        "data-key": key,
+        "data-part": "step",
+        "data-changes": _flag(is_set=step.role == StepRole.CHANGE),
+        "data-guards": reach if is_guarded else None,
     }
 
 
 def list_periods(excerpts: Iterable[schema.LogExcerpt]) -> str:
-    """Return the periods that the excerpts cover, each as `start/end` in the milliseconds of JavaScript."""
+    """Return the periods that the excerpts cover."""
     periods = ((time_us(excerpt.start), time_us(excerpt.end)) for excerpt in excerpts)
-    return " ".join(f"{start // 1000}/{end // 1000}" for start, end in periods if start and end)
-
-
-def activity_attributes(row: schema.StoryStatement, outside: str | None) -> Attributes:
-    """Return the attributes of a row of the other activity that `pack_activity` does not cover."""
-    return {"data-about": _name_subjects(row), "data-outside": outside or None}
-
-
-def pack_activity(reading: StoryReading, outside: Sequence[str | None]) -> str:
-    """Return the marks of all rows of the other activity, which `source.js` unpacks. A page can have hundreds.
-
-    Each row has the end of its time, from where that differs from the one before. A star admits it to the brief.
-    """
-    entries, previous = [], ""
-    for row, text in zip(reading.activity, outside, strict=True):
-        local = local_time(reading.clock, time_us(row.at)) or ""
-        # The offset comes first, because it changes least often.
-        current = local[_LENGTH_OF_TIME:] + local[:_LENGTH_OF_TIME]
-        change = current[shared_length(previous, current) :] if local else "?"
-        entries.append(change + ("" if text is None else "*"))
-        previous = current or previous
-    return ",".join(entries)
+    return _join(f"{start // SECOND}/{end // SECOND}" for start, end in periods if start and end) or ""
 
 
 def title_attributes(reading: StoryReading, word: Callable[[str], str] = str) -> Attributes:
-    """Return the attributes of the headline, with the forms that stay true under a stated cause or status.
+    """Return the attributes of the headline, with shorter wordings for when the administrator denies one of its claims.
 
     `word` prepares a text for the readers of the page.
     """
     report, incident = reading.report, reading.report.summaries.get(reading.story.incident)
     if incident is None:
         return {"data-key": "title"}
-    source = report.summary
-    forms = {
-        "data-without-cause": "" if source.headline.startswith(source.without_cause) else source.without_cause,
-        "data-without-status": incident.without_status,
-        "data-without-both": "" if incident.without_both == incident.without_status else incident.without_both,
-    }
-    shown = {
-        name: plain_prose(word(text), reading.headline_clock, reading.near) for name, text in forms.items() if text
-    }
-    return {"data-key": "title", **{name: as_one_line(text) for name, text in shown.items()}}
+    title, bare = report.story.statements[0].text, report.summary.without_cause
+    times = times_in(title, reading.clock)
+    cause = ["cause"] if incident.without_status != incident.without_both else []
+    # A title that is more than the onset says how long the failure lasted.
+    claims = ["status", "start", *(["figures"] if times and bare != incident.without_both else [])]
+    forms: Sequence[tuple[str, list[str]]] = (
+        (title, claims if report.summary.headline.startswith(bare) else ["cause", *claims]),
+        (bare, claims),
+        (incident.without_status, [*cause, "start"]),
+        (incident.without_both, ["start"]),
+        (incident.without_time, cause),
+        (f"{incident.title}.", []),
+    )
+    written = [
+        {"text": as_one_line(plain_prose(word(text), reading.headline_clock, reading.near)), "claims": own}
+        for text, own in forms
+        if text
+    ]
+    return {"data-key": "title", "data-at": _write_time(next(iter(times), None)), "data-forms": json.dumps(written)}
 
 
-def local_time(clock: ReportClock, us: int | None) -> str | None:
-    """Return a time such as `2026-03-14T02:16:05+01:00`, from which a script can write it in either time zone."""
-    return None if us is None else clock.local(us).isoformat(timespec="seconds")
+def _write_time(us: int | None) -> str | None:
+    return None if us is None else str(us // SECOND)
+
+
+def _write_period(start_us: int | None, end_us: int | None, spans: Sequence[tuple[int, int]]) -> Attributes:
+    pauses = (f"{earlier[1] // SECOND}/{later[0] // SECOND}" for earlier, later in pairwise(spans))
+    return {"data-start": _write_time(start_us), "data-end": _write_time(end_us), "data-pauses": _join(pauses)}
+
+
+def _join(values: Iterable[str]) -> str | None:
+    return as_one_line(" ".join(values)) or None
 
 
 def _has_outage(reading: StoryReading) -> bool:
@@ -167,11 +241,6 @@ def _has_fix(report: StoryReport, check: schema.AdvisedStep) -> bool:
     """Return whether a check quotes the fix of its finding, which an ongoing outage still needs."""
     remedies = (remedy for key in check.findings if key in report.findings for remedy in report.findings[key].remedies)
     return any(remedy.text.rstrip(".") in check.remedy.text for remedy in remedies)
-
-
-def _name_subjects(row: schema.StoryStatement) -> str | None:
-    nodes = [f"node:{row.node}"] if row.node else []
-    return as_one_line(" ".join((*row.guests, *nodes))) or None
 
 
 def _find_replacement(reading: StoryReading, statement: schema.StoryStatement) -> str | None:

@@ -1,23 +1,23 @@
 """Renders the HTML report, a single file that loads nothing from the network and is readable without JavaScript."""
 
+from functools import partial
+
+from pveforensics.model import Status
 from pveforensics.report.brief.drafts import BriefDrafts
 from pveforensics.report.content import AnyDocument
 from pveforensics.report.guest_groups import MOST_UNGROUPED
+from pveforensics.report.labels import STATED, STATUSES
 from pveforensics.report.page.layout import Page
 from pveforensics.report.page.outage_lookup import prepare_lookup
-from pveforensics.report.page_parts import inline_asset, render_page
+from pveforensics.report.page_parts import inline_style, render_page
 from pveforensics.report.page_seal import SAVED_FORMAT
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import StoryReport, tell_report
 from pveforensics.report.subject_choices import list_choices, name_guests_of
+from pveforensics.report.zones import list_zones
 
 _TICKET_OPTIONS = ("guest", "at", "since", "until", "baseline")
-_EDITOR_SCRIPTS = (
-    *("source", "edits", "times", "rows", "impact", "echoes", "draw", "compose"),
-    *("copy", "save", "dialog", "tasks", "own_outage", "pages", "editor", "served"),
-)
-"""They come first, because `source.js` needs the page before any script has changed it."""
 
 
 def report_html(document: AnyDocument | StoryReport) -> str:
@@ -27,7 +27,6 @@ def report_html(document: AnyDocument | StoryReport) -> str:
     page = Page(report)
     reading = page.parts[0].reading
     lookup = prepare_lookup(report)
-    choices = list_choices(report.doc, name_guests_of(report.doc))
     return render_page(
         "report.html.j2",
         report.clock,
@@ -37,9 +36,7 @@ def report_html(document: AnyDocument | StoryReport) -> str:
         page=page,
         lookup=lookup,
         briefs=BriefDrafts(report),
-        subjects={choice.subject: as_one_line(choice.label) for choice in choices},
-        editor_style=inline_asset("editor/editor.css"),
-        saved_format=SAVED_FORMAT,
+        editor_settings=partial(_write_settings, report),
         extra_style=(
             "story.css",
             "items.css",
@@ -52,14 +49,24 @@ def report_html(document: AnyDocument | StoryReport) -> str:
             *(("chains.css",) if report.doc.requirements else ()),
             *(("outage_lookup.css",) if lookup else ()),
         ),
-        extra_script=(
-            *(f"editor/{name}.js" for name in _EDITOR_SCRIPTS),
-            "activity.js",
-            "log_pane.js",
-            *(("guest_table.js",) if has_many_guests else ()),
-            *(("outage_lookup.js",) if lookup else ()),
-        ),
+        entry="scripts/report.js",
     )
+
+
+def _write_settings(report: StoryReport, briefs: BriefDrafts) -> dict[str, object]:
+    """Return the `Settings` of `scripts/page/source.js`."""
+    choices = list_choices(report.doc, name_guests_of(report.doc))
+    return {
+        "frame": briefs.frame,
+        "style": inline_style("editor.css"),
+        "origin": "redacted" if report.doc.redaction else report.doc.cluster.name or "",
+        "format": SAVED_FORMAT,
+        "stated": STATED,
+        "statuses": STATUSES | {Status.NO_FAILURE.value: "Nothing failed"},  # Only the administrator can know that.
+        "subjects": {choice.subject: as_one_line(choice.label) for choice in choices},
+        "standIns": briefs.stand_ins(),
+        "zones": list_zones(report.clock),
+    }
 
 
 def _origins(report: StoryReport) -> list[object]:

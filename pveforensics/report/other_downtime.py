@@ -34,6 +34,8 @@ class DowntimeEntry(NamedTuple):
     incident: str = ""
     nodes: Sequence[str] = ()
     """The nodes that went down with these guests."""
+    number: int = 0
+    """Its position in the whole report, by which the editor knows it in the brief too."""
 
     @property
     def first(self) -> OutageRow:
@@ -97,7 +99,8 @@ def list_downtime(report: ReportContent) -> list[DowntimeEntry]:
     rows = [as_estimate(row) for row in join_restarts(restore_rows(stored)) if _is_out_of_service(row)]
     failures = _list_failures(report, [row for row in rows if not row.planned])
     entries = (*failures, *_list_stops([row for row in rows if row.planned]))
-    return sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
+    in_order = sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
+    return [entry._replace(number=number) for number, entry in enumerate(in_order)]
 
 
 def _list_failures(report: ReportContent, rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:

@@ -19,6 +19,7 @@ from pveforensics.report.page_seal import seal_page
 from pveforensics.report.prose import Piece, split_prose
 from pveforensics.report.response import RESULTS
 from pveforensics.report.safe_text import show_hidden_characters
+from pveforensics.report.scripts import inline_script
 from pveforensics.resources import templates_folder
 
 if TYPE_CHECKING:
@@ -26,8 +27,6 @@ if TYPE_CHECKING:
 
 # In a style sheet, a line that is indented by eight spaces continues the previous one. The page has them as one line.
 _CSS_CONTINUATION = "\n" + " " * 8
-# No string in a script depends on the indentation of a line or has a line that begins with two slashes.
-_SCRIPT_LAYOUT = LazyPattern(r"(?m)^ *//.*\n|^ +|^\n")
 _CSS_COMMENT = LazyPattern(r"(?ms)^ */\*.*?\*/\n?")
 
 
@@ -39,18 +38,18 @@ def render_page(
     markdown: str = "",
     origins: Sequence[object] = (),
     extra_style: tuple[str, ...] = (),
-    extra_script: tuple[str, ...] = (),
+    entry: str = "scripts/other_page.js",
     **values: object,
 ) -> str:
     """Return a page with the style sheet, script and Content-Security-Policy that all reports share.
 
     A new kind of page extends `base.html.j2`. `extra_style` names the style sheets that follow the shared one, and
-    `extra_script` the scripts that run before the shared one. `markdown` is the text that the Copy summary button copies,
+    `entry` the module with which its script begins. `markdown` is the text that the Copy summary button copies,
     unless the page has the editor. `origins` are what the page was made from, for its seal. Without them, that text
     identifies the page.
     """
-    style = "".join(map(inline_asset, ("report.css", *extra_style)))
-    script = "".join(map(inline_asset, (*extra_script, "report.js")))
+    style = "".join(map(inline_style, ("report.css", *extra_style)))
+    script = inline_script(entry)
     sources = f"style-src '{policy_hash(style)}'; script-src '{policy_hash(script)}'; img-src data:"
     page = template_environment().get_template(template)
     html = page.render(
@@ -92,14 +91,11 @@ def template_environment() -> Environment:
 
 
 @functools.cache
-def inline_asset(name: str) -> str:
-    """Return a style sheet or script exactly as it appears between its tags, which is also the text that is hashed."""
+def inline_style(name: str) -> str:
+    """Return a style sheet exactly as it appears between its tags, which is also the text that is hashed."""
     text = (templates_folder() / name).read_text(encoding="utf-8").strip()
-    if name.endswith(".css"):
-        text = _CSS_COMMENT.sub("", text).replace(_CSS_CONTINUATION, " ")
-    else:
-        text = _SCRIPT_LAYOUT.sub("", text)
-    return f"\n{text}\n"
+    joined = _CSS_COMMENT.sub("", text).replace(_CSS_CONTINUATION, " ")
+    return f"\n{joined}\n"
 
 
 def policy_hash(text: str) -> str:

@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import RepairStage, join_names
+from pveforensics.model import RepairStage, StepRole, join_names
 from pveforensics.model.advice import FOR_EVERY_ROW, IF_INTERRUPTED
 from pveforensics.model.wording import count_words, name_guests
 from pveforensics.report.phrases import as_sentence
@@ -16,7 +16,7 @@ from pveforensics.report.what_to_do import AdvisedAction
 _MOST_GOALS = 6
 _AFTERWARD = "Afterward"
 _UNTESTED = "These steps have not been tested in a lab."
-_CAUTIONS_ABOUT_STEPS = frozenset({_UNTESTED, FOR_EVERY_ROW, IF_INTERRUPTED})
+CAUTIONS_ABOUT_STEPS = frozenset({_UNTESTED, FOR_EVERY_ROW, IF_INTERRUPTED})
 """These mean nothing to a reader who sees only the goal."""
 
 
@@ -34,6 +34,7 @@ class DisplayedStep(NamedTuple):
     text: str
     parts: list[StepPart]
     decides: bool = False
+    role: str = StepRole.CHANGE
 
 
 class DisplayedRepair(NamedTuple):
@@ -107,7 +108,7 @@ class RepairSelection(NamedTuple):
         """The cautions of the repairs whose steps are not shown, because they hold from now on."""
         shown = {caution for repair in self.whole for caution in repair.cautions}
         cautions = dict.fromkeys(caution for repair in self.by_goal for caution in repair.cautions)
-        return [caution for caution in cautions if caution not in shown and caution not in _CAUTIONS_ABOUT_STEPS]
+        return [caution for caution in cautions if caution not in shown and caution not in CAUTIONS_ABOUT_STEPS]
 
     def without_alternatives(self) -> "RepairSelection":
         """Return the selection with only the goals of the alternatives."""
@@ -227,7 +228,7 @@ def _display(repair: schema.Repair, number: int, preceding: Iterable[AdvisedActi
 
 def _display_action(action: AdvisedAction) -> DisplayedStep:
     part = StepPart(action.node, show_command(action.command), action.expected)
-    return DisplayedStep(action.text_with_caution, [part])
+    return DisplayedStep(action.text_with_caution, [part], role=StepRole.CHECK if action.is_check else StepRole.CHANGE)
 
 
 def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:
@@ -236,7 +237,7 @@ def _display_steps(steps: Iterable[schema.RepairStep]) -> list[DisplayedStep]:
         expected = _labeled("Expected", step.expect)
         outcomes = f"{expected} {_labeled('Otherwise', step.otherwise)}".strip()
         if not (displayed and step.continues and step.command):
-            displayed.append(DisplayedStep(_instruction(step), [], step.decides))
+            displayed.append(DisplayedStep(_instruction(step), [], step.decides, step.role))
         displayed[-1].parts.append(StepPart(name_guests(step.node), show_command(step.command or ""), outcomes))
     return [step._replace(parts=_without_repeats(step.parts)) for step in displayed]
 

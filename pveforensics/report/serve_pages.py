@@ -14,14 +14,15 @@ from msgspec import Struct
 from pveforensics.clocks.dating.window import in_zone
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model.wording import count_words
-from pveforensics.report.page_parts import inline_asset, policy_hash, template_environment
+from pveforensics.report.page_parts import inline_style, policy_hash, template_environment
 from pveforensics.report.phrases import capitalize, size_in_decimal
+from pveforensics.report.scripts import inline_script
 
 JsonObject = Mapping[str, Any]
 
 # The pages extend the style of the report, so that the two cannot drift apart.
-_STYLE = inline_asset("report.css") + inline_asset("serve/serve.css")
-_SCRIPT = inline_asset("serve/serve.js")
+_STYLE = inline_style("report.css") + inline_style("serve/serve.css")
+_SCRIPT = inline_script("serve/serve.js")
 
 CONTENT_SECURITY_POLICY = (
     f"default-src 'none'; style-src '{policy_hash(_STYLE)}'; script-src '{policy_hash(_SCRIPT)}'; img-src data:; "

@@ -209,7 +209,7 @@ def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) ->
         proven = (guest for guest in alike if guest.first.proof)
         lines = [line for guest in proven for line in (*guest.first.proof, *guest.last.proof[-1:])]
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
-        yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), further_lines=lines)
+        yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), lines, is_on_guests=True)
     # The count of those that are still out would otherwise read as complete.
     undecided = [each.guest for each in incident.impact if each.undecided]
     if undecided and any(guest.last.ongoing for guest in guests):

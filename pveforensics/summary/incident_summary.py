@@ -56,6 +56,8 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: S
         without_cause=headline[0].without_cause,
         without_status=onset.text,
         without_both=onset.without_cause,
+        without_time=onset._replace(when="").text,
+        guest_sentences=tuple(sentence.text for sentence in headline if sentence.is_on_guests),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,
         rank=incident.rank,

@@ -19,6 +19,8 @@ class Sentence(NamedTuple):
     cause: str = ""
     further_lines: Sequence[Evidence] = ()
     """Of `lines`, only the first few are cited. These follow them, and show each subject, the cause or the end."""
+    is_on_guests: bool = False
+    """Whether it sums up the downtime of guests, so that an edit of the Impact table outdates it."""
 
     @property
     def text(self) -> str:

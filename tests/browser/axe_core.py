@@ -1,4 +1,4 @@
-"""The checkers that tests/browser/install fetches from npm."""
+"""The checkers that .ci/npm-packages installs."""
 
 import os
 import shutil
@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-MODULES = Path(__file__).parent / "node_modules"
+MODULES = Path(__file__).parents[2] / "node_modules"
 AXE = MODULES / "axe-core" / "axe.min.js"
 VALIDATE = MODULES / "html-validate" / "bin" / "html-validate.mjs"
 
@@ -23,8 +23,8 @@ LAYOUT_RULES = ("heading-order", "target-size")
 
 def needed(file: Path) -> None:
     if not file.exists() or not shutil.which("node"):
-        assert os.environ.get("CI") != "true", f"CI needs {file.name}: run tests/browser/install"
-        pytest.skip(f"needs {file.name} (npm; run tests/browser/install)")
+        assert os.environ.get("CI") != "true", f"CI needs {file.name}: run .ci/npm-packages"
+        pytest.skip(f"needs {file.name} (npm; run .ci/npm-packages)")
 
 
 def violations(page, rules: tuple[str, ...] = ()) -> list[str]:

@@ -1,4 +1,4 @@
-"""The chart of the brief. Each lane belongs to one row of the table, so that the editor can remove both together."""
+"""The chart of the brief. Each lane belongs to one row of the table."""
 
 from collections.abc import Callable, Iterator, Sequence
 from itertools import chain

@@ -10,6 +10,7 @@ from pveforensics.case import schema
 from pveforensics.report.brief.log_lines import label_line, select_lines
 from pveforensics.report.brief.privacy import Anonymizer
 from pveforensics.report.impact_table import filled_columns
+from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.proofs import ProvenClaim
 from pveforensics.report.story.reading import StoryReading
@@ -42,14 +43,14 @@ class Brief(StoryReading):
         return self._private.word(self.report.private_names.mark(replace(self.title, text=text)))
 
     @cached_property
-    def downtime_rows(self) -> list[tuple[str, ...]]:
+    def downtime_rows(self) -> list[DowntimeEntry]:
         """The other downtime of the guests in its own table. It leaves out the other guests, and who asked for a stop."""
         own = {subject for row in self.rows for subject in row.subjects}
         rows = []
         for entry in (entry for entry in self.other_downtime.shown if entry.guests & own):
             totals = [total for total in entry.totals if total.first.subject in own]
             reason = "Requested stop" if entry.first.planned else self.anonymize(entry.reason)
-            rows.append(entry._replace(totals=totals, reason=reason).cells)
+            rows.append(entry._replace(totals=totals, reason=reason))
         return rows
 
     @cached_property

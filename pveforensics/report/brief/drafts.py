@@ -37,10 +37,6 @@ class BriefDrafts:
             return None
         return "" if text == row.text else as_one_line(plain_prose(text, reading.clock, time_us(row.at)))
 
-    def outside_texts(self, reading: StoryReading) -> list[str | None]:
-        """Return the same for each row of the other activity."""
-        return [self.outside_text(reading, row) for row in reading.activity]
-
     def stand_ins(self) -> dict[str, str]:
         """Return what a brief has in place of each name in lower case, for what the administrator types.
 

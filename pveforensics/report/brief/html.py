@@ -8,7 +8,7 @@ from pveforensics.report.brief.chart import draw_brief
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import AnyDocument
-from pveforensics.report.page_parts import inline_asset, policy_hash, prose_html, template_environment
+from pveforensics.report.page_parts import inline_style, policy_hash, prose_html, template_environment
 from pveforensics.report.prose import plain_prose
 from pveforensics.report.story.compose import StoryReport, tell_report
 
@@ -21,7 +21,7 @@ def brief_html(document: AnyDocument | StoryReport) -> str:
 
 def render_frame(title: str = "", body: str = "") -> str:
     """Return the page of a brief, which has no script."""
-    style = inline_asset("brief/brief.css") + inline_asset("items.css")
+    style = inline_style("brief/brief.css") + inline_style("items.css")
     policy = f"default-src 'none'; style-src '{policy_hash(style)}'; base-uri 'none'; form-action 'none'"
     page = template_environment().get_template("brief/page.html.j2")
     return page.render(title=title, body=body, policy=policy, style=Markup(style))  # noqa: S704 - our own file

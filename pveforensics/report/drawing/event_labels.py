@@ -15,8 +15,10 @@ _ELBOW_STEP = 4.0
 
 
 class EventLabel(NamedTuple):
-    """An event with its time as it is written in local time and in UTC."""
+    """An event with its time as it is written in local time and in UTC. `key` names it for the editor."""
 
+    key: str
+    evidence: Sequence[str]
     us: int
     time: str
     utc: str
@@ -48,8 +50,11 @@ def _draw_side_by_side(canvas: Canvas, labels: Sequence[EventLabel], lanes_heigh
     text_bottom = _LINE_HEIGHT * (1 + max(map(len, blocks))) + 2
     is_moved = label_xs != positions
     top = text_bottom + (18 if is_moved else 4)
-    for label, lines, label_x, x in zip(labels, blocks, label_xs, positions, strict=True):
-        canvas.add("path", "lead", d=f"M{label_x:.1f} 0 V{text_bottom:.0f} L{x:.1f} {top:.0f} v{lanes_height:.0f}")
+    edges = pairwise([*label_xs, canvas.width])
+    for label, lines, (label_x, next_x), x in zip(labels, blocks, edges, positions, strict=True):
+        canvas.subject = label.key
+        route = f"M{label_x:.1f} 0 V{text_bottom:.0f} L{x:.1f} {top:.0f} v{lanes_height:.0f}"
+        canvas.add("path", "lead", d=route, data_room=next_x - label_x - _GAP)
         canvas.text(label_x + 5, 11, label.time, "b", utc=label.utc)
         for number, line in enumerate(lines, 1):
             canvas.text(label_x + 5, 11 + number * _LINE_HEIGHT, line, "i")
@@ -82,7 +87,8 @@ def _draw_stacked(canvas: Canvas, labels: Sequence[EventLabel], lanes_height: fl
         # A later event lies further to the right, so its line turns first and crosses no other.
         elbow = text_bottom + _ELBOW_STEP * (len(labels) - number)
         route = f"M{label_x:.0f} {y + 1:.0f} V{elbow:.0f} H{canvas.x(label.us):.1f} V{top + lanes_height:.0f}"
-        canvas.add("path", "lead", d=route)
+        canvas.subject = label.key
+        canvas.add("path", "lead", d=route, data_room=canvas.width - text_x)
         canvas.text(label_x + 4, y + 11, label.time, "b", utc=label.utc)
         for line in lines:
             canvas.text(text_x, y + 11, line, "i")

@@ -36,6 +36,7 @@ class Chart(NamedTuple):
     narrow: Canvas
     legend: dict[str, str]
     lanes_left_out: int
+    labels: Sequence[EventLabel]
 
 
 def draw_incident(
@@ -52,12 +53,12 @@ def draw_incident(
     if not marks and not any(lane.is_affected for lane in lanes):
         return None
     clock = report.clock.for_list(times)
-    labels = [_event_label(us, row, clock) for us, row in events]
+    labels = [_event_label(f"label-{number}", us, row, clock) for number, (us, row) in enumerate(events, 1)]
     names = [lane.name for lane in lanes] + ([action_marks.LANE_NAME] if marks else [])
     wide, narrow = (Canvas(width, names, axis.window, clock, axis.breaks) for width in (WIDE, NARROW))
     unnamed = _draw(wide, lanes, labels, marks) | _draw(narrow, lanes, labels, marks)
     legend = _name_states(unnamed) | action_marks.legend_of(marks)
-    return Chart(wide, narrow, legend | (_BREAK_LEGEND if axis.breaks else {}), left_out)
+    return Chart(wide, narrow, legend | (_BREAK_LEGEND if axis.breaks else {}), left_out, labels)
 
 
 def _name_states(states: set[str]) -> dict[str, str]:
@@ -88,12 +89,12 @@ def _labeled_events(rows: Sequence[schema.StoryRow]) -> list[tuple[int, schema.S
     return events if len(events) <= _MOST_LABELS else [*events[: _MOST_LABELS - 1], events[-1]]
 
 
-def _event_label(us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabel:
+def _event_label(key: str, us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabel:
     """Return the label of a row. A time that is not exact is qualified, as in `By 02:16:05`."""
     is_estimate = row.bound == "exact" and row.basis == "inferred"
     qualifier = _BOUND_WORDS.get("about" if is_estimate else row.bound, "")
     text = plain_prose(row.label or row.text.removesuffix("."), clock, us)
-    return EventLabel(us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), text)
+    return EventLabel(key, row.evidence, us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), text)
 
 
 def _draw(
@@ -101,7 +102,6 @@ def _draw(
 ) -> set[str]:
     """Draw the labels, the axis and the lanes. Return the states of the bars that had no space for their words."""
     lanes_height = _LANE_HEIGHT * len(lanes)
-    canvas.subject = "labels"
     top = draw_labels(canvas, labels, lanes_height)
     canvas.subject = ""
     canvas.axis(top, top + lanes_height + (action_marks.LANE_HEIGHT if marks else 0))

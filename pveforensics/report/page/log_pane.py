@@ -101,7 +101,7 @@ class LogPane:
             message=shorten(line.text.strip(), _LONGEST_MESSAGE),
             note=". ".join(filter(None, (self._label, line.note))) if is_focus else line.note,
             is_focus=is_focus,
-            is_routine=line.routine and not is_focus,
+            is_routine=line.routine and not anchor,
             is_printed=line in self._printed,
         )
 

@@ -108,10 +108,14 @@ class TeamReading(StoryReading):
         self.columns = filled_columns(self.rows, ("start", "until", "duration", "last_backup"))
 
     @property
+    def has_protecting_step(self) -> bool:
+        """Whether a step or a caution outside of the procedures protects data."""
+        return any(action.is_immediate and action.protects_data for action in self.report.actions)
+
+    @property
     def protects_data(self) -> bool:
-        """Whether a step or a caution of the repair protects data."""
-        has_step = any(action.is_immediate and action.protects_data for action in self.report.actions)
-        return has_step or any(repair.protects_data for repair in self.repairs.whole)
+        """Whether any step or caution of the repair does."""
+        return self.has_protecting_step or any(repair.protects_data for repair in self.repairs.whole)
 
     @cached_property
     def activity_clock(self) -> ReportClock:

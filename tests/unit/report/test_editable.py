@@ -2,7 +2,6 @@
 
 import json
 import re
-from functools import cached_property
 
 import pytest
 from msgspec.structs import replace
@@ -14,35 +13,30 @@ from pveforensics.case.document import document_json, make_document
 from pveforensics.migration.loading import load_document
 from pveforensics.model import Options
 from pveforensics.pipeline import analyze
-from pveforensics.report.editable import pack_activity, story_attributes, title_attributes
-from pveforensics.report.html import report_html
-from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_prose
+from pveforensics.report.editable import item_attributes, step_attributes, story_attributes, title_attributes
+from pveforensics.report.repairs import DisplayedRepair, DisplayedStep
 from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import TeamReading
 from pveforensics.rulepack import load_pack
 from pveforensics.summary.missing_logs import MISSING_LOGS
-from pveforensics.timebase import SECOND, rfc3339
-
-FORMS = ("data-without-cause", "data-without-status", "data-without-both")
-MARK = re.compile(
-    r" data-(key|at|packed|outside|kind|name|group|stated|warning|replaced-by|fix|alarm|periods|without-\w+)\b"
-    r'(="[^"]*")?|<span class="words"'
-)
 
 
 def titles_of(document):
-    reading = TeamReading(StoryReport(document))
-    return plain_prose(reading.title.text, reading.headline_clock), *map(title_attributes(reading).get, FORMS)
+    """Return the headline, and what is left of it without its cause, its status, both, and its time."""
+    forms = json.loads(title_attributes(TeamReading(StoryReport(document))).get("data-forms", "[]"))
+    denials = (set(), {"cause"}, {"status"}, {"cause", "status"}, {"start"})
+    return [next((form["text"] for form in forms if denied.isdisjoint(form["claims"])), None) for denied in denials]
 
 
-def test_a_headline_has_a_form_without_its_cause_its_status_and_both():
-    title, without_cause, without_status, without_both = titles_of(make_document(recording_case("iso-deleted")))
+def test_a_headline_has_a_form_without_its_cause_its_status_and_its_time():
+    document = make_document(recording_case("iso-deleted"))
+    title, without_cause, without_status, without_both, without_time = titles_of(document)
     reason = title[title.index(" because ") :]
     assert without_cause == title.replace(reason, ".")
     assert without_status.endswith(reason)
     assert without_both == without_status.replace(reason, ".")
     assert re.search(r"could not be started .*\d:\d\d", without_both)
+    assert without_time == re.sub(r" at \d+:\d\d", "", without_status) != without_status
 
 
 def test_the_headline_about_one_guest_keeps_its_subject_without_its_cause():
@@ -55,15 +49,16 @@ def test_the_headline_about_one_guest_keeps_its_subject_without_its_cause():
 
 
 def test_a_headline_without_a_cause_needs_no_other_form():
-    assert titles_of(make_document(recording_case("healthy-node")))[1] is None
+    title, without_cause, *_ = titles_of(make_document(recording_case("power-cut")))
+    assert title == without_cause is not None
 
 
 def test_a_stored_report_without_these_forms_uses_the_title_of_its_incident():
     stored = json.loads(document_json(make_document(recording_case("iso-deleted"))))
     for summary in (stored["summary"], *stored["summary"]["incidents"]):
-        for key in ("without_cause", "without_status", "without_both"):
+        for key in ("without_cause", "without_status", "without_both", "without_time"):
             summary.pop(key, None)
-    title, without_cause, without_status, _ = titles_of(load_document(json.dumps(stored).encode()))
+    title, without_cause, without_status, *_ = titles_of(load_document(json.dumps(stored).encode()))
     assert without_cause == without_status
     assert "could not be started" in without_cause
     assert ("because" in title, "because" in without_cause) == (True, False)
@@ -80,34 +75,20 @@ def test_only_a_new_failure_is_an_outage_on_a_page_that_lacks_logs(is_known):
     assert story_attributes(reading)["data-no-outage"] == ("" if is_known else None)
 
 
-def rows_at(*times):
-    row = schema.StoryStatement(part="activity", kind="occurrence", basis="logged", text="VM 105 was started.")
-    return [replace(row, at=at) for at in times]
+def test_only_the_sentence_on_the_guests_repeats_the_impact_table():
+    reading = TeamReading(StoryReport(make_document(recording_case("fenced-after-ifdown"))))
+    repeating = [each.text for each in reading.story.statements if item_attributes(reading, each)["data-figures"] == ""]
+    assert len(repeating) == 1
+    assert "down for" in repeating[0]
 
 
-def test_the_marks_of_the_other_activity_have_only_what_changes():
-    reading = TeamReading(StoryReport(make_document(recording_case("healthy-node"))))
-    times = ("2026-03-14T02:16:05Z", "2026-03-14T02:16:05Z", None, "2026-03-14T02:17:00Z")
-    reading.activity = rows_at(*times)
-    first, *rest = pack_activity(reading, ["", None, None, "A guest was started."]).split(",")
-    assert re.fullmatch(r"[+-]\d\d:\d\d2026-03-1\dT\d\d:16:05\*", first)
-    assert rest == ["", "?", "7:00*"]
-
-
-class BusyReport(StoryReport):
-    @cached_property
-    def story(self):
-        story = super().story
-        times = (rfc3339(time_us(story.at) + 7 * position * SECOND) for position in range(500))
-        return replace(story, activity=rows_at(*times))
-
-
-def story_and_marks(page):
-    story = page[page.index("<main>") : page.index("</main>")]
-    return story, sum(len(found[0]) for found in MARK.finditer(story))
-
-
-def test_it_adds_few_bytes_for_each_row_of_other_activity():
-    story, marks = story_and_marks(report_html(BusyReport(make_document(recording_case("fenced-after-ifdown")))))
-    assert story.count("VM 105</span> was started.") >= 500
-    assert marks <= 500 * 30
+@pytest.mark.parametrize(
+    ("protects_data", "role", "guards"), [(True, "check", "all"), (False, "protect", "repair"), (False, "check", None)]
+)
+def test_a_step_guards_later_changes_only_where_something_is_protected(protects_data, role, guards):
+    steps = [DisplayedStep("First.", [], role=role), DisplayedStep("Then.", [], role="change")]
+    repair = DisplayedRepair(
+        "repair-1", "Repair", [], [], steps, "", [], is_immediate=True, protects_data=protects_data
+    )
+    first, then = (step_attributes("key", repair, step) for step in steps)
+    assert (first["data-guards"], first["data-changes"], then["data-changes"]) == (guards, None, "")

@@ -1,0 +1,152 @@
+// The outage that the administrator states. One dialog gives its headline, status, impact, cause, fix and rows.
+import { all, make } from "../dom.js";
+import { isListed, markOf } from "../editor/rows.js";
+import { readRow } from "../editor/tables.js";
+import { OWN_ROW, isSame, setText } from "../logic/edits.js";
+import { followPeriod, proposeHeadline } from "../logic/headline.js";
+import { NO_PERIOD, refusePeriod } from "../logic/periods.js";
+import { MINUTE, writeTime } from "../logic/times.js";
+import { anyPhrase } from "../logic/words.js";
+import { findItem, keyOf, listIn, textOf, timeIn } from "../page/items.js";
+import { SETTINGS } from "../page/source.js";
+import { TimeField, checkbox, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
+import { OUTAGE_STATUSES, readCourse, statusField } from "./periods.js";
+import { causeFields } from "./texts.js";
+
+/** @import { Course, Period, Row } from "../logic/periods.js" */
+/** @import { Clock } from "../logic/times.js" */
+/** @import { Task, View } from "./dialog.js" */
+
+// People notice an outage some minutes after the change that caused it, and round its end.
+const LEAD_UP = 10 * MINUTE;
+const AFTERMATH = 2 * MINUTE;
+const ANY_SUBJECT = "*";
+
+/**
+ * A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
+ * @param {HTMLElement} row @param {string} subject
+ */
+function namesSubject(row, subject) {
+  const wanted = subject.replace(/^web:/, "node:");
+  const name = wanted.slice(wanted.indexOf(":") + 1);
+  return subject === ANY_SUBJECT || listIn(row, "about").includes(wanted) || anyPhrase([name]).test(textOf(row));
+}
+
+/**
+ * As in the analysis, a row belongs because of its object. Its time alone is not enough, and neither is a login.
+ * Everything on a node has that node as its object, so nothing is added to the list for its web interface.
+ * @param {HTMLElement} row @param {string} subject @param {Period} period
+ */
+function isProposed(row, subject, { start, end }) {
+  const at = timeIn(row) ?? 0;
+  const isNear = at >= (start ?? -Infinity) - LEAD_UP && at <= (end ?? Infinity) + AFTERMATH;
+  if (!isNear || !namesSubject(row, subject)) return false;
+  const addsRows = start !== null && subject !== ANY_SUBJECT && !subject.startsWith("web:");
+  return isListed(row) || (addsRows && "outside" in row.dataset);
+}
+
+/**
+ * `propose` follows the subject and the period, but leaves a box alone once the administrator has used it.
+ * @param {HTMLElement} story @param {Clock} clock
+ */
+function activityField(story, clock) {
+  const rows = all(story, ".timed li[data-at]").sort((first, second) => (timeIn(first) ?? 0) - (timeIn(second) ?? 0));
+  const boxes = rows.map(row => {
+    const time = writeTime(clock, timeIn(row) ?? 0, { hasDate: true, hasSeconds: true });
+    const box = { row, isChosen: "added" in row.dataset, ...checkbox(`${time} ${textOf(row)}`, isListed(row)) };
+    box.field.oninput = () => Object.assign(box, { isChosen: true });
+    return box;
+  });
+  const [own, others] = ["Rows of this outage", "Other activity to include"].map(title => {
+    return make("fieldset", { hidden: true }, make("legend", {}, title));
+  });
+  const arrange = () => {
+    for (const box of boxes) (box.field.checked ? own : others).append(box.element);
+    for (const list of [own, others]) list.hidden = list.children.length === 1;
+  };
+  /** @param {string} subject @param {Period} period */
+  const propose = (subject, period) => {
+    for (const box of boxes.filter(each => !each.isChosen)) box.field.checked = isProposed(box.row, subject, period);
+    arrange();
+  };
+  return { elements: [own, others], boxes, arrange, propose };
+}
+
+/** @param {Clock} clock @param {Course} course @param {Row} before @param {string} about */
+function outageFields(clock, course, before, about) {
+  const known = Object.entries(SETTINGS.subjects);
+  const choices = [["", "Select a guest or node"], ...known, [ANY_SUBJECT, "Something else"]];
+  const isKnown = choices.some(([value]) => value === about);
+  const subject = Object.assign(selectField(choices, isKnown ? about : ANY_SUBJECT), { required: true });
+  const [what, effect] = [shortField(before.what, true), shortField(before.effect, true)];
+  const start = new TimeField(clock, "Start", before.period.start);
+  const end = new TimeField(clock, "End", before.period.end);
+  const status = statusField(OUTAGE_STATUSES, about ? course.status.name : "recovered");
+  const isRecovered = () => status.value === "recovered";
+  const element = make("div", {}, labeled("What was out", subject), labeled("Name", what, "short"));
+  element.append(labeled("Effect", effect, "short"), start.element, labeled("Status", status), end.element);
+  end.follow(start);
+  end.element.hidden = !isRecovered();
+  subject.oninput = () => Object.assign(what, { value: SETTINGS.subjects[subject.value] ?? "" });
+  status.oninput = () => Object.assign(end.element, { hidden: !isRecovered() });
+  /** @returns {Row} */
+  const read = () => {
+    const isOngoing = status.value === "ongoing";
+    const period = { start: start.value, end: isRecovered() ? end.value : null, isOngoing, pauses: [] };
+    return { ...before, what: typedText(what), effect: typedText(effect), period };
+  };
+  const check = () => start.problem || (isRecovered() ? end.problem : "") || refusePeriod(read().period);
+  return { element, subject, status, read, check };
+}
+
+/**
+ * The headline is proposed until the administrator rewords it. Its times still follow.
+ * @param {HTMLTextAreaElement} headline @param {Clock} clock @param {Row} before @param {Row} row
+ */
+function followInHeadline(headline, clock, before, row) {
+  const isProposal = [proposeHeadline(clock, before, before.period), ""].includes(headline.value);
+  if (!isProposal) headline.value = followPeriod(headline.value, clock, before, row.period);
+  else headline.value = row.what ? proposeHeadline(clock, row, row.period) : "";
+}
+
+/** @param {View} view @returns {Task} */
+export function outageTask(view) {
+  const course = readCourse(view);
+  const stated = findItem(view.story, OWN_ROW);
+  // The header can have the day of an old event, and logs are usually collected on the day of the outage.
+  const clock = stated ? course.clock : { ...course.clock, day: timeIn(view.story, "end") ?? course.clock.day };
+  const blank = { key: OWN_ROW, what: "", effect: "Unavailable", period: NO_PERIOD, isPlanned: false };
+  let latest = stated ? readRow(stated) : blank;
+  const outage = outageFields(clock, course, latest, stated?.dataset.about ?? "");
+  const headline = sentenceField(stated ? course.title : "", true);
+  const answers = causeFields(view);
+  const activity = activityField(view.story, clock);
+  if (stated) activity.arrange();
+  outage.element.oninput = () => {
+    const row = outage.read();
+    if (!stated && outage.subject.value) activity.propose(outage.subject.value, row.period);
+    // A time that is being typed passes through values that are none.
+    if (outage.check()) return;
+    followInHeadline(headline, clock, latest, row);
+    latest = row;
+  };
+  return {
+    title: stated ? "Change the outage" : "State the outage",
+    fields: [outage.element, labeled("Headline", headline), ...answers.elements, ...activity.elements],
+    check: outage.check,
+    store(edits) {
+      const { what, effect, period } = outage.read();
+      for (const { row, field } of activity.boxes) {
+        if (field.checked !== isListed(row)) edits.listed[keyOf(row)] = field.checked;
+        // The analysis marked the trigger and the fix of another outage.
+        if (!stated && markOf(row) && !(keyOf(row) in edits.marks)) edits.marks[keyOf(row)] = "";
+      }
+      edits.added[OWN_ROW] = { kind: "impact", about: outage.subject.value };
+      edits.texts[OWN_ROW] = { What: what, Effect: effect };
+      if (!stated || !isSame(period, readRow(stated).period)) edits.periods[OWN_ROW] = period;
+      edits.status = { name: outage.status.value, at: period.end };
+      setText(edits, "title", typedText(headline));
+      answers.store(edits);
+    },
+  };
+}

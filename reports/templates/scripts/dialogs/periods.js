@@ -1,0 +1,176 @@
+// The dialogs that change a time of the outage: those for a row of a table, and for the status.
+import { all, find, make } from "../dom.js";
+import { clockOf } from "../editor/marks.js";
+import { statusOf } from "../editor/statements.js";
+import { IMPACT_ROWS, describeLength, periodOf, readRow } from "../editor/tables.js";
+import { OWN_ROW, addItem, isSame, setText } from "../logic/edits.js";
+import {
+  NO_PERIOD, refusePeriod, refuseStatus, rowsUnderStatus, setPeriod, setStatus, useLoggedTimes,
+} from "../logic/periods.js";
+import { findItem, hasOutage, itemOf, nameOf, textOf, wordsOf } from "../page/items.js";
+import { SETTINGS } from "../page/source.js";
+import { TimeField, checkbox, hint, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
+import { commonAnswers, wordFields } from "./texts.js";
+
+/** @import { Course, Period } from "../logic/periods.js" */
+/** @import { Clock } from "../logic/times.js" */
+/** @import { Change, Task, View } from "./dialog.js" */
+
+export const OUTAGE_STATUSES = ["recovered", "ongoing", "unknown"];
+const TIME_CELLS = ["From", "Until", "Duration"];
+
+/** @param {View} view @returns {Course} */
+export function readCourse({ story }) {
+  const title = itemOf(story, "title");
+  const isTyped = find(title, ".edited") !== null && !title.dataset.forms;
+  const rows = all(story, IMPACT_ROWS).map(readRow);
+  return { clock: clockOf(story), status: statusOf(story), rows, title: isTyped ? textOf(title) : "" };
+}
+
+/** @param {Clock} clock @param {HTMLElement | null} row */
+function periodFields(clock, row) {
+  const before = row ? periodOf(row) : NO_PERIOD;
+  const [start, end] = [new TimeField(clock, "From", before.start), new TimeField(clock, "Until", before.end)];
+  const ongoing = checkbox("Still ongoing", before.isOngoing);
+  const duration = shortField(row ? textOf(row, "Duration") : "");
+  const element = make("div", {}, start.element, ongoing.element, end.element);
+  const isOngoing = () => ongoing.field.checked;
+  /** @returns {Period} */
+  const read = () => ({ ...before, start: start.value, end: isOngoing() ? null : end.value, isOngoing: isOngoing() });
+  const logged = duration.value;
+  const computed = () => (isSame(read(), before) ? logged : describeLength(row, read()));
+  end.follow(start);
+  end.element.hidden = isOngoing();
+  element.oninput = () => {
+    end.element.hidden = isOngoing();
+    duration.value = computed();
+  };
+  return {
+    elements: [element, labeled("Duration", duration)],
+    read,
+    check: () => start.problem || (isOngoing() ? "" : end.problem) || refusePeriod(read()),
+    typedDuration: () => (typedText(duration) === computed() ? null : typedText(duration)),
+  };
+}
+
+/** @param {HTMLElement | null} row @param {"impact" | "downtime"} kind */
+function cellInputs(row, kind) {
+  const added = kind === "impact" ? { What: "", Effect: "" } : { What: "", Reason: "" };
+  const cells = row ? wordsOf(row).map(words => [nameOf(words), textOf(row, nameOf(words))]) : Object.entries(added);
+  return cells.filter(([name]) => !TIME_CELLS.includes(name)).map(([name, value]) => {
+    const field = shortField(value, name === "What" || !row);
+    if (name === "What") field.setAttribute("list", "subjects");
+    if (name === "Effect") field.placeholder = "Down";
+    return { name, label: name, field };
+  });
+}
+
+/** @param {View} view @param {string} key @returns {Record<string, Change>} */
+function answersOfRow(view, key) {
+  const { edits: current } = view;
+  const isChanged = (key in current.texts || key in current.periods) && !(key in current.added);
+  /** @type {Change} */
+  const useOriginal = edits => {
+    delete edits.texts[key];
+    if (key in edits.periods && itemOf(view.story, key).matches(IMPACT_ROWS)) useLoggedTimes(edits);
+    delete edits.periods[key];
+  };
+  return { ...commonAnswers(view, key), ...isChanged ? { "Use the original": useOriginal } : {} };
+}
+
+/** @param {View} view @param {string} key That of the row, or "" for a new one. @param {"impact" | "downtime"} kind */
+export function tableRowTask(view, key, kind) {
+  const row = findItem(view.story, key);
+  const course = readCourse(view);
+  const cells = wordFields(cellInputs(row, kind));
+  const period = periodFields(course.clock, row);
+  const names = make("datalist", { id: "subjects" }, ...Object.values(SETTINGS.subjects).map(name => new Option(name)));
+  /** @type {Change} */
+  const store = edits => {
+    const own = key || addItem(edits, { kind });
+    const before = row ? readRow(row) : { key: own, what: "", effect: "", period: NO_PERIOD, isPlanned: false };
+    const duration = period.typedDuration();
+    cells.store(edits, own);
+    if (!row || !isSame(period.read(), before.period)) edits.periods[own] = period.read();
+    if (kind === "impact") setPeriod(edits, course, before, period.read());
+    if (duration !== null) setText(edits, own, duration, "Duration");
+  };
+  const title = row ? "Edit" : `Add ${kind === "impact" ? "an impact" : "other downtime"}`;
+  const fields = [...cells.elements, names, ...period.elements];
+  return { title, fields, store, check: period.check, answers: row ? answersOfRow(view, key) : {} };
+}
+
+/** @param {string[]} names @param {string} chosen */
+export function statusField(names, chosen) {
+  return selectField(names.map(name => [name, SETTINGS.statuses[name]]), chosen);
+}
+
+/**
+ * The administrator chooses the logged rows that a status decides, because a node can be back before its users are.
+ * @param {Course} course
+ */
+function rowsField(course) {
+  const boxes = course.rows.map(row => ({ row, ...checkbox(`${row.what}: ${row.effect}`, true) }));
+  const legend = make("legend", {}, "Also applies to");
+  const element = make("fieldset", {}, legend, ...boxes.map(box => box.element));
+  return {
+    element,
+    /** @param {string} name @param {boolean} isChanged */
+    offer(name, isChanged) {
+      const rows = rowsUnderStatus(course, name);
+      for (const box of boxes) box.element.hidden = !rows.includes(box.row) || box.row.key === OWN_ROW;
+      element.hidden = !isChanged || boxes.every(box => box.element.hidden);
+    },
+    /** @param {string} name */
+    chosen(name) {
+      const checked = boxes.filter(box => box.field.checked).map(box => box.row);
+      return rowsUnderStatus(course, name).filter(row => checked.includes(row));
+    },
+  };
+}
+
+/** @param {View} view @returns {Record<string, Change>} */
+function answersOfStatus({ edits: current }) {
+  if (!current.status || OWN_ROW in current.added) return {};
+  return {
+    "Use the original"(edits) {
+      if (edits.status?.name === "no_failure") delete edits.texts.title;
+      useLoggedTimes(edits);
+    },
+  };
+}
+
+/** @param {View} view @returns {Task} */
+export function statusTask(view) {
+  const course = readCourse(view);
+  const { status: before } = course;
+  const names = new Set([...hasOutage(view.story) ? OUTAGE_STATUSES : ["unknown"], "no_failure", before.name]);
+  const name = statusField([...names], before.name);
+  const time = new TimeField(course.clock, "Time, if known", before.at);
+  const rows = rowsField(course);
+  // A headline about a failure would contradict "Nothing failed", and one that was typed can have any status.
+  const title = textOf(itemOf(view.story, "title"));
+  const proposed = course.title || before.name === "no_failure" ? title : "No outage occurred.";
+  const headline = sentenceField(proposed, true);
+  const headlineLabel = labeled("Headline", headline);
+  const read = () => ({ name: name.value, at: name.value === "recovered" ? time.value : null });
+  const adapt = () => {
+    time.element.hidden = name.value !== "recovered";
+    headlineLabel.hidden = name.value !== "no_failure";
+    rows.offer(name.value, !isSame(read(), before));
+  };
+  const fields = make("div", { oninput: adapt }, labeled("Status", name), time.element);
+  adapt();
+  const note = hint("The state at the end of the logs, the cautions and the steps that protect data stay on the page.");
+  return {
+    title: "Status",
+    fields: [note, fields, rows.element, headlineLabel],
+    check: () => (time.element.hidden ? "" : time.problem) || refuseStatus(course, read(), rows.chosen(name.value)),
+    store(edits) {
+      const isDenial = !headlineLabel.hidden;
+      if (isDenial || !isSame(read(), before)) setStatus(edits, course, read(), rows.chosen(name.value));
+      if (isDenial && typedText(headline) !== title) setText(edits, "title", typedText(headline));
+    },
+    answers: answersOfStatus(view),
+  };
+}

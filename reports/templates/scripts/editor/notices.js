@@ -1,0 +1,119 @@
+// What the administrator must know after an edit: what else it removed, and where a removed name still appears.
+import { all, find, lineOf } from "../dom.js";
+import { setShown } from "../logic/edits.js";
+import { findNames } from "../logic/privacy.js";
+import { anyPhrase, countWords } from "../logic/words.js";
+import { findItem, itemOf, keyOf, textOf } from "../page/items.js";
+import { SETTINGS } from "../page/source.js";
+import { isListed } from "./rows.js";
+import { formsOf } from "./top.js";
+
+/** @import { Edits } from "../logic/edits.js" */
+/** @import { View } from "../dialogs/dialog.js" */
+
+/**
+ * `isRequested` is set for what the administrator removed directly, which is no news.
+ * @typedef {{ text: string, button: string, change: (edits: Edits) => void, isRequested?: boolean }} Notice
+ */
+
+const NAMES_OF_PARTS = new Map([
+  ["chart", "The chart of the analysis"],
+  ["guests", "The list of guests in the appendix"],
+  ["totals", "The totals of all guests"],
+]);
+const LOG_LINES = ".proof samp, .pane td > samp, .log pre";
+
+/** @param {HTMLElement} item */
+export function nameItem(item) {
+  const known = NAMES_OF_PARTS.get(keyOf(item));
+  return known ?? (textOf(item) || lineOf(find(item, "h2, h3, summary") ?? item));
+}
+
+/** @param {HTMLElement} item */
+function describeLoss(item) {
+  const prefixes = { label: "Label in the chart: ", note: "Note on a log line: " };
+  const [, prefix = ""] = Object.entries(prefixes).find(([start]) => keyOf(item).startsWith(`${start}-`)) ?? [];
+  return prefix + nameItem(item);
+}
+
+/** @param {string} text @param {string[]} keys @param {Edits} edits @returns {Notice} */
+function offerRestore(text, keys, edits) {
+  const isRequested = keys.some(key => edits.shown[key] === false);
+  return { text, button: "Restore", change: changed => setShown(changed, keys, true), isRequested };
+}
+
+/**
+ * The parts of a repair that has gone as a whole are restored together.
+ * @param {View} view
+ */
+function listWithdrawn({ withdrawn, edits }) {
+  const goals = withdrawn.filter(item => keyOf(item).endsWith("-goal"));
+  /** @param {HTMLElement} item */
+  const leaderOf = item => goals.find(goal => keyOf(item).startsWith(keyOf(goal).replace(/goal$/, ""))) ?? item;
+  const groups = Map.groupBy(withdrawn, item => keyOf(leaderOf(item)));
+  return [...groups.values()].map(items => offerRestore(describeLoss(leaderOf(items[0])), items.map(keyOf), edits));
+}
+
+/** @param {View} view @returns {Notice[]} */
+function listReplaced({ story, original, edits }) {
+  const title = itemOf(original, "title");
+  const hasCause = formsOf(title).at(0)?.claims.includes("cause");
+  const losesReason = hasCause && edits.texts.cause?.Text && !edits.texts.title && !edits.shown.title;
+  const reasons = losesReason ? [offerRestore(`The reason in the headline: ${textOf(title)}`, ["title"], edits)] : [];
+  const alarms = all(story, "[data-alarm]").filter(row => !isListed(row) && !(keyOf(row) in edits.listed));
+  /** @param {HTMLElement} row @returns {Notice} */
+  const offerListing = row => ({
+    text: textOf(row),
+    button: "Restore",
+    change: changed => Object.assign(changed.listed, { [keyOf(row)]: true }),
+  });
+  return [...reasons, ...alarms.map(offerListing)];
+}
+
+/**
+ * Returns what the page has lost.
+ * @param {View} view
+ */
+export function listLosses(view) {
+  return [...listReplaced(view), ...listWithdrawn(view)];
+}
+
+/**
+ * Returns the accounts, addresses and names of guests that the administrator has taken out of the story.
+ * @param {View} view
+ */
+function findRemovedNames({ story, original, edits }) {
+  const guests = Object.values(SETTINGS.subjects).flatMap(label => label.match(/(?<=\().+(?=\))/) ?? []);
+  const known = [...Object.keys(SETTINGS.standIns), ...guests];
+  const keys = [...Object.keys(edits.texts), ...Object.keys(edits.shown).filter(key => !edits.shown[key])];
+  const before = keys.flatMap(key => findItem(original, key) ?? []).map(item => textOf(item));
+  const kept = all(story, ".words").filter(words => !words.closest(".activity, .pane")).map(lineOf);
+  const keptNames = findNames(kept.join(" "), known);
+  return findNames(before.join(" "), known).filter(name => !keptNames.includes(name));
+}
+
+/**
+ * Returns the places in the report that still have such a name, each with the way to remove it.
+ * @param {View} view @returns {Notice[]}
+ */
+export function listRemainingNames(view) {
+  const names = findRemovedNames(view);
+  /** @param {HTMLElement[]} elements */
+  const namesIn = elements => {
+    const text = elements.map(element => element.textContent).join(" ");
+    return names.filter(name => anyPhrase([name]).test(text)).join(", ");
+  };
+  const notices = [];
+  const rows = all(view.story, ".activity li").filter(row => namesIn(all(row, ".words")));
+  if (rows.length) {
+    const text = `Other activity still names ${namesIn(rows.flatMap(row => all(row, ".words")))}.`;
+    const change = (/** @type {Edits} */ edits) => setShown(edits, rows.map(keyOf), false);
+    notices.push({ text, button: `Remove ${countWords(rows.length, "row")}`, change });
+  }
+  const inLogs = names.length ? namesIn(all(view.report, LOG_LINES)) : "";
+  if (inLogs) {
+    const change = (/** @type {Edits} */ edits) => setShown(edits, ["logs"], false);
+    notices.push({ text: `Quoted log lines still name ${inLogs}.`, button: "Remove the logs", change });
+  }
+  return notices;
+}

@@ -1,0 +1,165 @@
+// What the edits state in place of the analysis, and which of its items that withdraws.
+// It is decided once, from the report, so that the brief agrees.
+import { all, find } from "../dom.js";
+import { OWN_ROW } from "../logic/edits.js";
+import { MINUTE } from "../logic/times.js";
+import { findItem, hasOutage, itemOf, keyOf, listIn, timeIn } from "../page/items.js";
+import { isRow } from "./rows.js";
+import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
+
+/** @import { Edits } from "../logic/edits.js" */
+/** @import { Period, Status } from "../logic/periods.js" */
+
+/**
+ * @typedef {object} Statements
+ * @property {Period | null} ownOutage The period of an outage that replaces the one that was found.
+ * @property {Set<string>} answers The values of `data-replaced-by` that no longer apply.
+ * @property {boolean} deniesAlarm
+ * @property {boolean} endsRepair
+ * @property {boolean} contradictsStatus
+ * @property {HTMLElement[]} changedRows The rows of the Impact table whose subject, effect or times are gone.
+ * @property {boolean} changesDowntime Whether the sums of the downtime no longer hold.
+ */
+
+// These stay true whatever outage the page is about.
+const OF_ANY_OUTAGE = `[data-kind=state], [data-kind=unread], [data-kind=other_problem], [data-kind=other_outage],
+  [data-key=subject], [data-key=logs], .pane tr:not(.first) [data-key], [data-story] .downtime tr`;
+const OF_ALARM = ".lead > [data-key], [data-replaced-by], [data-no-outage] > [data-key=logs]";
+// The brief has only the goals of the repair.
+const OF_REPAIR = ".to-do [data-key], [data-kind=next_step], [data-in-repair]";
+const CHARTED = ["What", "Effect", "Duration"];
+
+/** @param {HTMLElement} story @returns {Status} */
+export function statusOf(story) {
+  const status = itemOf(story, "status");
+  return { name: status.dataset.name ?? "unknown", at: timeIn(status) };
+}
+
+/** @param {string | undefined} status */
+export function isOver(status) {
+  return status === "recovered" || status === "no_failure";
+}
+
+/** @param {HTMLElement} item */
+export function isWarning(item) {
+  return "warning" in item.dataset;
+}
+
+/** @param {HTMLElement} story @param {Edits} edits */
+function findAnswers(story, { texts, marks, shown, listed, status }) {
+  /** @param {string} label */
+  const marked = label => Object.keys(marks).filter(key => marks[key] === label && shown[key] !== false)
+    .filter(key => listed[key] !== false);
+  // Marking the row that the analysis suggests as the fix only confirms it.
+  const hasOtherFix = marked("Fix").some(key => findItem(story, key)?.dataset.fix === undefined);
+  const [cause, fix] = [Boolean(texts.cause?.Text), Boolean(texts.fix?.Text)];
+  const answers = {
+    "cause": cause,
+    "open-cause": cause || marked("Cause").length > 0,
+    "fix": fix || hasOtherFix,
+    "open-fix": fix || marked("Fix").length > 0,
+    "status": status !== null && status.name !== "unknown",
+  };
+  return new Set(Object.entries(answers).filter(([, isGiven]) => isGiven).map(([name]) => name));
+}
+
+/** @param {HTMLElement} row @param {Edits} edits */
+function isChangedRow(row, { texts, periods, shown }) {
+  const key = keyOf(row);
+  return shown[key] === false || key in periods || CHARTED.some(name => name in (texts[key] ?? {}));
+}
+
+/** @param {HTMLElement} story As it was delivered. @param {Edits} edits @returns {Statements} */
+export function findStatements(story, edits) {
+  const [found, stated] = [statusOf(story).name, edits.status?.name];
+  const deniesAlarm = stated === "no_failure" && found !== stated;
+  const isNewOutage = OWN_ROW in edits.added && !findItem(story, OWN_ROW);
+  const addsDowntime = Object.keys(edits.periods).some(key => edits.shown[key] !== false);
+  const isDecided = stated !== undefined && found !== "unknown" && hasOutage(story);
+  return {
+    ownOutage: isNewOutage ? edits.periods[OWN_ROW] : null,
+    answers: findAnswers(story, edits),
+    deniesAlarm,
+    // What is left to do after a logged recovery is still due.
+    endsRepair: isOver(stated) && found !== "recovered" && (hasOutage(story) || deniesAlarm),
+    contradictsStatus: isDecided && isOver(found) !== isOver(stated),
+    changedRows: all(story, IMPACT_ROWS).filter(row => isChangedRow(row, edits)),
+    changesDowntime: addsDowntime || all(story, "tr[data-key]").some(row => isChangedRow(row, edits)),
+  };
+}
+
+/**
+ * A stated recovery or another outage leaves the cautions, and every repair with a step that protects data.
+ * @param {HTMLElement} item
+ */
+function outlastsOutage(item) {
+  const repair = item.closest(".repair") ?? item.parentElement ?? item;
+  return find(repair, "[data-guards]") !== null;
+}
+
+/** @param {HTMLElement} item @param {Edits} edits @param {Period} stated */
+function isOfOtherOutage(item, edits, stated) {
+  if (item.matches(".downtime tr") && listIn(item, "about").includes(edits.added[OWN_ROW].about ?? "")) {
+    return isDuring(item, stated);
+  }
+  if (item.matches("[data-part]")) return !outlastsOutage(item) && !item.matches("[data-protects] > div > .dont");
+  return !item.matches(OF_ANY_OUTAGE);
+}
+
+/** @param {HTMLElement} item */
+function isEndedAdvice(item) {
+  const isLastingCaution = item.matches("[data-part=caution]:not([data-about-steps])");
+  return item.matches(OF_REPAIR) && !isLastingCaution && !(item.matches("[data-part]") && outlastsOutage(item));
+}
+
+/** @param {HTMLElement} item @param {Statements} stated */
+function isOutdated(item, stated) {
+  const hasOldFigures = "figures" in item.dataset && stated.changedRows.length > 0;
+  return hasOldFigures
+    || ("sums" in item.dataset && stated.changesDowntime)
+    || (item.dataset.kind === "remark" && stated.contradictsStatus)
+    || stated.answers.has(item.dataset.replacedBy ?? "");
+}
+
+/**
+ * A sentence that the administrator has written or reworded no longer says what the analysis found.
+ * @param {HTMLElement} item @param {Edits} edits
+ */
+function isAdministrators(item, edits) {
+  const isReworded = keyOf(item) in edits.texts || find(item, ".edited")?.closest("[data-key]") === item;
+  return "stated" in item.dataset || (isReworded && !item.matches("[data-key=figures]"));
+}
+
+/** @param {HTMLElement} item @param {Edits} edits @param {Statements} stated */
+export function isWithdrawn(item, edits, stated) {
+  if (isWarning(item) || item.matches("[data-key=title], [data-key=status]")) return false;
+  const choice = edits.shown[keyOf(item)];
+  if (choice !== undefined) return !choice;
+  if (isRow(item)) return false;
+  const { ownOutage } = stated;
+  if (ownOutage && item.matches(IMPACT_ROWS)) return !("stated" in item.dataset);
+  if (isAdministrators(item, edits)) return false;
+  return (ownOutage !== null && isOfOtherOutage(item, edits, ownOutage))
+    || (stated.deniesAlarm && item.matches(OF_ALARM))
+    || (stated.endsRepair && isEndedAdvice(item))
+    || isOutdated(item, stated);
+}
+
+/**
+ * Returns the claims of the headline that the edits deny. `editable.py` lists those of each of its wordings.
+ * @param {HTMLElement} title @param {Edits} edits @param {Statements} stated
+ */
+export function findDeniedClaims(title, edits, stated) {
+  const retimed = stated.changedRows.filter(row => keyOf(row) in edits.periods);
+  const movesOnset = retimed.some(row => {
+    const { start } = periodOf(row);
+    return start !== edits.periods[keyOf(row)].start && Math.abs((start ?? 0) - (timeIn(title) ?? 0)) < MINUTE;
+  });
+  const denied = {
+    cause: stated.answers.has("cause") && !edits.shown.title,
+    status: stated.contradictsStatus,
+    figures: retimed.length > 0,
+    start: movesOnset,
+  };
+  return Object.entries(denied).filter(([, isDenied]) => isDenied).map(([claim]) => claim);
+}
