@@ -49,9 +49,7 @@ def open_without_failure(
     denial = list(_state_missing_evidence(index))
     if opening is None:
         opening = Opening(headlines.write(lead), lead.status, lead) if lead else Opening((), _status_of_checks(index))
-        denial = denial or list(_state_all_clear(index, incidents, has_accepted=has_accepted))
-        if denial == [CANNOT_JUDGE] and not (incidents or has_accepted or index.case.unresolved_errors):
-            denial.append(Sentence("The other files show no failure"))
+        denial = [*denial, *_state_all_clear(index, incidents, denial, has_accepted=has_accepted)]
     elif lead and not lead.is_routine_work and opening.incident is None:
         opening = replace(opening, headline=(*opening.headline, headlines.write(lead)[0]), incident=lead)
     remarks = [*_state_known_problem(incidents, headlines, opening), *_state_unjudged(index)]
@@ -114,11 +112,14 @@ def _status_of_checks(index: CaseIndex) -> Status:
 
 
 def _state_all_clear(
-    index: CaseIndex, incidents: Sequence[AssessedIncident], *, has_accepted: bool
+    index: CaseIndex, incidents: Sequence[AssessedIncident], missing: Sequence[Sentence], *, has_accepted: bool
 ) -> Iterator[Sentence]:
-    """Yield what can be ruled out, if anything."""
+    """Yield what can be ruled out despite the `missing` evidence, if anything."""
     failures = [incident for incident in incidents if incident.has_failed]
-    if not failures and not index.case.unresolved_errors:
+    if missing:
+        if list(missing) == [CANNOT_JUDGE] and not (incidents or has_accepted or index.case.unresolved_errors):
+            yield Sentence("The other files show no failure")
+    elif not failures and not index.case.unresolved_errors:
         denial = "Apart from accepted findings, no failure was found" if has_accepted else "No failure was found"
         yield Sentence(denial + _describe_extent(index))
     elif is_nothing_new(index, incidents) and not any(failure.is_of_unknown_age for failure in failures):

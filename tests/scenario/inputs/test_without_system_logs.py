@@ -107,6 +107,10 @@ def test_no_output_gives_an_all_clear(write):
     assert [denial for denial in denials if denial in text] == []
 
 
+def test_a_healthy_state_says_what_the_other_files_show():
+    assert analyze(QUORATE).summary.headline == f"{CANNOT_JUDGE.text} The other files show no failure."
+
+
 def test_the_saved_summary_is_not_taken_for_evidence():
     assert is_own_output(terminal_summary(make_document(analyze(QUORATE))).encode())
 
