@@ -16,7 +16,7 @@ const UNLINKABLE = [
 const MARKUP = ["innerHTML", "insertAdjacentHTML", "setHTMLUnsafe", "write"];
 
 export default defineConfig([
-  globalIgnores([".venv/", "build/", "dist/", "reports/templates/serve/"]),
+  globalIgnores([".venv/", "build/", "dist/"]),
   js.configs.recommended,
   {
     rules: {
