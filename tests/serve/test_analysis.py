@@ -23,6 +23,7 @@ from pveforensics.migration.loading import load_document
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.postmortem import postmortem_markdown
+from pveforensics.report.scripts import inline_script
 from pveforensics.report.story.compose import tell_report
 from pveforensics.report.text_reading import TextReading
 from pveforensics.resources import demo_bundle
@@ -108,7 +109,9 @@ def test_a_bundle_gets_its_reports_and_a_redacted_link(start):
     assert client.get(page, headers=BROWSER).status_code == 200
     outside = client.get(client.post(page, data={"do": "link"}).json()["link"]["address"]).text
     assert "gamma/var/log" in report_html(document)
-    assert [node.name for node in document.nodes if node.name in outside.lower()] == []
+    # The script is the same in every report, and its identifiers can contain a short name by chance.
+    content = outside.replace(inline_script("scripts/report.js"), "").lower()
+    assert [node.name for node in document.nodes if node.name in content] == []
 
 
 def test_the_external_report_is_that_of_analyze_with_redact(tmp_path, monkeypatch):
