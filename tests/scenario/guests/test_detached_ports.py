@@ -70,6 +70,26 @@ def test_a_large_log_keeps_the_lines_that_decide(returns, expected):
     assert cut_off(*ports(1000, "disabled", *VM_AND_CT), *other, *attached) == dict.fromkeys(VM_AND_CT, expected)
 
 
+@pytest.mark.parametrize("first", [VM_AND_CT, ("vm:100", "uplink")])
+def test_a_large_log_keeps_the_first_return_of_a_port_and_few_other_lines(first):
+    states = ("disabled", "forwarding")
+    other = [
+        (1100 + 5 * number, f"kernel: vmbr0: port 9(tap999i0) entered {state} state")
+        for number in range(700)
+        for state in states
+    ]
+    guests = [owner for owner in first if owner != "uplink"]
+    no_returns = [
+        *ports(1003, "forwarding", "uplink"),
+        *ports(1020, "blocking", *guests),
+        (1021, "kernel: fwbr100i0: port 1(fwln100i0) entered forwarding state"),
+    ]
+    returns = [*ports(END - 300, "forwarding", *guests), *ports(END - 100, "forwarding", *guests)]
+    lines = (*ports(1000, "disabled", *first), *no_returns, *other, *returns)
+    assert cut_off(*lines) == dict.fromkeys(guests, END - 300)
+    assert sum(event.kind == "bridge_port_state" for event in analyzed(*STARTED, *lines).events) < 30
+
+
 HARMLESS = {
     "a guest disables its NIC": ports(1000, "disabled", "ct:200"),
     "the uplink loses its link": [*ports(1000, "disabled", "uplink"), *ports(1001, "forwarding", "uplink")],
