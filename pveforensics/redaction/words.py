@@ -1,10 +1,12 @@
 """Tells names from ordinary words, and knows the places in a line where such a word is a name."""
 
 import functools
+import hashlib
 import re
 from collections.abc import Iterator
 from pathlib import Path
 
+from pveforensics import resources
 from pveforensics.common.command_lines import KNOWN_PROGRAMS
 from pveforensics.resources import read_table, rules_folder, templates_folder
 
@@ -42,28 +44,27 @@ _REACH = 120
 """The number of characters before a word that can tell that it is a name."""
 
 
+def _files_with_texts() -> Iterator[Path]:
+    """Yield the templates, and the modules and tables that write sentences."""
+    package = Path(__file__).parent.parent
+    sources = (path for name in _PACKAGES_WITH_TEXTS for path in (package / name).rglob("*"))
+    sources = (path for path in sources if path.parent.name != _FOLDER_OF_QUOTED_ERRORS)
+    yield from (path for path in (*templates_folder().rglob("*"), *sources) if path.suffix != ".pyc" and path.is_file())
+
+
 def _own_texts() -> Iterator[str]:
     """Yield the texts that can appear in any report. Samples are left out, because they contain made-up names."""
     for path in rules_folder().rglob("*.yaml"):
         lines = _EXAMPLES.sub("", path.read_text("utf-8")).splitlines()
         yield from (line for line in lines if not _SAMPLE_LINE.search(line))
-    package = Path(__file__).parent.parent
-    sources = (path for name in _PACKAGES_WITH_TEXTS for path in (package / name).rglob("*"))
-    sources = (path for path in sources if path.parent.name != _FOLDER_OF_QUOTED_ERRORS)
-    for path in (*templates_folder().rglob("*"), *sources):
-        if path.is_file() and path.suffix != ".pyc":
-            text = path.read_text("utf-8", "replace")
-            yield without_remarks(text) if path.suffix == ".py" else text
+    for path in _files_with_texts():
+        text = path.read_text("utf-8", "replace")
+        yield without_remarks(text) if path.suffix == ".py" else text
 
 
 def without_remarks(source: str) -> str:
     """Return Python source without its docstrings and comments, whose example names must not count as words."""
     return _REMARK.sub("", source)
-
-
-@functools.cache
-def _own_text() -> str:
-    return " ".join(" ".join([*_own_texts(), _TABLE["common"]]).lower().split())
 
 
 def _names_in_samples() -> set[str]:
@@ -73,18 +74,48 @@ def _names_in_samples() -> set[str]:
     return hosts - EVERYBODY - set(_TABLE["common"].split())
 
 
+def _collect_words() -> str:
+    """Return the program's own texts in one line, and their words in another.
+
+    The words are compounds such as `pve-cluster`, and each of their parts.
+    """
+    in_order = " ".join([*_own_texts(), _TABLE["common"]]).lower().split()
+    compounds = set(re.findall(r"[a-z]+(?:[_.-][a-z]+)*", " ".join(set(in_order))))
+    found = compounds.union(*(re.split(r"[_.-]", each) for each in compounds))
+    return f"{' '.join(in_order)}\n{' '.join(sorted(found - _names_in_samples()))}"
+
+
+def _prebuilt_name() -> str:
+    texts = sorted(hashlib.sha256(path.read_bytes()).hexdigest() for path in _files_with_texts())
+    code, rules = resources.hash_code(Path(__file__).parent), resources.hash_rule_files([rules_folder()])
+    return resources.prebuilt_name("words", code, rules, *texts)
+
+
+def prebuild_words() -> dict[str, bytes]:
+    """Return the file for the wheel by its name. Collecting the words takes half as long as a small analysis."""
+    return {_prebuilt_name(): _collect_words().encode()}
+
+
+@functools.cache
+def _load_words() -> tuple[str, str]:
+    """Return the program's own texts, and their words."""
+    prebuilt = resources.prebuilt_folder() / _prebuilt_name()
+    lines = prebuilt.read_text("utf-8") if prebuilt.is_file() else _collect_words()
+    text, _, vocabulary = lines.partition("\n")
+    return text, vocabulary
+
+
+def _own_text() -> str:
+    return _load_words()[0]
+
+
+def _joined_vocabulary() -> str:
+    return _load_words()[1]
+
+
 @functools.cache
 def _vocabulary() -> frozenset[str]:
-    """Return the words of the program's own texts: compounds such as `pve-cluster`, and each of their parts."""
-    distinct_words = " ".join(set(_own_text().split()))
-    compounds = set(re.findall(r"[a-z]+(?:[_.-][a-z]+)*", distinct_words))
-    found = compounds.union(*(re.split(r"[_.-]", each) for each in compounds))
-    return frozenset(found - _names_in_samples())
-
-
-@functools.cache
-def _joined_vocabulary() -> str:
-    return " ".join(_vocabulary())
+    return frozenset(_joined_vocabulary().split())
 
 
 def is_ordinary(name: str) -> bool:

@@ -9,6 +9,7 @@ in `build-system.requires` and in the `Makefile`'s builder environment.
 
 from pathlib import Path
 
+from pveforensics.redaction.words import prebuild_words
 from pveforensics.report.templates import TemplateLoader, make_environment
 from pveforensics.resources import prebuild_tables, rules_folder
 from pveforensics.rulepack import BARE_PACK
@@ -17,8 +18,8 @@ from pveforensics.rulepack.routine import ROUTINE_MESSAGES
 
 
 def write_prebuilt_files(folder: Path) -> None:
-    """Write the tables, templates and rules to a directory. Raises RulePackError if a shipped rule is invalid."""
-    files = prebuild_tables() | TemplateLoader().prebuild(make_environment())
+    """Write the tables, words, templates and rules to a directory. Raises RulePackError if a shipped rule is invalid."""
+    files = prebuild_tables() | prebuild_words() | TemplateLoader().prebuild(make_environment())
     for form in (BARE_PACK, ROUTINE_MESSAGES, ERROR_TABLE):
         files |= form.prebuild(rules_folder())
     for name, content in files.items():

@@ -12,6 +12,7 @@ from msgspec.structs import replace
 from support.package_sources import PACKAGE
 
 from pveforensics import resources
+from pveforensics.redaction import words
 from pveforensics.report.prebuild import write_prebuilt_files
 from pveforensics.report.templates import TemplateLoader, make_environment
 from pveforensics.resources import hash_rule_files, read_table, rules_folder
@@ -66,6 +67,25 @@ def test_the_prebuilt_tables_equal_the_files(monkeypatch):
     for path in PACKAGE.rglob("*.toml"):
         # Unlike equality, the representation includes the order of the keys.
         assert repr(read_table(str(path), path.name)) == repr(tomllib.loads(path.read_text("utf-8")))
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_prebuilt_words_equal_those_of_the_sources(monkeypatch):
+    _, vocabulary = words._collect_words().split("\n")
+    monkeypatch.setattr(words, "_collect_words", forbidden)
+    text, prebuilt_vocabulary = words._load_words.__wrapped__()
+    assert prebuilt_vocabulary == vocabulary
+    assert "lost quorum" in text
+
+
+@pytest.mark.usefixtures("shipped")
+def test_the_words_are_collected_when_a_text_changes(tmp_path, monkeypatch):
+    added = tmp_path / "added.html.j2"
+    added.write_text("Quokkas")
+    files = (*words._files_with_texts(), added)
+    monkeypatch.setattr(words, "_files_with_texts", lambda: files)
+    _, vocabulary = words._load_words.__wrapped__()
+    assert "quokkas" in vocabulary.split()
 
 
 def test_every_template_is_prebuilt_as_jinja_compiles_it(shipped, monkeypatch):
