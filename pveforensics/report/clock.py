@@ -12,7 +12,6 @@ from pveforensics.model.wording import (
     date_words,
     is_in_repeated_hour,
     local_time,
-    time_words,
     zone_words,
 )
 from pveforensics.report.labels import BOUNDS
@@ -98,7 +97,7 @@ class ReportClock:
 
     def time(self, us: int, *, seconds: bool = False) -> str:
         """Return `02:16` or `02:16:05`."""
-        return time_words(Instant(us), self.wall, seconds=seconds and not self.is_rounded)
+        return self.local(us).time().isoformat("seconds" if seconds and not self.is_rounded else "minutes")
 
     def zone_if_different(self, us: int) -> str:
         """Return ` CEST` for a time beyond a daylight saving change or in the hour that it repeats, else nothing."""

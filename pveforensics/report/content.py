@@ -64,8 +64,10 @@ _MOST_DIFFS = 3
 class ReportContent:
     """A JSON report with its incident summary, and lookups into it. Raises UsageError if the report is damaged."""
 
-    def __init__(self, document: AnyDocument) -> None:
-        self.stored = describe_unnamed_nodes(parse_document(document))
+    def __init__(self, document: AnyDocument, *, is_described: bool = False) -> None:
+        """`is_described` spares a further page the search for unnamed nodes, which its report has made."""
+        parsed = parse_document(document)
+        self.stored = parsed if is_described else describe_unnamed_nodes(parsed)
         stored = head_with_statement(self.stored)
         self.statements = find_statements(stored)
         self.stated_causes = self.statements[CAUSE]

@@ -54,12 +54,20 @@ class Anonymizer:
         other_names = {name for _, name in guests_in(doc) if name not in ("", focus.name)} if focus else set()
         self._own_names = {focus.name, *doc.cluster.nodes} if focus else set()
         self._other_name = re.compile(any_name(other_names - {*doc.cluster.nodes}), re.IGNORECASE)
+        self._worded: dict[str, str] = {}
+        """The pages of a report share most of their other activity."""
 
     def word(self, statement: schema.StoryStatement) -> str:
         """Return the text of a statement. After its first sentence, one that is only about other guests is left out."""
         if statement.short:
             statement = self._private.mark(replace(statement, text=statement.short, phrases=[]))
-        first, *rest = split_sentences(_name_roles(statement.phrases) or statement.text) or [""]
+        text = _name_roles(statement.phrases) or statement.text
+        if text not in self._worded:
+            self._worded[text] = self._word_text(text)
+        return self._worded[text]
+
+    def _word_text(self, text: str) -> str:
+        first, *rest = split_sentences(text) or [""]
         text = " ".join([first, *(sentence for sentence in rest if not self._focus.is_about_others(sentence))])
         parts = enumerate(QUOTED.split(text))
         text = "".join(self._quotation(part) if number % 2 else self._own_words(part) for number, part in parts)

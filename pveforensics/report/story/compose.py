@@ -33,8 +33,8 @@ _ORDER[StoryPart.STEPS.value] = _ORDER[StoryPart.EVENTS.value]  # The rows of bo
 class StoryReport(ReportContent):
     """A JSON report with its story, which is written again because options of `render` can change the record."""
 
-    def __init__(self, document: AnyDocument) -> None:
-        super().__init__(document)
+    def __init__(self, document: AnyDocument, *, is_described: bool = False) -> None:
+        super().__init__(document, is_described=is_described)
         self.focus = GuestFocus(self.doc)
 
     @cached_property
@@ -60,7 +60,7 @@ class StoryReport(ReportContent):
         """The report as each other incident with a page would lead it, by the ID of that incident."""
         stored = {page.summary.incident: page for page in self.stored.pages}
         others = (key for key in stored if key in self.summaries and key != self.lead_id)
-        reports = {key: StoryReport(turn_to_page(self.stored, stored[key])) for key in others}
+        reports = {key: StoryReport(turn_to_page(self.stored, stored[key]), is_described=True) for key in others}
         for report in reports.values():
             report.private_names, report.keys_of_lines = self.private_names, self.keys_of_lines
             report.downtime = self.downtime

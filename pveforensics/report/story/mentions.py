@@ -23,6 +23,8 @@ class PrivateNames:
         self._node_addresses = _node_addresses_in(doc)
         self._clients = _clients_in(doc) - self._node_addresses
         self._is_for_one_guest = doc.guest_story is not None
+        self._phrases: dict[str, list[schema.StoryPhrase]] = {}
+        """The pages of a report share most of their other activity."""
 
     def foreign_addresses(self, text: str) -> set[str]:
         """Return the addresses that may be those of a client, or of another guest in a report about one."""
@@ -35,11 +37,17 @@ class PrivateNames:
 
     def mark(self, statement: schema.StoryStatement) -> schema.StoryStatement:
         """Return a statement with its phrases, if its own words mention anybody. Quotations stay as they are."""
+        if statement.text not in self._phrases:
+            self._phrases[statement.text] = self._find_phrases(statement.text)
+        phrases = self._phrases[statement.text]
+        return replace(statement, phrases=phrases) if phrases else statement
+
+    def _find_phrases(self, text: str) -> list[schema.StoryPhrase]:
         phrases = []
-        for number, part in enumerate(QUOTED.split(statement.text)):
+        for number, part in enumerate(QUOTED.split(text)):
             phrases += [schema.StoryPhrase(text=part)] if number % 2 else list(self._split(part))
         has_mention = any(phrase.role for phrase in phrases)
-        return replace(statement, phrases=[phrase for phrase in phrases if phrase.text]) if has_mention else statement
+        return [phrase for phrase in phrases if phrase.text] if has_mention else []
 
     def _split(self, text: str) -> Iterator[schema.StoryPhrase]:
         mentions = (*self.accounts.find_people(text), *self._find_origins(text))
