@@ -14,6 +14,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import Span, SpanIndex, open_span, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.nodes.last_period import CURRENT_US, SAME_TIME_US
+from pveforensics.history.nodes.states import LOSS_NOTICED_US, WRITES_UNTIL_RESET_US
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
@@ -22,8 +23,10 @@ from pveforensics.incidents.impact.guest_reports import AttributedOutages
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.incidents.series import EventSeries, IntervalSeries, NodeSeries
+from pveforensics.index.evidence import distinct_lines, line_before
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.model import (
+    BootManner,
     Case,
     Ending,
     Event,
@@ -32,10 +35,10 @@ from pveforensics.model import (
     GuestOutage,
     Incident,
     Interval,
-    NodeState,
     working_things,
 )
 from pveforensics.model.dependencies import Resource
+from pveforensics.model.evidence import latest_line
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.outages.fold import outages_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
@@ -411,19 +414,45 @@ class CaseIndex:
         dated = ((line, self.time_of(line)) for line in dict.fromkeys(lines))
         return tuple(line for line, at in dated if at is not None and abs(at.us - moment.us) <= SAME_TIME_US)
 
-    def cited_lines_at(self, moment: Instant, subject: str, state: str) -> tuple[Evidence, ...]:
-        """Return the lines that were written at a moment, among those that the intervals of a subject and state cite."""
-        return tuple(dict.fromkeys(self.series(subject, state).lines.around(moment, SAME_TIME_US)))
+    def cited_lines_at(self, moment: Instant, nodes: Iterable[str], state: str) -> tuple[Evidence, ...]:
+        """Return the lines that were written at a moment, among those that the intervals of nodes in a state cite."""
+        series = (self.series(f"node:{node}", state) for node in nodes)
+        return tuple(dict.fromkeys(line for each in series for line in each.lines.around(moment, SAME_TIME_US)))
+
+    def with_times(self, lines: Sequence[Evidence], *moments: Instant | None) -> list[Evidence]:
+        """Return the lines of a statement, and for each of its times that they lack, the line that it was read from."""
+        lacking = (moment for moment in moments if moment and lines and not self.lines_at(moment, lines))
+        return [*lines, *(line for moment in lacking for line in self._lines_by_time.get(moment.us, ())[:1])]
+
+    @cached_property
+    def _lines_by_time(self) -> Mapping[int, Sequence[Evidence]]:
+        """The lines of the events with fractions of a second. Without those, unrelated lines share a time."""
+        events = reversed(self.case.events)
+        return {event.at.us: event.evidence for event in events if event.at and event.at.us % SECOND}
 
     def lines_of_failures(self, group: Sequence[Finding]) -> list[Evidence]:
-        """Return the lines of findings. If the end of a node is known from its next boot, what shows that end is first."""
+        """Return the lines of findings, beginning with the one that best shows the first."""
         lines = lines_of(group)
         if group and group[0].class_ == "quorum_loss":
             return self.with_lost_quorum_first(lines)
-        nodes = (node for finding in group[:1] if finding.is_node_end for node in finding.nodes)
-        boots = (boot for node in nodes for boot in self.series(f"node:{node}", "running").citing(lines[:1]))
-        ends = (line for boot in boots if boot.start for line in self._ends.get((boot.node, boot.start.us), ()))
+        crashes = (finding for finding in group[:1] if finding.class_ == "unclean_boot")
+        ends = (line for each in crashes for node in each.nodes for line in self.lines_of_node_end(node, each.start))
         return [*ends, *lines]
+
+    def lines_of_node_end(self, node: str, at: Instant | None) -> Sequence[Evidence]:
+        """Return the last line of a node that went down at a time, the signs of a crash, and the start of its next boot."""
+        ends = self.series(f"node:{node}", "ended").spans.touching(at.us, at.us + WRITES_UNTIL_RESET_US) if at else ()
+        ended = next((each for each in ends if each.end != at), None)
+        if at is None or ended is None or node not in self.nodes:
+            return []
+        last_line = latest_line(log for log in self.nodes[node].logs if log.end == ended.start)
+        next_boot = ended.evidence[-1:] if ended.end else ()
+        if last_line is None and next_boot:  # Without separators, a file is one period across its boots.
+            last_line = next((replace(line, at=None, written="") for line in line_before(next_boot[0], "")), None)
+        if ended.fields.get("manner") != BootManner.UNCLEAN:
+            return distinct_lines(last_line, *next_boot)
+        losses = self.series(f"node:{node}", "unreachable").starts.touching(at.us, at.us + LOSS_NOTICED_US)
+        return distinct_lines(*(losses[0].evidence[:1] if losses else ()), last_line, *ended.evidence[:1], *next_boot)
 
     def with_lost_quorum_first(self, lines: Sequence[Evidence]) -> list[Evidence]:
         """Return the lines of a loss of quorum. The error with which pmxcfs loses corosync does not state that loss."""
@@ -440,16 +469,6 @@ class CaseIndex:
         members = (line for ring in rings if ring.fields.get("n") != "0" for line in ring.evidence[:1])
         first, *others = (*stated, *lines)
         return [first, *islice(members, 1), *others]
-
-    @cached_property
-    def _ends(self) -> Mapping[tuple[str, int], Sequence[Evidence]]:
-        """The line that shows each unclean end of a node, by that node and the time of its next boot."""
-        return {
-            (node.name, period.end.us): period.evidence[:1]
-            for node in self.case.nodes
-            for period in node.periods
-            if period.state is NodeState.DOWN and period.end
-        }
 
     def time_of_node_end(self, finding: Finding) -> Instant | None:
         """Return when a finding's node went down in its incident. A panic on a console often has no timestamp."""

@@ -34,6 +34,12 @@ class LogContext(Protocol):
     def lines_of_failures(self, group: Sequence[Finding]) -> list[Evidence]:
         """Return the lines of findings, beginning with the one that best shows the first."""
 
+    def with_times(self, lines: Sequence[Evidence], *moments: Instant | None) -> list[Evidence]:
+        """Return the lines of a statement, and those from which its other times were read."""
+
+    def lines_of_node_end(self, node: str, at: Instant | None) -> Sequence[Evidence]:
+        """Return the last line of a node that went down at a time, and the start of its next boot."""
+
     def fence_confirmed_at(self, finding: Finding) -> Instant | None:
         """Return when the HA manager confirmed a fence that only it reports."""
 

@@ -279,7 +279,7 @@ def _of_qdevice(index: CaseIndex, disruption: Disruption, end: Instant, errors_u
     # Nothing logs the return of a QDevice, but its errors stop with the gain of quorum.
     lost_vote = index.outages.latest(Capability(Aspect.QDEVICE, node=node), end.us)
     if lost_vote and not lost_vote.is_open and end.us - _NOTICED_US <= lost_vote.last_sign_us <= errors_until_us:
-        lines = index.cited_lines_at(end, f"node:{node}", "inquorate")
+        lines = index.cited_lines_at(end, [node], "inquorate")
         yield RecoveryStep(RecoveryKind.QDEVICE, node, end.meant_as(Meaning.DETECTED), lines[-1:], disruption)
 
 

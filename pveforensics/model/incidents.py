@@ -396,7 +396,7 @@ class OutageRow(Struct, frozen=True):
     request: str = ""
     """The purpose of a requested stop, such as `reboot` or `backup`."""
     proof: tuple[Evidence, ...] = ()
-    """The line that shows the outage of this subject. A row that only follows from another one has none."""
+    """The lines that show its start and its end. A row that only follows from another one has none."""
     facts: GuestFacts = GuestFacts()
 
     def with_facts(self, **changes: Any) -> Self:

@@ -23,6 +23,7 @@ from pveforensics.model.action_wording import describe_deed
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.hedges import basis_at, hedge
+from pveforensics.summary.citations import lines_of_subjects
 from pveforensics.summary.clauses import as_sentence, describe
 from pveforensics.summary.recent_changes import name_cause_briefly, name_revealed_cause
 from pveforensics.summary.times import opening_time
@@ -73,6 +74,8 @@ def tell_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Explana
     if change and incident.view.failures_under_repair:
         yield ExplanationSentence(ExplanationKind.CAUSE, change, lines)
     elif incident.common_part and not change:
+        server = incident.details.server
+        lines = (*lines_of_subjects(logs, incident.view.group, ()), *(server.evidence if server else ()))
         yield ExplanationSentence(ExplanationKind.CAUSE, _name_origin(logs, incident), lines, SentenceBasis.LIKELY)
 
 

@@ -35,7 +35,7 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     if any(relapse > fix.changes[-1].action.at for relapse in incident.relapses):
         return FixWords()
     groups = _group_by_action(fix.changes)[-_MOST_LISTED_ACTIONS:]
-    lines = first_lines(line for group in groups for line in _lines_of_action(group[0]))
+    lines = first_lines(line for group in groups for action in group for line in _lines_of_action(action))
     deeds = _describe_changes(fix.changes, groups)
     if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
         deeds += " again"

@@ -24,7 +24,7 @@ from pveforensics.model.hedges import hedge
 from pveforensics.model.newer_data import IN_DOUBT
 from pveforensics.model.wording import count_words, guest_label, name_guests, repeats_error
 from pveforensics.rulepack.reasons import is_shortened_command
-from pveforensics.summary.citations import first_lines, lines_of_reason
+from pveforensics.summary.citations import MOST_COUNTED, first_lines, join_proofs, lines_of_reason, lines_of_subjects
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.failure_clause import state_failure, state_main_failure
 from pveforensics.summary.quotes import quote_error
@@ -42,6 +42,7 @@ _REASONS_TO_STAY_DOWN = {
     "ha_disarmed": ("HA is disarmed", "HA is disarmed"),
 }
 """The reasons that the failure itself does not suggest, for one guest and for several."""
+_Rows = Sequence[OutageRow]
 _SAME_LENGTH = 0.1
 _MOST_NAMES = 3
 _REQUESTS = ("planned_shutdown", "guest_stopped")
@@ -52,7 +53,7 @@ _GUEST = re.compile(r"`[^`]*`|“[^”]*”|\([^()]*\)|\b(?P<type>VM|CT) (?P<vmi
 class Headlines:
     """Writes the headline of each incident once, from the `rows` of the record of downtime."""
 
-    def __init__(self, logs: LogContext, rows: Sequence[OutageRow]) -> None:
+    def __init__(self, logs: LogContext, rows: _Rows) -> None:
         self.rows = rows
         self._logs = logs
         self._rows_by_incident = group_by_key((row.incident, row) for row in rows)
@@ -69,7 +70,7 @@ class Headlines:
         return self._written[incident.id]
 
 
-def _write_headline(logs: LogContext, incident: AssessedIncident, rows: Sequence[OutageRow]) -> list[Sentence]:
+def _write_headline(logs: LogContext, incident: AssessedIncident, rows: _Rows) -> list[Sentence]:
     if incident.is_only_reported or incident.late_ticket:
         return add_names(logs, state_tickets(logs, incident))
     guests = _sum_guests(incident, rows)
@@ -79,7 +80,7 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: Sequence
     # Two durations of the same outage would read as a contradiction.
     main = _state_main(logs, incident, rows, with_duration=is_repeat or not (is_as_long or is_same))
     failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident, main)]
-    on_guests = () if is_repeat else _state_guests(incident, guests)
+    on_guests = () if is_repeat else _state_guests(incident, guests, rows)
     return add_names(logs, [*failures, *on_guests, *(_state_threat(logs, incident) or _state_detail(incident, main))])
 
 
@@ -91,33 +92,35 @@ def write_onset(logs: LogContext, incident: AssessedIncident) -> Sentence:
     return onset
 
 
-def _state_main(
-    logs: LogContext, incident: AssessedIncident, rows: Sequence[OutageRow], *, with_duration: bool
-) -> Sentence:
+def _state_main(logs: LogContext, incident: AssessedIncident, rows: _Rows, *, with_duration: bool) -> Sentence:
     failure = state_main_failure(logs, incident, with_duration=with_duration)
     cause = _word_cause(incident)
-    of_cause = _lines_of_cause(incident) if cause else ()
-    of_others = (line for other in incident.view.group for line in lines_of([other])[:1])
-    further = (*of_cause, *_lines_of_end(logs, incident, rows)[:1], *of_others)
-    return failure._replace(clause=doubt_about(incident.view.head) + failure.clause, cause=cause, further_lines=further)
+    failure = failure._replace(clause=doubt_about(incident.view.head) + failure.clause, cause=cause)
+    group, total = incident.view.group, incident.main
+    of_cause = _lines_of_cause(logs, incident) if cause else ()
+    of_others = (line for other in group for line in lines_of([other])[:1])
+    lines = [*first_lines(failure.lines), *of_cause, *_lines_of_end(logs, incident, rows)[:1], *of_others]
+    lines += lines_of_subjects(logs, group, [*lines, *(line for row in rows for line in row.proof[:1])])
+    return failure._replace(further_lines=logs.with_times(lines, total.first.start, total.last.end))
 
 
-def _lines_of_end(logs: LogContext, incident: AssessedIncident, rows: Sequence[OutageRow]) -> Sequence[Evidence]:
+def _lines_of_end(logs: LogContext, incident: AssessedIncident, rows: _Rows) -> Sequence[Evidence]:
     """Return what shows the last time that the title states. A row that only the title uses has no proof."""
     last = incident.main.last
     if last.end is None or last.end == last.start:
         return last.proof[1:]
-    of_rows = (line for row in (last, *rows) if row.end == last.end for line in row.proof[1:])
-    return logs.lines_at(last.end, (*of_rows, *last_lines_of(incident.view.group))) or last.proof[1:]
+    of_rows = [line for row in (last, *rows) if row.end == last.end for line in row.proof[1:2]]
+    return logs.lines_at(last.end, (*of_rows, *last_lines_of(incident.view.group))) or of_rows
 
 
-def _lines_of_cause(incident: AssessedIncident) -> Iterator[Evidence]:
+def _lines_of_cause(logs: LogContext, incident: AssessedIncident) -> Iterator[Evidence]:
     if incident.trigger:
         yield from incident.trigger.action.evidence[:1]
     if lost_votes := incident.fence.lost_votes:
         yield from first_lines(lost_votes.evidence)
     if reason := incident.cause.reason:
         yield from lines_of_reason(reason.finding or incident.view.head)
+        yield from lines_of_subjects(logs, [reason.finding], ()) if reason.finding else ()
 
 
 def _word_cause(incident: AssessedIncident) -> str:
@@ -177,7 +180,7 @@ def _state_effects(logs: LogContext, incident: AssessedIncident, main: Sentence)
         yield Sentence(clause, lines_of(failures), when, "" if cause == main.cause else cause)
 
 
-def _sum_guests(incident: AssessedIncident, rows: Sequence[OutageRow]) -> Sequence[SubjectTotal]:
+def _sum_guests(incident: AssessedIncident, rows: _Rows) -> Sequence[SubjectTotal]:
     """Return the downtime of each guest as the table has it. Requested stops count if the incident is about them."""
     measured = [as_estimate(row) for row in rows if row.kind == "guest" and not row.is_reported]
     return sum_rows(measured).guests or (sum_by_subject(measured) if incident.view.head.class_ in _REQUESTS else ())
@@ -199,15 +202,22 @@ def _has_same_subjects(incident: AssessedIncident, guests: Sequence[SubjectTotal
     return is_about_outage and named == {guest.first.subject for guest in guests}
 
 
-def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> Iterator[Sentence]:
+def _lines_of_guest(guest: SubjectTotal, rows: _Rows) -> list[Evidence]:
+    """Return the lines of all outages of a guest, or nothing if no line shows how they began."""
+    span = range(guest.first.start_us, guest.last.end_us + 1)
+    own = [row for row in rows if row.subject == guest.first.subject and row.start_us in span] or guest.rows
+    return [line for row in own for line in row.proof] if own[0].proof else []
+
+
+def _state_guests(incident: AssessedIncident, guests: Sequence[SubjectTotal], rows: _Rows) -> Iterator[Sentence]:
     """Yield a sentence each on the guests that are still out, that are back, and whose return is not known."""
     by_course = group_by_key(((not guest.last.ongoing, guest.last.end is None), guest) for guest in guests)
     for course in sorted(by_course):
         alike = by_course[course]
         if runs_twice(incident.view.head) and not (alike[0].last.end or alike[0].last.ongoing):
             continue  # Only the second instance may have ended.
-        proven = (guest for guest in alike if guest.first.proof)
-        lines = [line for guest in proven for line in (*guest.first.proof, *guest.last.proof[-1:])]
+        proofs = [_lines_of_guest(guest, rows) for guest in alike[:MOST_COUNTED]]
+        lines = join_proofs(proofs) if all(proofs) else []
         when = _qualify_downtime(incident, alike) + _date_stop(incident, alike)
         yield Sentence(describe_guests(alike), (), when, _explain_downtime(incident, alike), lines, is_on_guests=True)
     # The count of those that are still out would otherwise read as complete.

@@ -9,12 +9,12 @@ from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.data_lines import lines_of_exposed_disks, lines_of_loss
 from pveforensics.incidents.circumstances.move_lines import lines_of_recoveries
-from pveforensics.incidents.circumstances.state_lines import select_naming
+from pveforensics.incidents.circumstances.state_lines import lines_of_start, select_naming
 from pveforensics.incidents.endings.outcome_lines import lines_of_outcome
 from pveforensics.incidents.failures import has_left_data, has_left_disk, lines_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, Finding, IncidentSummary
-from pveforensics.summary.citations import first_lines
+from pveforensics.summary.citations import MOST_CITED, first_lines
 
 
 def lines_of_present(failures: Sequence[Finding]) -> list[Evidence]:
@@ -30,8 +30,8 @@ def add_lines_of_state(index: CaseIndex, incident: AssessedIncident, summary: In
         summary.lines,
         outcome=first_lines(lines_of_outcome(index, incident)),
         hazard=first_lines(_lines_of_failovers(index, findings)),
-        data_loss=first_lines(losses),
-        exposure=first_lines(lines_of_exposed_disks(index, incident)),
+        data_loss=first_lines(losses, MOST_CITED),
+        exposure=first_lines(lines_of_exposed_disks(index, incident), MOST_CITED),
     )
     return replace(summary, lines=lines)
 
@@ -47,5 +47,6 @@ def _lines_of_failovers(index: CaseIndex, findings: Sequence[Finding]) -> Iterat
             for outage in index.downtimes_of(guest).around(back.start) if back.start else ():
                 if outage.down_from and outage.down_to and outage.down_to == back.start:
                     yield from lines_of_recoveries(index, guest, outage.down_from.us, outage.down_to.us)[-1:]
+            yield from lines_of_start(index, guest, back.start)[:1] if back.start else ()
             on_new_node = (line for line in reversed(logged) if line.node == back.fields["node_after"])
             yield from select_naming(guest, (*on_new_node, *logged))

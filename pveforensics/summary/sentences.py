@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.model import Evidence
 from pveforensics.model.evidence import Citation
-from pveforensics.summary.citations import MOST_COUNTED, first_lines
+from pveforensics.summary.citations import MOST_CITED, first_lines
 from pveforensics.summary.clauses import as_sentence
 
 
@@ -45,6 +45,6 @@ def cite_sentences(sentences: Iterable[Sentence]) -> tuple[Citation, ...]:
     citations = []
     for sentence in sentences:
         _, *further = find_sentences(sentence.text)
-        lines = first_lines((*first_lines(sentence.lines), *sentence.further_lines), MOST_COUNTED)
+        lines = first_lines((*first_lines(sentence.lines), *sentence.further_lines), MOST_CITED)
         citations += [Citation(lines), *(Citation() for _ in further)]
     return tuple(citations)

@@ -124,7 +124,7 @@ def _outlook(fields: dict[str, str]) -> str:
 
 def _lines_of_job(configuration: Configuration, found: RecoveredGuest) -> Sequence[Evidence]:
     synced = (sync.evidence for sync in configuration.syncs_of(found.job.vmid) if sync.last is not None)
-    return distinct_lines(next(synced, None), found.job.evidence or next(iter(found.evidence), None))
+    return distinct_lines(next(synced, None), found.job.evidence, *found.evidence[:1])
 
 
 def _recoveries(view: TimelineIndex, configuration: Configuration, intervals: Sequence[Interval]) -> Iterator[Recovery]:

@@ -11,7 +11,7 @@ from pveforensics.history.nodes import versions
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Change, Evidence, Interval
 from pveforensics.model.changes import ValueSource
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _PARAMETER = LazyPattern(
     r"(?<!\S)(?:\w*iommu|pcie?\w*|net\.\w+|vfio[\w.-]+|\w*hugepages\w*|systemd\.unified\w+)=[\w,.:-]+"
@@ -24,7 +24,7 @@ _Sighting = tuple[Instant, str, tuple[Evidence, ...]]
 def find_boot_changes(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[Change]:
     """Yield a change for each boot that had another value than the previous logged boot."""
     kernels = group_by_key(
-        (boot.node, (boot.start, boot.fields["kernel"], boot.evidence[:1]))
+        (boot.node, (boot.start, boot.fields["kernel"], _banner_of(view, boot.node, boot.start) or boot.evidence[:1]))
         for boot in intervals
         if boot.state == "running" and boot.start and boot.fields.get("kernel")
     )
@@ -41,6 +41,11 @@ def find_boot_changes(view: TimelineIndex, intervals: Sequence[Interval]) -> Ite
             yield replace(change, kind="config", key="name")
         yield from _kernel_parameters(view, node)
         yield from _renamed_nics(view, node)
+
+
+def _banner_of(view: TimelineIndex, node: str, boot: Instant) -> tuple[Evidence, ...]:
+    banners = view.events_between(node, boot.us - SECOND, boot.us + MINUTE, "boot_started")
+    return tuple(line for _, banner in banners[:1] for line in banner.evidence[:1])
 
 
 def _sightings(view: TimelineIndex, node: str, kind: str, field: str) -> list[_Sighting]:

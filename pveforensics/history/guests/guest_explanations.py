@@ -23,7 +23,7 @@ from pveforensics.history.guests.missed_guests import (
     find_undone_deletion,
 )
 from pveforensics.history.guests.restores import find_backup_for_restore, is_id_reused, judge_restore
-from pveforensics.history.guests.starts import autostart_awaits_quorum, was_excluded_from_boot
+from pveforensics.history.guests.starts import autostart_awaits_quorum, lines_of_autostart, was_excluded_from_boot
 from pveforensics.history.operations.decide import requester_of_worker
 from pveforensics.history.operations.record import Channel, GuestRequest, TaskOutcome
 from pveforensics.history.operations.stops import stop_request_at
@@ -161,8 +161,10 @@ def explain_late_start(view: TimelineIndex, down: Interval, setup: GuestSetup) -
     if down.start is None or down.end is None or setup.has_ha or not is_with_node:
         return down
     start = _only_start(view, setup.guest, down.start, down.end)
-    is_left_out = start is not None and _was_left_out_at_boot(view, start, down.start)
-    return _with_fields(down, left_out="yes") if is_left_out else down
+    if start is None or not _was_left_out_at_boot(view, start, down.start):
+        return down
+    lines = (*down.evidence[:1], *lines_of_autostart(view, setup.guest, down.start), *down.evidence[1:])
+    return _with_fields(replace(down, evidence=lines), left_out="yes")
 
 
 def _mark_reused_id(view: TimelineIndex, down: Interval) -> Interval:
@@ -361,7 +363,7 @@ def _why_not_started_at_boot(
         return "stopped_on_request", ()
     if setup.starts_at_boot is False:
         is_template = setup_of(view).option(setup.guest, "template", newest_time(view)).value == "1"
-        return ("" if is_template else "no_onboot"), ()
+        return ("", ()) if is_template else ("no_onboot", lines_of_autostart(view, setup.guest, newest_time(view)))
     node = down.fields["node_before"]
     booted = view.boots_of(node)[-1].start
     failures = view.events_with(node, "unit", "pve-guests.service", "service.failed", "service.dependency_failed")

@@ -20,7 +20,7 @@ from pveforensics.index.finished_tasks import FinishedTask, finished_tasks
 from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Boot, Interval
+from pveforensics.model import Boot, Evidence, Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.versions.baselines import baseline_versions
 from pveforensics.setup.versions.running_state import RUNNING_GUESTS
@@ -79,6 +79,16 @@ def was_excluded_from_boot(view: TimelineIndex, guest: str, node: str, boot: Ins
         return True
     is_assumed = not setup_of(view).option(guest, "onboot", boot).is_shown
     return is_assumed and was_passed_over_at_boot(view, guest, node, boot)
+
+
+def lines_of_autostart(view: TimelineIndex, guest: str, boot: Instant | None) -> tuple[Evidence, ...]:
+    """Return what shows the option “Start at boot” at a boot. No line of a file shows that it lacks an option."""
+    setup, newest = setup_of(view), newest_time(view)
+    collected = setup.guest(guest, newest).value
+    file = collected.evidence if collected and setup.option(guest, "onboot", newest).value == "" else None
+    lack = (Evidence(file.path, 0, file.node, "The configuration has no onboot option", derived=True),) if file else ()
+    option = setup.option(guest, "onboot", boot)
+    return option.evidence if option.evidence and option.value != "1" else lack
 
 
 def was_passed_over_at_boot(view: TimelineIndex, guest: str, node: str, at: Instant) -> bool:

@@ -16,6 +16,7 @@ from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.retries import PASS_S, RUN_S, is_scheduler_held_up, next_retry
 from pveforensics.history.nodes.states import is_off_on_purpose
 from pveforensics.index.by_node import boot_end_after, for_every_node
+from pveforensics.index.evidence import line_before
 from pveforensics.index.meanings import replication_cause
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
@@ -363,7 +364,8 @@ def _error_of_line(at: Instant, event: Event, jobid: str) -> _RunError | None:
     cause = "conflict" if event.kind == "replication.target_conflict" else replication_cause(reason.text)
     if cause == "command_failed":
         return None
-    return _RunError(at, cause, reason, _line_above(line, reason.line), ends_step=event.kind == _STEP_FAILED)
+    stated = line_before(line, reason.line) if reason.line else ()
+    return _RunError(at, cause, reason, stated[0] if stated else line, ends_step=event.kind == _STEP_FAILED)
 
 
 def _reason_above(lines: Sequence[str]) -> FailureReason:
@@ -376,14 +378,6 @@ def _reason_above(lines: Sequence[str]) -> FailureReason:
     is_last_answer = is_relayed(last) and not _CLEANUP.search(last)
     reason = find_reason(lines)
     return find_reason([], last) if is_last_answer and not reason.text else reason
-
-
-def _line_above(line: Evidence, text: str) -> Evidence:
-    """Return the line with this text among those just above a line, or else that line itself."""
-    if text not in line.before:
-        return line
-    distance = len(line.before) - line.before.index(text)
-    return replace(line, line=line.line - distance, text=text, match=None, before=(), after=())
 
 
 def _with_error_from_job_log(failed: Interval, reasons: Mapping[str, _RunError]) -> Interval:

@@ -1,6 +1,7 @@
 """Finds the lines that show which guests lost data, or had it on a failed storage."""
 
 from collections.abc import Iterator, Sequence
+from itertools import chain
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.move_lines import lines_of_recoveries
@@ -38,4 +39,10 @@ def lines_of_loss(index: CaseIndex, row: AffectedGuest, findings: Sequence[Findi
     if row.end is None or not (row.lost_by_failover or row.data_age_s):
         return []
     recoveries = lines_of_recoveries(index, row.guest, first_us, last_us)[-1:]
-    return [*recoveries, *lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]
+    starts = [*lines_of_start(index, row.guest, row.end), *reversed(select_naming(row.guest, row.evidence))]
+    downs = index.downtimes_of(row.guest).touching(first_us, last_us)
+    ages = (
+        index.series(f"guest:{row.guest}@{down.node_after}", "restored").starting_at(down.down_to) for down in downs
+    )
+    # An age cites the two lines of its job, the last sync and the loss of the node.
+    return [*recoveries, *starts[:1], *(line for age in chain(*ages) for line in age.evidence[:4])]

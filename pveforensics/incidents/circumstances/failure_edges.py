@@ -24,12 +24,6 @@ def is_moment_of_recovery(index: CaseIndex, at: Instant, group: Sequence[Finding
     return bool(proofs) and sum(proof.at == at for proof in exact) == len(proofs)
 
 
-def peer_lines_at(index: CaseIndex, finding: Finding, at: Instant) -> tuple[Evidence, ...]:
-    """Return the lines in which other nodes report the loss of the finding's nodes at a time."""
-    lines = (line for node in finding.nodes for line in index.cited_lines_at(at, f"node:{node}", "unreachable"))
-    return tuple(dict.fromkeys(lines))
-
-
 def lines_of_end(index: CaseIndex, at: Instant, group: Sequence[Finding]) -> tuple[Evidence, ...]:
     """Return the log lines to cite for the end of a group of findings at the time `at`.
 

@@ -7,11 +7,13 @@ import re
 from collections.abc import Iterable, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.common.span_index import Span
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Evidence, GuestAtEnd, GuestState, NodeAtEnd, NodeState, OutageRow
 from pveforensics.model.actions import Action, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -20,6 +22,7 @@ from pveforensics.timebase import MINUTE, Instant
 
 _BARE_WORD = re.compile(r"(?<![\w\[.:])\w*(?![\w\]]|\.\d)")
 _LISTED_AS = {GuestState.RUNNING: "running", GuestState.STOPPED: "stopped", GuestState.DOWN: "stopped"}
+_WITH_LINE_OF_REASON = ("no_onboot", "start_at_boot_failed", "ha_disarmed")
 
 
 def select_naming(guest: str, lines: Iterable[Evidence]) -> list[Evidence]:
@@ -65,7 +68,8 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
     if node.login_problem:
         return list(node.evidence[-1:])
     if node.state is NodeState.NO_QUORUM:
-        return list(lines_without_quorum(index, node.name, node.evidence))
+        lines = lines_without_quorum(index, node.name, node.evidence)
+        return [*(line for line in lines if line.text.startswith("Quorate:")), *lines]
     if node.state is not NodeState.ONLINE:
         return list(node.evidence)
     listings = reversed(index.intervals(f"node:{node.name}", "listed"))
@@ -75,57 +79,102 @@ def lines_of_node_state(index: CaseIndex, node: NodeAtEnd) -> list[Evidence]:
 
 
 def prove_row(index: CaseIndex, row: OutageRow) -> tuple[Evidence, ...]:
-    """Return the lines that show the start and the end of a row, or nothing if it follows from another outage.
+    """Return the lines that show the start and the end of a row, or nothing if it follows from another outage."""
+    is_downtime = row.kind == "guest" and row.effect == "down"
+    lines = _prove_downtime(index, row) if is_downtime else _prove_outage(index, row)
+    node = index.nodes.get(lines[0].node) if lines and row.ongoing else None
+    last_us = max((at.us for at in map(index.time_of, lines) if at), default=0)
+    # If nothing recent shows an open row, it lasts only because the log has no recovery up to its last line.
+    is_silent = index.end is not None and last_us < index.end.us - MINUTE // 2
+    return distinct_lines(*lines, node.last_line if node and is_silent else None)
 
-    A guest that went down with its node logged no stop, so the end of that node is cited instead.
-    """
+
+def _prove_outage(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
     lines: Sequence[Evidence] = row.evidence
+    node = row.subject.partition(":")[2]
+    of_node: Sequence[Evidence] = ()
     if row.kind == "guest":
-        if row.effect == "down" and row.end and (end := _lines_of_end_with_node(index, row)):
-            own = (*lines_of_return(index, row, row.end), *select_naming(row.subject, row.evidence))
-            return tuple(dict.fromkeys((*end[:1], *end[-1:], *own[:1])))
-        lines = _lines_of_guest_row(index, row)
+        lines = _lines_of_impairment(index, row)
     elif row.kind == "node" and row.effect == "down":
-        lines = (*_lines_of_shutdown(index, row), *lines)
+        lines = (*_lines_of_shutdown(index, node, row), *lines)
+        of_node = index.lines_of_node_end(node, row.start)
     elif row.kind == "quorum":
-        lines = lines_without_quorum(index, row.subject.partition(":")[2], lines)
+        lines = lines_without_quorum(index, node, lines)
+    elif row.kind == "backup" and lines:
+        lines = (*lines_of_failed_backups(index, [node], lines[0].node, (row.start_us - MINUTE, row.end_us)), *lines)
     elif row.kind == "storage" and row.basis == "inferred":
-        storage = row.subject.partition(":")[2].partition("@")[0]
-        lines = [line for line in lines if storage in line.text and line not in index.signs_of_polls]
-    return tuple(dict.fromkeys((lines[0], *_lines_of_end(index, row)[:1]))) if lines else ()
+        lines = [line for line in lines if node.partition("@")[0] in line.text and line not in index.signs_of_polls]
+    ends = (lines_of_row_end(index, row, row.end) if row.end else ()) or _lines_of_last_sign(index, row)
+    return index.with_times((lines[0], *ends[:1], *of_node), row.start, row.end) if lines else ()
 
 
-def _lines_of_other_edge(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
-    """Return how a guest that is listed as down was stopped, or else the last sign of what has not ended."""
-    if row.kind == "guest" and row.effect == "down":
-        return index.lines_at(row.start, select_naming(row.subject, row.evidence)) if row.start else ()
+def _prove_downtime(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
+    """Return the stop of a guest with its start or its last state. With its node, it goes down without logging a stop."""
+    own = _own_lines(row)
+    if end := _lines_of_end_with_node(index, row):
+        stop = [*end[:1], *end[-1:]]
+        context = list(index.lines_of_node_end(row.facts.node_before, row.start)[:2])
+    else:
+        stop = _lines_of_stop(index, row, own)[:1]
+        tasks = [line for line in own if row.planned and "UPID:" in line.text]
+        context = [*_lines_of_shutdown(index, row.facts.node_before, row), *tasks][:1]
+    if row.ongoing:
+        lasting = _lines_of_lasting_downtime(index, row, own)[:1]
+        reason = row.evidence[-1:] if row.facts.stays_down in _WITH_LINE_OF_REASON else ()
+        return (*lasting, *stop, *context, *reason) if lasting else ()
+    back = (lines_of_return(index, row, row.end) if row.end else []) or (own if end else [])
+    return index.with_times((*stop, *back[:1], *context), row.end)
+
+
+def _own_lines(row: OutageRow) -> list[Evidence]:
+    """Return the lines that name the guest of a row. Its last sample while it ran only bounds the start."""
+    own = select_naming(row.subject, row.evidence)
+    return own[1:] if row.start_bound == "earliest" and own and own[0].derived else own
+
+
+def _lines_of_last_sign(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
+    """Return the latest line that shows the failure of a row, whose end no line states."""
     if row.kind == "lock":
         guest = row.subject.partition(":")[2]
         locks = [lock for lock in index.findings_of_rules(("lock-without-task",)) if guest in lock.guests]
         return select_naming(guest, lines_of(locks))
-    return () if row.kind == "guest" else row.evidence[-1:]
+    near = index.dated_findings.touching(row.start_us - MINUTE, row.start_us + MINUTE)
+    reports = (finding for finding in near if not set(row.evidence[:1]).isdisjoint(finding.evidence))
+    dated = {line: at.us for line in (*row.evidence, *lines_of(reports)) if (at := index.time_of(line))}
+    during = (line for line, us in dated.items() if row.start_us < us <= row.end_us + 2 * SAME_TIME_US)
+    return sorted(during, key=dated.__getitem__, reverse=True)
 
 
-def _lines_of_end(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
-    """Return what shows the end of a row, or its second edge if it has no end."""
-    if row.end is None:
-        return _lines_of_other_edge(index, row)
-    name = row.subject.partition(":")[2]
-    at_end = index.lines_at(row.end, row.evidence[::-1])
-    if row.kind == "lock":
-        actions = index.actions.on_resource(
-            Resource(ResourceKind.GUEST, name), row.end_us - SAME_TIME_US, row.end_us + 1
-        )
-        return [line for action in actions for line in action.evidence] or at_end
-    if row.kind == "quorum":
-        gains = index.event_series(name, "corosync_quorum_gained").by_time.around(row.end, SAME_TIME_US)
-        return [line for gain in gains for line in gain.evidence] or at_end
+def lines_of_row_end(index: CaseIndex, row: OutageRow, end: Instant) -> Sequence[Evidence]:
+    """Return what shows that the subject of a row was back at its end."""
     if row.kind == "guest":
-        return lines_of_return(index, row, row.end)
-    if row.kind == "node" and row.effect == "down":
-        boots = index.series(row.subject, "running").starts.around(row.end, SAME_TIME_US)
-        return [line for boot in boots for line in boot.evidence]
-    return at_end
+        return lines_of_return(index, row, end)
+    name, _, node = row.subject.partition(":")[2].partition("@")
+    if row.kind == "lock":
+        returns = index.actions.on_resource(Resource(ResourceKind.GUEST, name), end.us - SAME_TIME_US, end.us + 1)
+        lines = [line for action in returns for line in (*action.result_lines, *action.evidence)]
+    elif row.kind == "quorum":
+        lines = _lines_of_events(index, name, "corosync_quorum_gained", end)
+    elif row.kind == "service":
+        lines = [line for line in _lines_of_events(index, node, "service.started", end) if name in line.text]
+    elif row.kind == "node":
+        boots = index.series(row.subject, "running").starts.around(end, SAME_TIME_US)
+        lines = [*index.join_lines_at(name, end), *(line for boot in boots for line in boot.evidence)]
+    else:
+        lines = []
+    return lines or index.lines_at(end, row.evidence[::-1])
+
+
+def _lines_of_events(index: CaseIndex, node: str, kind: str, at: Instant) -> list[Evidence]:
+    events = index.event_series(node, kind).by_time.around(at, SAME_TIME_US)
+    return [line for event in events for line in event.evidence[:1]]
+
+
+def lines_of_failed_backups(index: CaseIndex, guests: Iterable[str], node: str, span: Span) -> list[Evidence]:
+    """Return the first error in a span of time that names each guest of a backup. The result of a job names none."""
+    errors = index.event_series(node, "backup.guest_failed").by_time.touching(*span)
+    by_number = {error.fields.get("vmid"): error.evidence[:1] for error in reversed(errors)}
+    return [line for guest in guests for line in by_number.get(number_of(guest), ())]
 
 
 def _lines_of_end_with_node(index: CaseIndex, row: OutageRow) -> list[Evidence]:
@@ -138,22 +187,12 @@ def _lines_of_end_with_node(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     return []
 
 
-def _lines_of_guest_row(index: CaseIndex, row: OutageRow) -> list[Evidence]:
-    """Return the listing of a lasting downtime, or the stop. A guest that logged none is shown by its next start."""
-    own = select_naming(row.subject, row.evidence)
-    if row.start_bound == "earliest" and own and own[0].derived:
-        own = own[1:]  # The last sample of the running guest only bounds the start.
-    if row.effect == "paused" and row.basis == "inferred" and row.end:
-        return [*lines_of_start(index, row.subject, row.end), *own]  # Only the resume shows that it was paused.
-    if row.effect != "down":
-        return _lines_of_impairment(index, row, own)
-    if row.ongoing:
-        return _lines_of_lasting_downtime(index, row, own)
-    return _lines_of_past_downtime(index, row, row.end, own) if row.end else own
-
-
-def _lines_of_impairment(index: CaseIndex, row: OutageRow, own: Sequence[Evidence]) -> list[Evidence]:
+def _lines_of_impairment(index: CaseIndex, row: OutageRow) -> list[Evidence]:
     """Return what shows that a running guest was out. If a task began that, its result goes before its start."""
+    own = _own_lines(row)
+    if row.effect == "paused" and row.basis == "inferred" and row.end:
+        pauses = (line for line in own if "io-error" in line.text)  # Without these, only the resume shows the pause.
+        return [*pauses, *lines_of_start(index, row.subject, row.end), *own]
     # Such a guest is named only by what came later, such as the reboot that brought it back.
     follows_other_outage = row.basis == "inferred" and tuple(own[:1]) != tuple(row.evidence[:1])
     if follows_other_outage:
@@ -163,31 +202,31 @@ def _lines_of_impairment(index: CaseIndex, row: OutageRow, own: Sequence[Evidenc
     return [*(line for task in cited for line in task.result_lines), *own]
 
 
-def _lines_of_past_downtime(index: CaseIndex, row: OutageRow, end: Instant, own: Sequence[Evidence]) -> list[Evidence]:
+def _lines_of_stop(index: CaseIndex, row: OutageRow, own: Sequence[Evidence]) -> list[Evidence]:
     at_start = index.lines_at(row.start, own) if row.start else ()
-    returns = lines_of_return(index, row, end)
+    returns = lines_of_return(index, row, row.end) if row.end else ()
     # HA sets a guest to `started` before it tries to start it.
     meanwhile = (line for line in own if line not in returns and " to 'started'" not in line.text)
-    return [*at_start, *meanwhile, *returns]
+    return [line for line in (*at_start, *meanwhile) if not _precedes_inference(index, line, row)]
 
 
 def _lines_of_lasting_downtime(index: CaseIndex, row: OutageRow, own: Sequence[Evidence]) -> list[Evidence]:
     state = find_state_of_guest(index, row.subject)
     of_state = lines_of_guest_state(index, state) if state.state is not GuestState.RUNNING else []
     lines = [*select_naming(row.subject, of_state), *own, *of_state]  # `qm status` does not name its guest.
-    # An inferred downtime also cites what shows that its guest had been running.
-    return [line for line in lines if row.basis != "inferred" or not _precedes(index, line, row)]
+    return [line for line in lines if not _precedes_inference(index, line, row)]
 
 
-def _precedes(index: CaseIndex, line: Evidence, row: OutageRow) -> bool:
+def _precedes_inference(index: CaseIndex, line: Evidence, row: OutageRow) -> bool:
+    """Return whether a line of an inferred downtime only shows that its guest had been running."""
     at = index.time_of(line)
-    return at is not None and at.us < row.start_us - SAME_TIME_US
+    return row.basis == "inferred" and at is not None and at.us < row.start_us - SAME_TIME_US
 
 
 def lines_of_return(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
     """Return what shows that a guest was back at the end of its row."""
     if row.effect in ("down", "paused"):
-        starts = lines_of_start(index, row.subject, end)
+        starts = lines_of_start(index, row.subject, end, row.start_us)
     else:
         starts = [line for task in _tasks_at(index, row.subject, end) for line in task.result_lines]
     own = [*starts, *select_naming(row.subject, reversed(row.evidence[1:]))]
@@ -202,9 +241,10 @@ def _tasks_at(index: CaseIndex, guest: str, moment: Instant) -> list[Action]:
     return [task for task in begun if task.has_succeeded and task.last_us >= moment.us - SAME_TIME_US]
 
 
-def lines_of_start(index: CaseIndex, guest: str, started: Instant) -> list[Evidence]:
+def lines_of_start(index: CaseIndex, guest: str, started: Instant, stopped_us: int = 0) -> list[Evidence]:
     """Return the result of the task that started or resumed a guest at a time."""
-    actions = index.actions.on_resource(Resource(ResourceKind.GUEST, guest), started.us - MINUTE, started.us + 1)
+    first_us = max(started.us - MINUTE, stopped_us - SAME_TIME_US)
+    actions = index.actions.on_resource(Resource(ResourceKind.GUEST, guest), first_us, started.us + 1)
     attempts = (action for action in actions if action.verb in (Verb.START, Verb.RESUME))
     starts = [attempt for attempt in attempts if attempt.has_succeeded is not False]
     return lines_of_result(index, starts[-1]) if starts else []
@@ -242,8 +282,8 @@ def lines_without_quorum(index: CaseIndex, node: str, lines: Sequence[Evidence])
     return [*listed, *(line for ring in rings if ring.fields.get("n") != "0" for line in ring.evidence[:1]), *lines]
 
 
-def _lines_of_shutdown(index: CaseIndex, row: OutageRow) -> list[Evidence]:
-    """Return the request for the shutdown that a row cites. The row itself begins with the units that were stopped."""
+def _lines_of_shutdown(index: CaseIndex, node: str, row: OutageRow) -> list[Evidence]:
+    """Return the request for the shutdown of a node during which a row began."""
     stops = index.dated_findings.around(row.start) if row.start and (row.planned or row.during_repair) else ()
-    planned = (stop for stop in stops if stop.class_ == "planned_shutdown")
-    return [line for stop in planned if not set(stop.evidence).isdisjoint(row.evidence[:1]) for line in stop.proof]
+    planned = (stop for stop in stops if stop.class_ == "planned_shutdown" and node in stop.nodes)
+    return [line for stop in planned for line in stop.proof]

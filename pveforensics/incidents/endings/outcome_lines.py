@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.circumstances.state_lines import lines_of_return, prove_row
+from pveforensics.incidents.circumstances.state_lines import lines_of_row_end, prove_row
 from pveforensics.incidents.failures import is_orderly_shutdown, last_lines_of, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Ending, Evidence, OutageRow
@@ -18,7 +18,9 @@ def lines_of_outcome(index: CaseIndex, incident: AssessedIncident) -> Iterator[E
     """Yield the lines, the best first. An outcome that is in doubt or only reported has none."""
     outcome = incident.outcome
     if outcome.status in _LASTING:
-        yield from (line for row in _list_rows(incident) if row.ongoing for line in prove_row(index, row))
+        lines = [line for row in _list_rows(incident) if row.ongoing for line in prove_row(index, row)]
+        latest = sorted(lines, key=lambda line: index.time_of(line) or Instant(0))[-1:]
+        yield from (*lines[:1], *latest, *lines)
         yield from (line for failure in incident.ongoing for line in failure.proof)
     elif outcome.end is not None and outcome.basis is not OutcomeBasis.REPORTED:
         yield from _signs_of_work(index, incident, outcome.end)
@@ -36,13 +38,13 @@ def _signs_of_work(index: CaseIndex, incident: AssessedIncident, end: Instant) -
     span = range(end.us - SAME_TIME_US, end.us + SAME_TIME_US + 1)
     for row in _list_rows(incident):
         if row.end_us in span and row.end_bound != "earliest":
-            yield from _lines_of_row_end(index, row, end)
+            yield from lines_of_row_end(index, row, end)
     for node in nodes_of(incident.view.group):
         yield from index.join_lines_at(node, end)
     # The proof that an outage is over can include the last error before it.
     for line in _proofs_of_recovery(index, incident, span):
         at = index.time_of(line)
-        if (at is None or at.us >= span.start) and line not in index.signs_of_polls:
+        if at and at.us >= span.start and line not in index.signs_of_polls:
             yield line
 
 
@@ -56,18 +58,3 @@ def _proofs_of_recovery(index: CaseIndex, incident: AssessedIncident, span: rang
         if finding.ending is Ending.RECOVERY and finding.end and finding.end.us in span:
             last_lines = index.lines_at(finding.end, last_lines_of([finding]))
             yield from (line for line in last_lines if line not in finding.proof)
-
-
-def _lines_of_row_end(index: CaseIndex, row: OutageRow, end: Instant) -> list[Evidence]:
-    """Return what shows that a guest, a node, its quorum or a service was back at the end of its row."""
-    node = row.subject.partition(":")[2]
-    if row.kind == "quorum":
-        gains = index.event_series(node, "corosync_quorum_gained").by_time.around(end, SAME_TIME_US)
-        return [line for gain in gains for line in gain.evidence[:1]]
-    if row.kind == "node":
-        return list(index.join_lines_at(node, end))
-    if row.kind == "service":
-        unit, _, node = node.partition("@")
-        started = index.event_series(node, "service.started").by_time.around(end, SAME_TIME_US)
-        return [line for start in started for line in start.evidence[:1] if unit in line.text]
-    return lines_of_return(index, row, end) if row.kind == "guest" else []

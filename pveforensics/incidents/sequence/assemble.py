@@ -104,7 +104,7 @@ class SequenceBuilder:
         entries = in_order(join_returns(condense_restarts(entries)))
         entries = add_logins(index, incident, list(join_neighbors(entries)))
         entries = [entry for entry in entries if entry.evidence and self._concerns_reader(entry)]
-        waits = (wait for wait in find_waits(index, incident, self._finder) if self._guest in ("", wait.guest))
+        waits = (wait for wait in find_waits(index, incident, self._finder) if self._guest in ("", wait.down.guest))
         return join_boots(add_delays(entries, waits))
 
     def list_latest(self, stated: Sequence[Entry]) -> Listing:

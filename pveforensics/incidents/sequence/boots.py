@@ -28,7 +28,7 @@ def add_delays(entries: Sequence[Entry], waits: Iterable[GuestWait]) -> list[Ent
     rows: dict[tuple[DelayReason, str], tuple[Entry, GuestWait]] = {}
     for wait in waits:
         if row := _find_row(wait, ends if wait.reason in _WITHOUT_FAILOVER else boots):
-            rows.setdefault((wait.reason, wait.guest), (row, wait))
+            rows.setdefault((wait.reason, wait.down.guest), (row, wait))
     by_row = group_by_key(rows.values())
     return [_with_waits(entry, by_row[entry]) if by_row[entry] else entry for entry in entries]
 
@@ -41,8 +41,10 @@ def _find_row(wait: GuestWait, rows: Sequence[Entry]) -> Entry | None:
 
 def _with_waits(entry: Entry, waits: Sequence[GuestWait]) -> Entry:
     alike = group_by_key(((wait.reason, wait.obstacle and wait.obstacle.id), wait) for wait in waits).values()
-    delays = [GuestDelay(same[0].reason, [wait.guest for wait in same], same[0].obstacle) for same in alike]
-    lines = distinct_lines(*entry.evidence, *(line for same in alike for line in same[0].evidence[:1]))
+    delays = [GuestDelay(same[0].reason, [wait.down.guest for wait in same], same[0].obstacle) for same in alike]
+    reasons = (line for same in alike for line in same[0].evidence[:1])
+    returns = (line for wait in waits for line in wait.down.interval.evidence[-1:])
+    lines = distinct_lines(*entry.evidence, *reasons, *returns)
     return replace(entry, delays=delays, evidence=lines, weight=Weight.ESSENTIAL)
 
 

@@ -11,7 +11,6 @@ from pveforensics.incidents.circumstances.failure_edges import (
     is_moment_of_recovery,
     is_wait_after_boot,
     lines_of_end,
-    peer_lines_at,
 )
 from pveforensics.incidents.circumstances.last_messages import is_logged_again, recurs_until_end
 from pveforensics.incidents.circumstances.state_lines import lines_without_quorum
@@ -19,6 +18,7 @@ from pveforensics.incidents.failures import is_only_ticket, is_risk, lines_of, n
 from pveforensics.incidents.incident_view import IncidentView, is_mirror, is_same_failure
 from pveforensics.incidents.sequence.entries import Edge, Entry, FailureEdge, Weight, group_simultaneous
 from pveforensics.incidents.start_times import first_seen
+from pveforensics.index.evidence import distinct_lines
 from pveforensics.model import Course, Criticality, Ending, Evidence, Finding
 from pveforensics.model.sequence import RowKind
 from pveforensics.timebase import MINUTE, Instant, Meaning
@@ -129,22 +129,15 @@ def _start_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) -
     first = group[0]
     lines = index.lines_at(at, lines_of(group))
     if first.is_node_end and first.course is Course.EVENT and at.meaning is not Meaning.ITSELF:
-        lines = _last_line_first(index, group, lines) or peer_lines_at(index, first, at)
+        lines = lines or index.cited_lines_at(at, first.nodes, "unreachable")
     if first.class_ == "quorum_loss" and first.nodes:
         lines = tuple(lines_without_quorum(index, first.nodes[0], lines))
     why = _why_start_is_inferred(first, at, has_line=bool(lines))
-    evidence = tuple(dict.fromkeys((*lines, *index.lines_of_failures(group)))) if why or not lines else lines
+    others = index.lines_of_failures(group) if why or not lines else []
+    evidence = distinct_lines(*lines, *(others[:3] if first.is_node_end else others))
     if first.impact.effect == "hung" and any(each.first.fields.get("state") == "unresponsive" for each in first.facts):
         at = at.meant_as(Meaning.DETECTED)  # A command times out only after the VM has stopped responding.
     return _entry(Edge.START, at, group, evidence, weight, why)
-
-
-def _last_line_first(index: CaseIndex, group: _Group, lines: Sequence[Evidence]) -> tuple[Evidence, ...]:
-    """Put the latest of the nodes' own lines first, because a node was still running when it wrote that line."""
-    nodes = nodes_of(group)
-    own = [(at.us, line.line, line) for line in lines if line.node in nodes and (at := index.time_of(line))]
-    latest = [line for _, _, line in sorted(own, key=lambda each: each[:2])[-1:]]
-    return tuple(dict.fromkeys((*latest, *lines)))
 
 
 def _why_start_is_inferred(finding: Finding, at: Instant, *, has_line: bool) -> str:
@@ -166,7 +159,7 @@ def _loss_entry(index: CaseIndex, at: Instant, group: _Group, weight: Weight) ->
     if at.meaning is Meaning.FENCE_ORDER:
         return _entry(Edge.LOSS_BEFORE_FENCE, at, group, lines_of(group), weight, "The loss itself is not in the logs.")
     edge = Edge.DROPOUT if follows_link_loss(index, tuple(nodes_of(group)), at) else Edge.LOSS
-    lines = index.lines_at(at, lines_of(group)) or peer_lines_at(index, group[0], at)
+    lines = index.lines_at(at, lines_of(group)) or index.cited_lines_at(at, group[0].nodes, "unreachable")
     return _entry(edge, at, group, lines or lines_of(group), weight, "" if lines else _APPROXIMATE)
 
 

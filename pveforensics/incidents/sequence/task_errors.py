@@ -7,6 +7,7 @@ from msgspec.structs import replace
 from pveforensics.findings.errors.error_messages import ErrorMessage, ErrorMessages
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.incidents.circumstances.state_lines import lines_of_failed_backups
 from pveforensics.incidents.disruptions import ROUNDING_US
 from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.record import AssessedIncident
@@ -27,10 +28,12 @@ def add_error(index: CaseIndex, incident: AssessedIncident, errors: ErrorMessage
     output = _find_output(errors, task) if errors and failures else None
     is_of_incident = any(failure in incident.view.findings for failure in failures)
     has_left_guest_down = task.verb is Verb.REBOOT and any(map(is_failed_start, failures))
+    span = task.at.us, entry.actions[-1].last_us + ROUNDING_US
+    of_guests = lines_of_failed_backups(index, entry.guests, task.node, span)
     return replace(
         entry,
         source=entry.source._replace(failures=failures, output=output, has_left_guest_down=has_left_guest_down),
-        evidence=distinct_lines(*_cite_error(task, failures, output), *entry.evidence),
+        evidence=distinct_lines(*_cite_error(task, failures, output), *entry.evidence, *of_guests),
         weight=Weight.ESSENTIAL if is_of_incident else entry.weight,
     )
 

@@ -18,7 +18,7 @@ class GuestWait(NamedTuple):
     """One delayed guest, with the time of the boot or the loss of a node whose row reports it."""
 
     reason: DelayReason
-    guest: str
+    down: GuestOutage
     node: str
     at: Instant | None
     evidence: Sequence[Evidence]
@@ -31,9 +31,10 @@ def find_waits(index: CaseIndex, incident: AssessedIncident, finder: Circumstanc
     if start_delay and not is_failed_start(start_delay.obstacle):
         reason = _reason_of(index, start_delay)
         obstacle = start_delay.obstacle if reason is DelayReason.OBSTACLE else None
-        nodes = {down.guest: down.node_after or down.node_before for down in incident.guests}
-        for guest in filter(nodes.__contains__, start_delay.guests):  # A report on one guest lacks the others.
-            yield GuestWait(reason, guest, nodes[guest], start_delay.booted, start_delay.evidence, obstacle)
+        downtimes = {down.guest: down for down in incident.guests}
+        for down in filter(None, map(downtimes.get, start_delay.guests)):  # A report on one guest lacks the others.
+            node = down.node_after or down.node_before
+            yield GuestWait(reason, down, node, start_delay.booted, start_delay.evidence, obstacle)
     stops = find_guest_stops_of_round(index, view.group) if is_orderly_shutdown(view.head) else incident.guests
     explained = _find_explained_guests(incident)
     for down in stops:
@@ -69,11 +70,12 @@ def _find_wait_after_boot(index: CaseIndex, down: GuestOutage) -> Iterator[Guest
     boot = index.series(f"node:{node}", "running").starts.first_after(down.down_from) if down.down_from else None
     booted = boot.start if boot else None
     if "left_out" in down.interval.fields or down.stays_down == "no_onboot":
-        yield GuestWait(DelayReason.NO_AUTOSTART, down.guest, node, booted, down.interval.evidence[-1:])
+        options = [line for line in down.interval.evidence if "onboot" in line.text]
+        yield GuestWait(DelayReason.NO_AUTOSTART, down, node, booted, options)
     elif down.awaits_quorum and not down.stays_down:
-        yield GuestWait(DelayReason.NO_QUORUM, down.guest, node, booted, ())
+        yield GuestWait(DelayReason.NO_QUORUM, down, node, booted, ())
     elif cause and down.unplanned_from and cause.subject.startswith("service:pve-cluster@"):
-        yield GuestWait(DelayReason.OBSTACLE, down.guest, node, cause.start, lines_of([cause]), cause)
+        yield GuestWait(DelayReason.OBSTACLE, down, node, cause.start, lines_of([cause]), cause)
 
 
 def _find_missing_failover(
@@ -81,7 +83,7 @@ def _find_missing_failover(
 ) -> Iterator[GuestWait]:
     """Yield why HA did not recover a guest that went down with its node, if that cost it time."""
     if removal := finder.removal_from_ha(down):
-        yield GuestWait(DelayReason.REMOVED_FROM_HA, down.guest, down.node_before, down.down_from, removal.evidence)
+        yield GuestWait(DelayReason.REMOVED_FROM_HA, down, down.node_before, down.down_from, removal.evidence)
     elif down.down_to is None or down in incident.details.unmanaged:
         for state in index.series(f"failover:{down.guest}", "unmanaged").starting_at(down.interval.start):
-            yield GuestWait(DelayReason.NOT_IN_HA, down.guest, down.node_before, down.down_from, state.evidence)
+            yield GuestWait(DelayReason.NOT_IN_HA, down, down.node_before, down.down_from, state.evidence)

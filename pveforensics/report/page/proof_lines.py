@@ -13,10 +13,11 @@ from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.report.content import ReportContent, location_of
 from pveforensics.report.page.log_pane import LogPane
 from pveforensics.report.page.quotes import has_own_timestamp
+from pveforensics.report.phrases import time_us
 from pveforensics.report.story.proofs import TASK_FOLDER, common_time_us
+from pveforensics.summary.citations import MOST_CITED
 from pveforensics.timebase import SECOND, rfc3339
 
-_MOST_LINES = 16
 _LONGEST_LINE = 600
 _EPOCH_OF_ROW = LazyPattern(r"(?:time|changed)=(\d{10})(?= )")
 """A row of the lists of `collect` has the time of the collection, but states its own."""
@@ -50,11 +51,14 @@ class ProofWriter:
         self._report = report
         self._pane = pane
         self._anchors = (f"{prefix}l{number}" for number in count(1))
+        boots = ((boot, key) for node in report.doc.nodes for boot in node.boots for key in boot.evidence[:1])
+        self._boot_times = {key: boot.start for boot, key in boots if boot.start}
+        self._log_ends = {(gap.subject, time_us(gap.start)) for gap in report.doc.intervals if gap.state == "ended"}
 
-    def write(self, keys: Iterable[str], most: int = _MOST_LINES) -> OpenedProof | None:
+    def write(self, keys: Iterable[str], most: int = MOST_CITED) -> OpenedProof | None:
         """Return the proof with these lines, or None if the report has none of them."""
         evidence = self._report.doc.evidence
-        written = (self._write_line(evidence[key]) for key in keys if key in evidence)
+        written = (self._write_line(evidence[key], self._boot_times.get(key)) for key in keys if key in evidence)
         # Several files can have the same message.
         copies = group_by_key(((line.time, line.node, line.text), line) for line in written)
         lines = [max(equal, key=lambda line: bool(line.row)) for equal in copies.values()]
@@ -62,7 +66,13 @@ class ProofWriter:
             return None
         return OpenedProof(next(self._anchors), lines[:most], len(lines[most:]))
 
-    def _write_line(self, line: schema.Evidence) -> ProofLine:
+    def _note_on(self, line: schema.Evidence, us: int | None, note_in_pane: str) -> str:
+        if line.written and us and (f"node:{line.node}", us) in self._log_ends:
+            return "the log of this boot ends at this time"
+        return "" if note_in_pane.endswith(".") else note_in_pane  # Whole sentences repeat the story.
+
+    def _write_line(self, line: schema.Evidence, boot: str | None) -> ProofLine:
+        """Return a line. The separator of a journal has no time of its own, and gets that of its `boot`."""
         clock = self._report.clock
         if stated := _EPOCH_OF_ROW.match(line.text):
             line = replace(line, at=rfc3339(int(stated[1]) * SECOND), written=stated[0])
@@ -70,12 +80,12 @@ class ProofWriter:
         is_of_task = TASK_FOLDER in line.path or "UPID:" in line.text
         is_dated = not is_of_task or (bool(line.written) and has_own_timestamp(line))
         us = common_time_us(self._report, line) if is_dated else None
-        label = "" if line.written or line.derived else "collected "
+        us = time_us(boot) if line.at is None else us
+        label = "" if any((line.written, line.derived, line.at is None)) else "collected "
         time, utc = ("", "") if us is None else (label + clock.stamp(us), label + clock.utc.stamp(us))
         text = line.text.strip() if us is None else _without_header(line)
         row = self._pane.row_of(line) if self._pane else None
-        # The other notes repeat the story.
-        note = row.line.note if row and not row.line.note.endswith(".") else ""
+        note = self._note_on(line, us, row.line.note if row else "")
         node = "" if line.node == UNKNOWN_NODE else line.node
         return ProofLine(time, utc, node, _without_middle(text), note, row.anchor if row else "", location_of(line))
 

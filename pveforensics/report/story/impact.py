@@ -18,7 +18,7 @@ from pveforensics.report.story.rows import select_rows
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.unavailable import SharedRow, write_rows
-from pveforensics.summary.citations import MOST_COUNTED
+from pveforensics.summary.citations import MOST_COUNTED, join_proofs
 from pveforensics.timebase import FOREVER_US, SECOND
 
 _SHORT_OUTAGE_S = 120
@@ -72,30 +72,21 @@ def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: b
 def _prove_row(view: Viewpoint, group: SharedRow) -> list[str]:
     """Return the lines of each subject of a row."""
     by_subject = group_by_key((row.subject, row) for row in view.report.outages_of(view.id))
-    lines = (key for total in group[:MOST_COUNTED] for key in _prove_total(total, by_subject[total.first.subject]))
-    return list(dict.fromkeys(lines))
+    proofs = [_prove_total(total, by_subject[total.first.subject]) for total in group[:MOST_COUNTED]]
+    return list(dict.fromkeys(join_proofs(proofs))) if all(proofs) else []
 
 
 def _prove_total(total: SubjectTotal, rows: Sequence[schema.OutageRow]) -> list[str]:
-    """Return the lines of the lasting or else the first outage of a subject, and then those of each period."""
-    own = _select_rows(total, rows)
+    """Return the lines of all outages of a subject, first those of a lasting one. Later ones alone do not show it."""
+    own = sorted(_select_rows(total, rows), key=lambda row: not row.ongoing)
     opening = [row for row in own if row.ongoing or time_us(row.start) == total.first.start_us] or own
-    proven = [row for row in opening if row.proof]
-    if not proven:
-        return []
-    main = min(proven, key=lambda row: (not row.ongoing, row.planned != total.first.planned))
-    starts = {period[0].start_us for period in total.periods}
-    return [*main.proof, *(key for row in own if time_us(row.start) in starts for key in row.proof)]
+    return list(dict.fromkeys(key for row in own for key in row.proof)) if any(row.proof for row in opening) else []
 
 
 def _select_rows(total: SubjectTotal, rows: Sequence[schema.OutageRow]) -> list[schema.OutageRow]:
     spans = [(row.start_us, row.end_us) for row in total.rows if not row.is_reported]
-    return [row for row in rows if _count_overlaps(row, spans)]
-
-
-def _count_overlaps(row: schema.OutageRow, spans: Sequence[tuple[int, int]]) -> int:
-    start_us, end_us = time_us(row.start) or 0, time_us(row.end) or FOREVER_US
-    return sum(start_us <= last_us and first_us <= end_us for first_us, last_us in spans)
+    times = ((row, time_us(row.start) or 0, time_us(row.end) or FOREVER_US) for row in rows)
+    return [row for row, start, end in times if any(start <= last and first <= end for first, last in spans)]
 
 
 def _last_backup(view: Viewpoint, subjects: Sequence[str]) -> str:
@@ -130,7 +121,9 @@ def tell_alerts(view: Viewpoint) -> Iterator[schema.StoryStatement]:
     others = view.impact if not view.incident.hazard else [row for row in view.impact if not _has_left_data(row)]
     if losses := list(filter(has_lost_data, others)):
         text = describe_data_loss(losses, view.report.doc.downtimes)
-        yield _alert("Data loss", StatementKind.DATA_LOSS, text, _prove_losses(view, losses))
+        incidents = filter(None, (view.report.summaries.get(row.incident) for row in losses))
+        lines = [key for incident in incidents for key in incident.lines.data_loss]
+        yield _alert("Data loss", StatementKind.DATA_LOSS, text, lines)
     elif not (lasting or view.incident.hazard):
         yield from _state_critical_rating(view)
 
@@ -145,12 +138,8 @@ def _state_critical_rating(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 def _prove_lasting(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> list[str]:
     guests = {row.guest for row in rows}
-    return [key for row in view.report.doc.outages if row.ongoing and row.subject in guests for key in row.proof]
-
-
-def _prove_losses(view: Viewpoint, rows: Sequence[schema.ImpactRow]) -> list[str]:
-    incidents = filter(None, (view.report.summaries.get(row.incident) for row in rows))
-    return [key for incident in incidents for key in incident.lines.data_loss]
+    proofs = {row.subject: row.proof for row in view.report.doc.outages if row.ongoing and row.subject in guests}
+    return join_proofs(list(proofs.values())) if all(proofs.values()) else []
 
 
 def _has_left_data(row: schema.ImpactRow) -> bool:

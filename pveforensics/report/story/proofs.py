@@ -27,7 +27,8 @@ TIME_OF_DAY = LazyPattern(r"(?<![\d:])\d\d:\d\d(?=:\d\d)")
 
 
 _Lines = Sequence[schema.Evidence]
-_Step = schema.StoryRow | schema.ResponseStep | schema.SequenceRow
+_Rows = Sequence[schema.SequenceRow]
+_Claim = schema.SequenceRow | schema.OutageRow | schema.Finding | schema.Reason
 
 
 class ProvenClaim(StrEnum):
@@ -48,8 +49,8 @@ def find_proofs(view: Viewpoint) -> list[schema.StoryProof]:
     if not view.has_proof:
         return []
     report, incident = view.report, view.incident
-    end_us = time_us(incident.outcome.end) if view.status == Status.RECOVERED else None
-    of_recovery = [] if end_us is None else _prove_recovery(report, incident, end_us)
+    of_outcome = incident.lines.outcome if view.status == Status.RECOVERED else ()
+    of_recovery = [report.doc.evidence[key] for key in of_outcome if key in report.doc.evidence]
     keys = report.keys_of_lines
     return [
         schema.StoryProof(claim=claim.value, evidence=list(dict.fromkeys(keys[line] for line in lines)))
@@ -99,24 +100,19 @@ def _prove_failure(report: ReportContent, incident: schema.IncidentSummary) -> _
     return [line for line in lines if is_trouble(line.text)] if lines and _ROUTINE.search(lines[0].text) else lines
 
 
-def _find_origin(report: ReportContent, incident: schema.IncidentSummary) -> tuple[list[schema.Finding], _Lines]:
-    """Return the first fault with its proof, unless it is the main failure."""
-    origins = report.look_up([incident.cause.finding] if incident.cause.finding != incident.head else [])
-    return origins, [line for origin in origins for line in _proof_of(report, origin.id)]
-
-
 def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_failure: _Lines) -> list[_Lines]:
     """Return the lines of what began the outage, and those that say why it failed. Often, these are the same."""
     shown = _select_logged(report, of_failure)[:1]
     rows = report.sequences.get(incident.incident, schema.EventSequence()).rows
-    events = [row for row in rows if row.kind == RowKind.FAILURE]
-    triggers = _find_triggers(report, incident)
+    events = _find_failures(report, incident, rows)
+    triggers = [row for row in rows if row.mark == RowMark.TRIGGER]
     # A task can end with OK although one of its steps failed.
     of_event = [line for line in _lines_of(report, events[:1]) if not _SUCCESS.search(line.text)]
     of_opening = _lines_of(report, triggers[:1]) or of_event
     if of_opening and (of_opening[0] in shown or _is_stop_of_guest(report, incident, of_opening[0])):
         of_opening = []
-    origins, of_origin = _find_origin(report, incident)
+    origin_ids = list({incident.cause.finding} - {incident.head})
+    origins, of_origin = report.look_up(origin_ids), _proof_of(report, *origin_ids)
     if shown:
         reasons = _find_reasons(report, incident, shown[0])
     else:
@@ -127,9 +123,12 @@ def _prove_cause(report: ReportContent, incident: schema.IncidentSummary, of_fai
     return [of_opening] if is_origin else [of_opening, [*of_origin, *reasons]]
 
 
-def _find_triggers(report: ReportContent, incident: schema.IncidentSummary) -> list[schema.SequenceRow]:
-    rows = report.sequences.get(incident.incident, schema.EventSequence()).rows
-    return [row for row in rows if row.mark == RowMark.TRIGGER]
+def _find_failures(report: ReportContent, incident: schema.IncidentSummary, rows: _Rows) -> list[_Claim]:
+    """Return the failures of a list. A crash replaces its row, whose last line of the node is no cause."""
+    heads = report.look_up([incident.head])
+    crashes = {key: head for head in heads if head.class_ == "unclean_boot" for key in head.evidence}
+    failures = (row for row in rows if row.kind == RowKind.FAILURE)
+    return [next(filter(None, map(crashes.get, row.evidence)), row) for row in failures]
 
 
 def _find_other_errors(report: ReportContent, incident: schema.IncidentSummary, lines: _Lines) -> _Lines:
@@ -162,26 +161,12 @@ def _find_reasons(report: ReportContent, incident: schema.IncidentSummary, shown
     return [] if lines and is_specific(shown.text) else lines
 
 
-def _lines_of(
-    report: ReportContent,
-    claims: Iterable[_Step | schema.OutageRow | schema.Finding | schema.Reason],
-) -> _Lines:
+def _lines_of(report: ReportContent, claims: Iterable[_Claim]) -> _Lines:
     return [report.doc.evidence[key] for claim in claims for key in claim.evidence if key in report.doc.evidence]
 
 
-def _proof_of(report: ReportContent, finding_id: str) -> _Lines:
-    return [report.doc.evidence[key] for finding in report.look_up([finding_id]) for key in report.proof_of(finding)]
-
-
-def _prove_recovery(report: ReportContent, incident: schema.IncidentSummary, end_us: int) -> _Lines:
-    """Return the lines from the time of the recovery. An outage whose end is only inferred has none."""
-    ended = (row for row in report.outages_of(incident.incident) if time_us(row.end) == end_us)
-    steps: list[_Step] = [*report.timelines[incident.incident], *incident.response]
-    at_recovery = (step for step in steps if time_us(step.at) == end_us)
-    # A link comes up just before quorum returns, so the line that dates the recovery goes first.
-    of_steps = sorted(_lines_of(report, at_recovery), key=lambda line: common_time_us(report, line) != end_us)
-    lines = (*reversed(_lines_of(report, ended)), *of_steps)
-    return [line for line in lines if _is_at(line, end_us, report)]
+def _proof_of(report: ReportContent, *ids: str) -> _Lines:
+    return [report.doc.evidence[key] for finding in report.look_up(ids) for key in report.proof_of(finding)]
 
 
 def _select_logged(report: ReportContent, lines: _Lines) -> _Lines:
@@ -200,12 +185,6 @@ def _stands_alone(report: ReportContent, row: schema.Evidence) -> bool:
     if _GUEST_CONFIGURATION.search(row.path):
         return ",ip=" not in row.text  # The brief hides the address that it is about.
     return row.path in report.log_paths or is_trouble(row.text) or bool(_FAULTY_STATE.search(row.text))
-
-
-def _is_at(line: schema.Evidence, us: int, report: ReportContent) -> bool:
-    """Return whether a line was written at a time of the common clock."""
-    written_us = common_time_us(report, line)
-    return written_us is not None and abs(written_us - us) <= SECOND
 
 
 def common_time_us(report: ReportContent, line: schema.Evidence) -> int | None:

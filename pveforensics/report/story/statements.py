@@ -8,7 +8,7 @@ from pveforensics.case import schema
 from pveforensics.common.sentence_spans import find_sentences
 from pveforensics.model import SentenceBasis
 from pveforensics.model.hedges import limit_basis, lowest_basis
-from pveforensics.summary.citations import MOST_COUNTED, MOST_LINES
+from pveforensics.summary.citations import MOST_CITED
 
 
 class StoryPart(StrEnum):
@@ -28,9 +28,6 @@ class StoryPart(StrEnum):
     FOLLOW_UP = "follow_up"
     REPAIR = "repair"
     ACTIVITY = "activity"
-
-
-_AT_TOP = (StoryPart.TITLE, StoryPart.LEAD, StoryPart.STATUS, StoryPart.ALERT)
 
 
 class StatementKind(StrEnum):
@@ -84,9 +81,8 @@ def highest_basis(kind: StatementKind) -> StoryBasis:
 def state(
     part: StoryPart, kind: StatementKind, basis: StoryBasis, text: str, evidence: Iterable[str] = ()
 ) -> schema.StoryStatement:
-    """Return a statement with its first few lines. Its basis is no higher than its kind and its hedge allow."""
-    # The lines at the top were selected for their sentences. Those of the others begin with the best.
-    lines = list(dict.fromkeys(evidence))[: MOST_COUNTED if part in _AT_TOP else MOST_LINES]
+    """Return a statement with its lines. Its basis is no higher than its kind and its hedge allow."""
+    lines = list(dict.fromkeys(evidence))[:MOST_CITED]
     basis = limit_basis(lowest_basis(basis, highest_basis(kind)), text)
     return schema.StoryStatement(part=part.value, kind=kind.value, basis=basis.value, text=text, evidence=lines)
 

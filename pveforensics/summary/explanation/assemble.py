@@ -81,7 +81,7 @@ def _find_mechanisms(incident: AssessedIncident) -> Iterator[ExplanationSentence
     minutes = incident.fence.last_minutes
     if minutes and all(minute.fields["mechanism"] in WITHOUT_QUORUM for minute in minutes):
         yield ExplanationSentence(kind, _SELF_FENCE)
-    lines = tuple(line for minute in minutes for line in minute.evidence) or tuple(lines_of(view.group))
+    lines = (*(line for minute in minutes for line in minute.evidence), *view.head.proof)
     yield from (ExplanationSentence(kind, text, lines) for text in describe_lost_locks(minutes))
     for failure in (*incident.graver_effects, view.head, incident.cause.finding):
         if failure.headline.mechanism and not is_risk(failure):

@@ -13,12 +13,12 @@ from pveforensics.incidents.recoveries import RecoveryKind
 from pveforensics.incidents.sequence.entries import Edge, Entry, ListedActions, ListedRecoveries, Upgrade
 from pveforensics.incidents.sequence.logged_events import LOGGED_EVENTS
 from pveforensics.model import Event, Evidence, SentenceBasis, StoryRow, join_names
-from pveforensics.model.actions import ActionTrace, Delivery, Login, Notification, Verb
+from pveforensics.model.actions import Action, ActionTrace, Delivery, Login, Notification, Verb
 from pveforensics.model.changes import Change
 from pveforensics.model.response import ActionResult
 from pveforensics.model.sequence import SequenceRow
 from pveforensics.model.wording import count_words, list_guests, list_nodes, with_actor
-from pveforensics.summary.citations import MOST_COUNTED, lines_of_reason
+from pveforensics.summary.citations import MOST_COUNTED, first_lines, lines_of_reason, lines_of_subjects
 from pveforensics.summary.clauses import as_sentence
 from pveforensics.summary.quotes import quote_message
 from pveforensics.summary.sequence.recoveries import word_recoveries
@@ -42,10 +42,11 @@ _LOST_ALERTS = {
 
 def write_rows(logs: LogContext, entries: Sequence[Entry], fix: IncidentFix = IncidentFix()) -> tuple[SequenceRow, ...]:
     """Return the rows of one list. `fix` is what is known about the end of its fault."""
-    return tuple(_write_row(each, _word_entry(logs, each, entries, fix), word_remarks(logs, each)) for each in entries)
+    return tuple(_write_row(logs, each, _word_entry(logs, each, entries, fix)) for each in entries)
 
 
-def _write_row(entry: Entry, wording: RowWords, remarks: str) -> SequenceRow:
+def _write_row(logs: LogContext, entry: Entry, wording: RowWords) -> SequenceRow:
+    remarks = word_remarks(logs, entry)
     text = wording.text + remarks + _word_earlier_login(entry)
     short = wording.short + remarks
     return SequenceRow(
@@ -60,34 +61,47 @@ def _write_row(entry: Entry, wording: RowWords, remarks: str) -> SequenceRow:
         basis="inferred" if _is_inferred(entry) else "logged",
         result=_result_of(entry),
         mark=entry.mark,
-        evidence=() if _is_unlogged(entry) else tuple(dict.fromkeys((*entry.evidence, *_lines_of_content(entry)))),
+        evidence=_cite_row(logs, entry),
         bound=_bound_of_row(entry),
         is_key=entry.is_key,
     )
 
 
-def _is_unlogged(entry: Entry) -> bool:
-    """Return whether a row is the return of a QDevice, which follows only from the end of its errors."""
-    return isinstance(entry.source, ListedRecoveries) and entry.source.returns[0].kind is RecoveryKind.QDEVICE
+def _cite_row(logs: LogContext, entry: Entry) -> tuple[Evidence, ...]:
+    """Return the lines for each part, subject and time of a row."""
+    if isinstance(entry.source, ListedRecoveries) and entry.source.returns[0].kind is RecoveryKind.QDEVICE:
+        return ()  # Its return follows only from the end of its errors.
+    lines = [*entry.evidence, *_lines_of_content(entry), *(entry.login.evidence[:1] if entry.login else ())]
+    lines += lines_of_subjects(logs, entry.findings if entry.edge is Edge.START else (), lines)
+    return tuple(dict.fromkeys(logs.with_times(lines, entry.at, entry.last)))
+
+
+def _lines_of_actions(actions: Sequence[Action]) -> Iterator[Evidence]:
+    """Yield each action with its files, and the results of restarts and of failed attempts."""
+    yield from (line for action in actions for line in (*action.evidence[:1], *action.file_lines))
+    with_result = (action for action in actions if action.verb is Verb.RESTART or action.has_succeeded is False)
+    yield from (line for action in with_result for line in action.result_lines)
+
+
+def _lines_of_onset(entry: Entry) -> Iterator[Evidence]:
+    """Yield the further signs of a failure that its first line does not show."""
+    if mark := _MARKS_OF_CHANGES.get(entry.findings[0].rule):
+        yield from [line for line in lines_of(entry.findings) if mark in line.text and line not in entry.evidence][:2]
+    if entry.findings[0].class_ == "network_failure":
+        yield from first_lines(lines_of(entry.findings))
 
 
 def _lines_of_content(entry: Entry) -> Iterator[Evidence]:
-    """Yield the lines that do not date a row: its files, its result or repeat, what it stopped, and why it failed."""
-    yield from (line for action in entry.actions for line in action.file_lines)
-    yield from _lines_of_second_event(entry)
+    """Yield the lines that do not date a row: its actions and further signs, what it stopped, and why it failed."""
+    yield from _lines_of_actions(entry.actions[:MOST_COUNTED])
+    yield from _lines_of_onset(entry) if entry.edge is Edge.START else ()
     failures = entry.findings if entry.details else ()
+    yield from (line for failure in failures[:1] if failure.headline.consequence for line in failure.proof)
     if isinstance(entry.source, ListedActions):
         failures = entry.source.failures
         yield from (line for stop in entry.source.stopped_guests[:MOST_COUNTED] for line in stop.evidence[:1])
     if explained := next((failure for failure in failures if failure.headline.because), None):
         yield from lines_of_reason(explained)
-
-
-def _lines_of_second_event(entry: Entry) -> Iterator[Evidence]:
-    """Yield the start that completes a restart, the return of a link that flapped, or the end of a wait."""
-    yield from (line for action in entry.actions if action.verb is Verb.RESTART for line in action.result_lines)
-    if entry.edge is Edge.START and (mark := _MARKS_OF_CHANGES.get(entry.findings[0].rule)):
-        yield from [line for line in lines_of(entry.findings) if mark in line.text and line not in entry.evidence][:2]
 
 
 def _result_of(entry: Entry) -> ActionResult:

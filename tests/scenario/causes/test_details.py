@@ -265,7 +265,7 @@ def test_guests_outside_ha_waited_for_their_node(guests):
     names = [f"VM {vmid}" for vmid in guests]
     [sentence] = explanations(report, "HA", "gamma", *names)
     assert "VM 100" not in sentence.text
-    assert sentence.evidence[-1].path.endswith("resources.cfg")
+    assert any(line.path.endswith("resources.cfg") for line in sentence.evidence)
     assert all(name in prevention(report)[0] for name in names)
 
 

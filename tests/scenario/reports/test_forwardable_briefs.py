@@ -73,8 +73,8 @@ def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
     [
         ("idmap-not-delegated-during", ["newgidmap failed", "startup for container '201' failed"]),
         ("config-db-duplicate-during", ["duplicate name '100.conf'", "repeated too quickly"]),
-        ("share-hangs-until-reset", ["unable to activate storage 'synology'"]),
-        ("vm-killed", ["7003.scope: Deactivated", "VM 7003 started"]),
+        ("share-hangs-until-reset", ["unable to activate storage 'synology'", "Started pve-container@201"]),
+        ("vm-killed", ["7003.scope: Deactivated", "qmstart:7003"]),
         ("second-address-in-migration-network", ["-get_migration_ip' failed"]),
         ("power-cut-one-node-returns", ["19:38:05 2026 - crash", "vzstart:162"]),
         ("corosync-nic-renamed", ["nic1: interface not recognized"]),

@@ -47,7 +47,7 @@ def find_statement(report, kind, words):
         ("14-unreplicated-container-fails-over", "remark", "VM 124", r"'vm:124': state changed .* to 'fence'"),
         ("14-unreplicated-container-fails-over", "state", "has not rejoined", r"Members left: 3$"),
         ("14-unreplicated-container-fails-over", "still_affected", "CT 150", r"150:0:bookings:stopped"),
-        ("13-weekly-replica-started-manually", "hazard", "from its replica", r"VM 301 started"),
+        ("13-weekly-replica-started-manually", "hazard", "from its replica", r":qmstart:301:\S+ OK$"),
         ("28-corosync-config-unparsable", "remark", "syntax error", r"parser error"),
         ("40-one-of-two-nodes-off", "state", "VM 201 is down", r"\b201\b"),
         ("19-wrong-guest-destroyed", "data_loss", "restored", r":vzrestore:110:"),
@@ -133,7 +133,7 @@ FIRST_CUSTOMERS = "../customers-1/"
 @pytest.mark.parametrize(
     ("episode", "kind", "words", "line"),
     [
-        ("03-ha-local-directory", "occurrence", "reset by its watchdog", r"exit watchdog-mux with active"),
+        ("03-ha-local-directory", "occurrence", "reset by its watchdog", r"watchdog expired"),
         ("03-ha-local-directory", "occurrence", "lost quorum", r"non-primary component"),
         ("26-bridge-port-wrong", "remark", "starting at", r" 01:54:"),
     ],
@@ -260,11 +260,12 @@ def all_lines(report, claim):
 
 
 @pytest.mark.parametrize("kind", ["failure", "occurrence"])
-def test_an_unclean_shutdown_cites_the_loss_of_the_member_and_then_the_next_boot(kind):
+def test_an_unclean_shutdown_cites_the_loss_of_the_member_its_last_line_and_the_next_boot(kind):
     report = report_of(FIRST_CUSTOMERS + "07-node-loses-power")
-    loss, boot = all_lines(report, find_statement(report, kind, "went down unexpectedly"))[:2]
-    assert loss.text.endswith("Members left: 3")
-    assert boot.text.startswith("-- Boot ")
+    lines = all_lines(report, find_statement(report, kind, "went down unexpectedly"))
+    assert lines[0].text.endswith("Members left: 3")
+    boot = next(line for line in lines if line.text.startswith("-- Boot "))
+    assert boot.before[-1] in [line.text for line in lines]
 
 
 @pytest.mark.parametrize("kind", ["failure", "occurrence"])
@@ -289,7 +290,7 @@ def test_data_at_risk_cites_the_recovery_by_ha_and_then_the_start_on_the_replica
     report = report_of(FIRST_CUSTOMERS + "16-failover-to-old-replica")
     recovery, start = all_lines(report, find_statement(report, "hazard", "from its replica"))[:2]
     assert recovery.text.endswith("recover service 'vm:122' from fenced node 'bne-pve2' to node 'bne-pve3'")
-    assert re.search(r"bne-pve3 .*VM 122 started", start.text)
+    assert re.search(r"bne-pve3 .*:qmstart:122:\S+ OK$", start.text)
 
 
 def test_a_moved_configuration_cites_the_task_that_dates_it_and_as_the_fix_the_one_that_succeeded():
@@ -366,3 +367,30 @@ def test_a_long_line_keeps_the_error_at_its_end():
     text = _without_middle("kvm: -blockdev " + "x" * 2000 + ": Read-only file system")
     assert re.fullmatch(r"kvm: -blockdev x+ … \[cut: 2,038 characters\] … x+: Read-only file system", text)
     assert len(text) < 700
+
+
+def test_a_crash_in_a_log_without_separators_cites_the_line_before_the_next_boot():
+    report = report_of_recording("reset-damages-root-disk")
+    last, boot = all_lines(report, find_statement(report, "failure", "went down unexpectedly"))[:2]
+    assert "Linux version" in boot.text
+    assert (last.line, last.text[11:19]) == (boot.line - 1, "11:51:14")
+
+
+def test_the_page_marks_the_last_line_of_a_boot_and_dates_the_next_boot():
+    top = report_html(report_of(FIRST_CUSTOMERS + "15-lone-server-loses-power")).partition("<h1")[2]
+    proof = re.search(r'<span class="proof".*?</span></span>', top)[0]
+    last, boot = proof.split("the log of this boot ends at this time")
+    assert "-- Boot " not in last
+    assert re.search(r"\d\d:\d\d:\d\d.*-- Boot ", boot)
+
+
+def test_a_statement_about_several_guests_cites_the_start_of_each():
+    report = report_of_recording("reset-damages-root-disk")
+    lines = all_text(report, find_statement(report, "remark", "5 guests were down"))
+    assert all(re.search(rf"\b{guest}\b", lines) for guest in (3001, 3002, 3003, 3101, 3102))
+
+
+def test_a_headline_cites_each_node_that_left_and_the_reset_that_followed():
+    report = report_of_recording("two-nodes-shut-down")
+    lines = all_text(report, find_statement(report, "failure", "pve2 and pve3"))
+    assert all(words in lines for words in ("Members left: 2", "Sync left[1]: 3", "watchdog expired"))
