@@ -78,6 +78,8 @@ class LogLines:
         self._starts: dict[int, Instant | None] = {}
         self._is_long = any(block.packed is None for block in log.blocks)
         self._readings: dict[tuple[int, ...], SpanIndex[DatedLine]] = {}
+        # The periods of several incidents overlap, so that most lines are asked for more than once.
+        self._dated: dict[tuple[int, str], DatedLine] = {}
 
     def read(self, period: ExcerptPeriod) -> tuple[list[DatedLine], int]:
         """Return the kept lines of a period, and an estimate of how many others the log has in it."""
@@ -208,6 +210,10 @@ class LogLines:
         """Yield the dated lines of some blocks. A line without a timestamp continues the line above it."""
         above: DatedLine | None = None
         for number, text in numbered:
+            if (number, text) in self._dated:
+                above = self._dated[number, text]
+                yield above
+                continue
             head, program, message = self._split(text)
             line = self.log.line_in_file(number)
             if head is not None and head.stamp is not None:
@@ -216,6 +222,7 @@ class LogLines:
                     node = self._names.node_of_line(head.host, self.log.path)
                     at = self._clock.common_time(number, node, own)
                     above = DatedLine(at, node, self.log.path, line, number, program, message)
+                    self._dated[number, text] = above
                     yield above
             elif above is not None and self._continues(text, number - above.order):
                 shown = WITHHELD if above.message.endswith(WITHHELD) else withhold_from_message(above.program, message)
