@@ -69,14 +69,14 @@ install-debian:
 	@$(MAKE) -s $(ON_DEBIAN) types wheel
 
 # Users also have a newer Python than that of .python-version. There, pip compiles lz4, which has no wheel for it.
-# Optimizing it would take a minute. pip also builds the program, unless WHEEL_FILE names a built wheel.
+# It also builds the program, unless WHEEL_FILE names a built wheel.
 LATEST_PYTHON ?= python3.15
 LATEST_BIN    := build/latest/bin
 WHEEL_FILE    ?= .
 test-latest:
 	@$(LATEST_PYTHON) -m venv --clear build/latest
-	@CFLAGS=-O0 PIP_BUILD_CONSTRAINT=$(CURDIR)/constraints.txt $(LATEST_BIN)/python -m pip install -q --disable-pip-version-check \
-		--no-compile --no-cache-dir -c constraints.txt -r requirements-test.txt $(WHEEL_FILE)
+	@PIP_BUILD_CONSTRAINT=$(CURDIR)/constraints.txt $(LATEST_BIN)/python -m pip install -q --disable-pip-version-check \
+		--no-compile -c constraints.txt -r requirements-test.txt $(WHEEL_FILE)
 	@$(LATEST_BIN)/pveforensics demo --quiet --output build/latest/demo.html
 	@$(LATEST_BIN)/python -P -m pytest -q --suite=short $(or $(TESTS),tests/golden/test_reports.py)
 
