@@ -32,12 +32,13 @@ def select_ports(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> It
     positions = log.places_of(index, lambda signature: signature.kind == "bridge_port_state")
     lines = log.columns.line[positions]
     uplinks = [record for record in scan.records if record.kind == "bridge_port_down"][-_LAST_TEARDOWNS:]
-    joint_exits = lines[_starts_of_joint_exits(log, positions)].tolist()
+    is_disabled = log.eight_bytes(positions, len(_DISABLED)).view("S8") == _DISABLED[:8]
+    joint_exits = lines[_starts_of_joint_exits(log, positions, is_disabled)].tolist()
     teardowns = (*(uplink.line for uplink in uplinks), *joint_exits[-_LAST_TEARDOWNS:])
     if not teardowns:
         return
     following = {position for line in teardowns for position in positions[lines >= line][:_LINES_PER_TEARDOWN].tolist()}
-    disabled = positions[_are_disabled(log, positions)]
+    disabled = positions[is_disabled]
     uplink_times = [log.moments.moment_of(uplink.line, uplink.stamp) for uplink in uplinks if uplink.stamp]
     with_uplink = disabled[_count_near(log.at[disabled], np.array(uplink_times, np.int64)) > 0]
     with_others = disabled[_count_near(log.at[disabled], log.at[disabled]) > 1]
@@ -51,11 +52,6 @@ def select_ports(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> It
     )
     for states in group_by_key(changes).values():
         yield from _edges_of_exits(states, exits, last_changes)
-
-
-def _are_disabled(log: RoutineLog, positions: Numbers) -> Mask:
-    is_disabled: Mask = log.eight_bytes(positions, len(_DISABLED)).view("S8") == _DISABLED[:8]
-    return is_disabled
 
 
 def _count_near(times: Numbers, others: Numbers) -> Numbers:
@@ -78,9 +74,8 @@ def _edges_of_exits(states: Sequence[tuple[int, bytes]], exits: Container[int], 
             yield from (position for position, _ in states[max(attached, 0) : returned + 1])
 
 
-def _starts_of_joint_exits(log: RoutineLog, positions: Numbers) -> list[int]:
+def _starts_of_joint_exits(log: RoutineLog, positions: Numbers, is_disabled: Mask) -> list[int]:
     """Return the index of the first line of each series in which several ports were disabled at once."""
-    is_disabled = _are_disabled(log, positions)
     continues = is_disabled[:-1] & is_disabled[1:] & (np.diff(log.at[positions]) <= SECOND)
     edges = np.flatnonzero(np.diff(continues, prepend=False, append=False)).tolist()
     series = {first: positions[first : last + 1] for first, last in zip(edges[::2], edges[1::2], strict=True)}
