@@ -38,6 +38,11 @@ class LogRow(NamedTuple):
     is_focus: bool
     is_routine: bool
 
+    @property
+    def retells_story(self) -> bool:
+        """Whether its note is a statement, which an edit can outdate. The others only name the IDs in their lines."""
+        return self.is_focus or self.line.note.endswith(".")
+
 
 class LogPeriod(NamedTuple):
     """The rows of one excerpt. `command` shows all lines of the period, including the `omitted` ones."""

@@ -20,6 +20,7 @@ import { causeFields } from "./texts.js";
 // People notice an outage some minutes after the change that caused it, and round its end.
 const LEAD_UP = 10 * MINUTE;
 const AFTERMATH = 2 * MINUTE;
+const USUAL_LENGTH = 60 * MINUTE;
 const ANY_SUBJECT = "*";
 
 /**
@@ -37,9 +38,10 @@ function namesSubject(row, subject) {
  * Everything on a node has that node as its object, so nothing is added to the list for its web interface.
  * @param {HTMLElement} row @param {string} subject @param {Period} period
  */
-function isProposed(row, subject, { start, end }) {
+function isProposed(row, subject, { start, end, isOngoing }) {
   const at = timeIn(row) ?? 0;
-  const isNear = at >= (start ?? -Infinity) - LEAD_UP && at <= (end ?? Infinity) + AFTERMATH;
+  const last = end ?? (isOngoing || start === null ? Infinity : start + USUAL_LENGTH);
+  const isNear = at >= (start ?? -Infinity) - LEAD_UP && at <= last + AFTERMATH;
   if (!isNear || !namesSubject(row, subject)) return false;
   const addsRows = start !== null && subject !== ANY_SUBJECT && !subject.startsWith("web:");
   return isListed(row) || (addsRows && "outside" in row.dataset);

@@ -38,7 +38,7 @@ export function shortenTitle(title, denied, clock) {
 }
 
 /** @param {HTMLElement} row @param {Clock} clock */
-function describeTableRow(row, clock) {
+function describeImpact(row, clock) {
   const period = periodOf(row);
   const edges = listIn(row, "statedEdges");
   const [start, end] = [edges.includes("start") ? period.start : null, edges.includes("end") ? period.end : null];
@@ -59,7 +59,7 @@ export function restateFigures(page, hasLostFigures, clock) {
   const retimed = rows.filter(row => listIn(row, "statedEdges").length > 0 && !("added" in row.dataset));
   const withGuests = rows.filter(row => retimed.includes(row) || (hasLostFigures && row.dataset.tone === "down"));
   const described = [withGuests, retimed].find(each => each.length <= MOST_DESCRIBED_ROWS) ?? [];
-  const text = described.map(row => describeTableRow(row, clock)).filter(Boolean).join(" ");
+  const text = described.map(row => describeImpact(row, clock)).filter(Boolean).join(" ");
   if (!text) return null;
   const words = makeWords("", text);
   const sentence = withData(make("span", {}, words), { key: "figures", figures: "" });
