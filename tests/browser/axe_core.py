@@ -23,8 +23,8 @@ LAYOUT_RULES = ("heading-order", "target-size")
 
 def needed(file: Path) -> None:
     if not file.exists() or not shutil.which("node"):
-        assert os.environ.get("CI") != "true", f"CI needs {file.name}: run .ci/npm-packages"
-        pytest.skip(f"needs {file.name} (npm; run .ci/npm-packages)")
+        assert os.environ.get("CI") != "true", f"CI needs {file.name}: run make system"
+        pytest.skip(f"needs {file.name} (run make system)")
 
 
 def violations(page, rules: tuple[str, ...] = ()) -> list[str]:

@@ -60,6 +60,18 @@ def contexts(browser):
 
 
 @pytest.fixture
+def edit(open_report):
+    """Open a report in the editor."""
+
+    def opener(report, **look):
+        page = open_report(report, **look)
+        page.get_by_role("button", name="Edit", exact=True).press("Enter")
+        return page
+
+    return opener
+
+
+@pytest.fixture
 def open_report(contexts, tmp_path):
     """Open the report of a case, a JSON report or a saved page, and return the page. `appendix` opens that fold.
 

@@ -2,20 +2,32 @@
 
 import html
 import re
-from functools import cached_property
+from functools import cache, cached_property
 
 from msgspec.structs import replace
+from support.bundles.repair_logs import failed_start
+from support.shared_cases import recording_case
 
 from pveforensics.case import schema
+from pveforensics.case.document import make_document
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.compose import StoryReport
 from pveforensics.timebase import MINUTE, rfc3339
 
 MARKUP = '<img src=x onerror="window.hit=1"><b>bold</b> $& </main></script></template>'
+STORY = "main > [data-story]"
 IS_UNSAVED = "!dispatchEvent(new Event('beforeunload', {cancelable: true}))"
 ACCOUNT, CLIENT = "kofi@pve", "203.0.113.77"
 CHANGE, LOGIN, BACKUP = "changed VM 105", "logged in from", "A backup job of VM 777 began."
 
+_READ_TEXT = """elements => {
+  const sheet = new CSSStyleSheet();
+  sheet.replaceSync(":is(button, .hint, .buttons, .filters, .offer, .pane, .chart-labels) { display: none !important; }");
+  document.adoptedStyleSheets.push(sheet);
+  const texts = elements.filter(each => each.checkVisibility()).map(each => each.innerText ?? each.textContent);
+  document.adoptedStyleSheets.pop();
+  return texts.join(" ").replace(/\\s+/g, " ").trim();
+}"""
 _READ_CLIPBOARD = """async () => {
   const [item] = await navigator.clipboard.read();
   return Promise.all(["text/plain", "text/html"].map(async type => (await item.getType(type)).text()));
@@ -42,6 +54,42 @@ class ReportWithActivity(StoryReport):
         return replace(story, activity=rows)
 
 
+def report_of(recording):
+    document = make_document(recording_case(recording))
+    # The browser spends most of its time on log lines, and only those with a note repeat the story.
+    excerpts = [replace(each, lines=[line for line in each.lines if line.note]) for each in document.log_excerpts]
+    return ReportWithActivity(replace(document, log_excerpts=excerpts))
+
+
+@cache
+def fenced():
+    """A node was fenced after it lost its network, and a replica may lack data."""
+    return report_of("fenced-after-ifdown")
+
+
+@cache
+def small():
+    return ReportWithActivity(make_document(failed_start().analyze()))
+
+
+@cache
+def healthy():
+    return report_of("healthy-node")
+
+
+def shown(scope, selector="main"):
+    """Return what a reader sees of the matching elements, without the controls of the editor."""
+    return scope.locator(selector).evaluate_all(_READ_TEXT)
+
+
+def notices(page):
+    return " ".join(page.locator(".notices li:visible").all_inner_texts())
+
+
+def field(page, label):
+    return page.locator("dialog label:visible", has_text=re.compile(f"^{label}")).locator("> *").first
+
+
 def press(scope, name):
     scope.get_by_role("button", name=name, exact=isinstance(name, str)).first.press("Enter")
 
@@ -53,14 +101,13 @@ def control(item):
 
 def answer(page, button="OK", **fields):
     """Fill in the open dialog. A field is named by the beginning of its label, with underscores for spaces."""
-    dialog = page.locator("dialog")
     for label, value in fields.items():
-        field = dialog.locator("label", has_text=re.compile(f"^{label.replace('_', ' ')}")).locator("> *").first
-        if field.evaluate("field => field.tagName") == "SELECT":
-            field.select_option(value)
+        target = field(page, label.replace("_", " "))
+        if target.evaluate("field => field.tagName") == "SELECT":
+            target.select_option(value)
         else:
-            field.fill(value)
-    press(dialog, button)
+            target.fill(value)
+    press(page.locator("dialog"), button)
 
 
 def words_of(item):
@@ -75,8 +122,13 @@ def remove(page, item):
     return text
 
 
+def open_activity(page):
+    if not page.locator(".activity ol").is_visible():
+        page.locator(".activity summary").press("Enter")
+
+
 def include(page, text):
-    page.locator("main > div > .activity > details").evaluate("fold => { fold.open = true; }")
+    open_activity(page)
     control(page.locator(".activity li", has_text=text))
 
 

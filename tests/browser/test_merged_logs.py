@@ -94,6 +94,13 @@ def test_paper_has_the_main_lines_whatever_the_filter_says(open_report, script):
     assert "Excerpt from 03:08:20 to 03:10:20." in page.locator(".pane").inner_text()
 
 
+def test_the_filter_takes_its_words_in_any_order(open_report):
+    page = open_report(log_cases.fenced_with_logs())
+    for words in ("gamma lrm status", "status gamma LRM"):
+        page.get_by_label("Filter the log lines").fill(words)
+        assert "unable to write lrm status file" in page.locator(ROWS).first.inner_text()
+
+
 def test_the_story_of_another_outage_links_into_its_own_logs(open_report):
     page = open_report(log_cases.many_with_logs())
     outage = page.locator("[data-story]").nth(1)

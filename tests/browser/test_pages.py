@@ -87,7 +87,16 @@ def test_a_proof_is_no_part_of_the_copied_or_edited_words_and_goes_with_its_stat
     assert page.locator("dialog textarea").input_value() == words
     answer(page, "Remove")
     assert f'id="{target[1:]}"' not in save(page, tmp_path / "saved.html")
-    control(page.locator("[data-key=logs]"))
-    assert page.locator(".proof, .cite").count() == 0
+    control(page.locator("[data-key=logs] h2"))
+    assert page.locator(".proof, .cite").filter(visible=True).count() == 0
     show_version(page, "brief")
     assert 'class="proof' not in save(page, tmp_path / "brief.html")
+
+
+def test_the_copy_quotes_only_lines_of_its_own_incident(open_report):
+    page = open_report(several_outages())
+    quoted = copy(page, "Copy summary")[0].partition("EVIDENCE")[2].strip().partition("\n\n")[0].splitlines()
+    for link in page.locator(".cite:visible").all():
+        link.click()
+    assert quoted
+    assert found_in(page.locator("[data-story]:visible").inner_text(), quoted) == quoted

@@ -223,6 +223,13 @@ def test_the_appendix_is_printed_only_if_it_is_open(open_report, script):
     assert [title for title in titles if title not in "".join(printed_pages(page))] == []
 
 
+def test_an_appendix_that_only_a_link_has_opened_is_not_printed_or_referred_to(open_report):
+    page = open_report(cases.fenced(), fragment="#all-actions")
+    assert page.locator("#all-actions li").first.is_visible()
+    assert "ppendix" not in "".join(printed_pages(page))
+    assert page.locator("#all-actions li").first.is_visible()
+
+
 def test_weeks_of_outages_with_many_guests_print_on_two_pages(open_report):
     report = cases.document(log_cases.many_with_logs())
     row = cases.document(cases.fenced()).impact[0]
