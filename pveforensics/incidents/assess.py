@@ -34,7 +34,7 @@ from pveforensics.incidents.failures import (
     is_undone_stop,
 )
 from pveforensics.incidents.health import has_recovered
-from pveforensics.incidents.impact.affected_guests import list_affected_guests, sum_stops
+from pveforensics.incidents.impact.affected_guests import list_affected_guests, settle_unknown_effects, sum_stops
 from pveforensics.incidents.impact.downtime import row_of_stop
 from pveforensics.incidents.impact.downtime_rows import list_downtimes
 from pveforensics.incidents.impact.impact_level import rate_impact, rules_out_downtime
@@ -239,6 +239,7 @@ def assess_incident(
     cause = explain_by_repair(index, cause, origin, response)
     response = _after_trigger(index, view, response, origin.trigger)
     response = _choose_response(index, view, response, tickets if _is_dated_by_tickets(view, missed) else None)
+    impact = impact if stored_status else settle_unknown_effects(index, view, impact, rows)
     rated = with_impact_of_tickets(impact, tickets, missed)
     may_deny_downtime = not is_any_guest_missed(rated, tickets)
     return AssessedIncident(

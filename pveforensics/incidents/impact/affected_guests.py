@@ -33,6 +33,20 @@ def list_affected_guests(
     return guests
 
 
+def settle_unknown_effects(
+    index: CaseIndex, view: IncidentView, guests: Sequence[AffectedGuest], rows: Sequence[OutageRow]
+) -> list[AffectedGuest]:
+    """Return the guests of an incident, with the downtime of its rows for those that its findings leave unknown."""
+    ended = join_restarts([row for row in rows if row.is_downtime and row.end and not row.is_reported])
+    totals = {total.first.subject: total for total in sum_by_subject(ended)}
+    return [
+        _with_context(index, view, _sum_up_guest(totals[each.guest]))
+        if each.effect == "unknown" and each.guest in totals
+        else each
+        for each in guests
+    ]
+
+
 def sum_stops(index: CaseIndex, stops: Iterable[GuestOutage]) -> list[AffectedGuest]:
     """Return each guest with the sum of these stops."""
     return list(map(_sum_up_guest, sum_by_subject(row_of_stop(index, stop) for stop in stops)))

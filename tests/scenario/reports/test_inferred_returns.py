@@ -5,6 +5,7 @@ from pathlib import Path
 from support.checks.case_facts import leading_incident, leading_rows, listed_row, listed_rows
 from support.shared_cases import shared_case
 
+from pveforensics.case.document import make_document
 from pveforensics.model.outages import LONGEST_RETRY_US
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-3"
@@ -32,3 +33,10 @@ def test_the_return_of_the_qdevice_is_listed_before_the_quorum_that_it_restored(
 
 def test_a_later_boot_does_not_make_a_departure_a_reboot():
     assert listed_rows(episode("04-qdevice-dead-in-maintenance"), "pmx-a", "rebooted") == []
+
+
+def test_the_impact_of_a_slow_backup_in_stop_mode_follows_from_its_downtime():
+    bundles = sorted((EPISODES / "05-stop-mode-job-in-office-hours").glob("*.t*"))
+    document = make_document(shared_case(*bundles, at="Tuesday 09:15", ended="09:20", outages=("411",)))
+    assert document.summary.impact_level == "minor"
+    assert [row.effect for row in document.impact if row.guest == "ct:411"] == ["down"]
