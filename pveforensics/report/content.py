@@ -13,9 +13,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.failures import (
     is_failure,
-    is_lasting_stop,
     is_orderly_shutdown,
-    is_undone_stop,
 )
 from pveforensics.incidents.selection import assign_own_times
 from pveforensics.incidents.totals import as_estimate, as_estimate_with_end_bound, join_restarts
@@ -97,7 +95,7 @@ class ReportContent:
 
     @property
     def immediate(self) -> list[AdvisedAction]:
-        """The steps of the first screen that are neither a caution nor part of a repair."""
+        """The steps at the top of the report that are neither a caution nor part of a repair."""
         return [action for action in self.actions if action.is_immediate and not action.is_caution]
 
     @functools.cached_property
@@ -212,16 +210,6 @@ class ReportContent:
         """Whether something went wrong that the user accepts. An accepted risk is not a failure."""
         return any(finding.accepted and is_failure(finding) for finding in self.doc.findings)
 
-    @property
-    def _is_about_requested_stop(self) -> bool:
-        """Whether the headline reports a guest that a user stopped, which the status and the rating must not deny."""
-        if self.tickets_of(self.lead_id):
-            return False  # Somebody missed the guest, so its stop was an outage.
-        findings = self.look_up(self.summary.findings)
-        is_over = self.summary.status == Status.RECOVERED and all(map(is_undone_stop, findings))
-        classes = {finding.class_ for finding in findings}
-        return (is_over or self.has_found_nothing) and classes == {"guest_stopped"}
-
     def tickets_of(self, incident: str) -> list[Ticket]:
         """Return the tickets that an incident answers."""
         outcomes = (outcome for outcome in self.doc.reported if outcome.incident == incident)
@@ -233,15 +221,11 @@ class ReportContent:
         return summary is not None and summary.outcome.basis == OutcomeBasis.REPORTED
 
     @property
-    def is_still_stopped(self) -> bool:
-        """Whether the headline is about a guest that a user stopped and nobody started."""
-        return any(map(is_lasting_stop, self.look_up(self.summary.findings)))
-
-    @property
     def status_name(self) -> str:
         """Return the display name of the status. It does not deny a failure that was accepted."""
-        if self._is_about_requested_stop:
-            return "Still stopped" if self.is_still_stopped else "Running again"
+        outcome = self.lead.outcome.status if self.lead and not self.tickets_of(self.lead_id) else None
+        if outcome in _OF_REQUESTED_STOPS and (self.has_found_nothing or self.summary.status == Status.RECOVERED):
+            return "Still stopped" if outcome == OutcomeStatus.STILL_STOPPED else "Running again"
         if self.has_found_nothing and (stops := self._downtimes_of_guest):
             return "Running again" if stops[-1].end else "Still stopped"
         if self.summary.unjudged:
@@ -254,7 +238,7 @@ class ReportContent:
 
     @functools.cached_property
     def is_incomplete(self) -> bool:
-        """Whether something that was not read could change the first screen."""
+        """Whether something that was not read could change the top of the report."""
         return may_hide_something(self.doc, self.lead)
 
     @property
@@ -347,7 +331,7 @@ class ReportContent:
 
     @property
     def lead_impact(self) -> Sequence[schema.ImpactRow]:
-        """Return the impact rows of the first screen: those of the leading incident, or all of the one guest."""
+        """Return the impact rows of the top of the report: those of the leading incident, or all of the one guest."""
         return self.impacts[self.lead_id] if self.doc.guest_story is None else self.doc.impact
 
     @functools.cached_property
@@ -360,13 +344,6 @@ class ReportContent:
         rows = self._shown_outages.get(incident, ()) if incident else ()
         focus = self.doc.guest_story
         return [row for row in rows if focus is None or is_relevant_to_guest(row, focus.guest)]
-
-    def may_be_mistake(self, incident: str) -> bool:
-        """Return whether an incident is a stop that a user requested, but may not have meant."""
-        if incident == self.lead_id:
-            return self._is_about_requested_stop
-        summary = self.summaries.get(incident)
-        return summary is not None and summary.outcome.status in _OF_REQUESTED_STOPS
 
     def is_failure(self, incident: str) -> bool:
         """Return whether something failed in an incident, unlike in a risk or in planned work."""

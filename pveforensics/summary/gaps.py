@@ -67,12 +67,8 @@ def _can_matter(entry: NotRead, node: str, incident: AssessedIncident) -> bool:
     if incident.shown_status is not Status.UNKNOWN and not has_open_cause:
         return False
     failures = (failure for failure in incident.view.problems if node in failure.nodes)
-    return any(can_show_failure(entry.path, failure.class_) for failure in failures)
-
-
-def can_show_failure(path: str, class_: str) -> bool:
-    """Return whether the output of a command can show the cause or the end of a class of failures."""
-    return path.rpartition("/")[2].startswith(_DECIDING_COMMANDS.get(class_, ()))
+    command = entry.path.rpartition("/")[2]
+    return any(command.startswith(_DECIDING_COMMANDS.get(failure.class_, ())) for failure in failures)
 
 
 def _missing_logs(index: CaseIndex) -> list[str]:

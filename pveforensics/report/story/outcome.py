@@ -85,7 +85,7 @@ def _word_bundle(view: Viewpoint) -> schema.StoryOutcome:
     name = label_of(_STATUSES_OF_FAILURES, view.status) if view.is_failure else report.status_name
     if stated and report.has_found_nothing and not view.is_requested_stop:
         name = name_outcome(view.incident.outcome)
-    is_undone = report.may_be_mistake(view.id) and not report.is_still_stopped
+    is_undone = view.incident.outcome.status == OutcomeStatus.RUNNING_AGAIN and view.status != Status.ONGOING
     return _ended(view, name) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
 
 

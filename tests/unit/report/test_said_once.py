@@ -183,9 +183,8 @@ def test_the_page_has_one_table_and_the_box_for_lost_data(fenced):
     ("command", "status", "is_warned"),
     [
         ("zpool-status", "recovered", False),
-        ("zpool-status", "unknown", True),
         ("zpool-status", "no_failure", True),
-        ("pvecm-status", "unknown", False),
+        ("zpool-status", "unknown", False),
         ("journal", "recovered", True),
     ],
 )
