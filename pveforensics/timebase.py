@@ -9,8 +9,9 @@ import io
 import math
 import re
 import zoneinfo
+from bisect import bisect_right
 from collections import Counter
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
 
@@ -164,6 +165,12 @@ def longest_pause_us(first: Instant, last: Instant, count: int) -> int:
 def is_still_repeating(first: Instant, last: Instant, until: Instant) -> bool:
     """Return whether a message had been logged for several rounds of a daemon, and had not stopped by `until`."""
     return last.us - first.us >= 15 * SECOND and until.us - last.us <= 30 * SECOND
+
+
+def is_in_one_span(spans: Sequence[tuple[Instant, Instant]], first: Instant, last: Instant) -> bool:
+    """Return whether one of the spans that `merge_spans` gave includes both times."""
+    begun = bisect_right(spans, first.us, key=lambda span: span[0].us)
+    return begun > 0 and last.us <= spans[begun - 1][1].us
 
 
 def merge_spans(spans: Iterable[tuple[Instant, Instant]], gap_us: int = 0) -> tuple[tuple[Instant, Instant], ...]:

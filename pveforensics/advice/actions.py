@@ -53,7 +53,7 @@ def order_actions(
     repairs: Sequence[Repair] = (),
     outages: Outages = Outages(),
 ) -> tuple[AdvisedStep, ...]:
-    """Return all steps with their purposes and without duplicates, those of the first screen (`immediate`) first.
+    """Return all steps with their purposes and without duplicates, those for the top of the report first.
 
     `leading` holds the ids of the findings of the incident that leads the report, and `status` and `faults` are its own.
     The other steps follow by purpose: for the leading incident, for ongoing failures, and then newest first.
@@ -169,7 +169,7 @@ def _competes_with_repair(step: AdvisedStep, answered: set[str]) -> bool:
 def _adds_to_repairs(
     step: AdvisedStep, answered: Collection[str], past: Collection[str], priorities: Priorities
 ) -> bool:
-    """Return whether a step belongs on a first screen that has a repair. What protects data always does."""
+    """Return whether a step belongs beside a repair at the top of the report. What protects data always does."""
     if step.haste == "overwritten":
         return True
     if step.haste == "doubtful":

@@ -19,17 +19,15 @@ def advise_on_alerts(lead: AssessedIncident | None) -> list[AdvisedStep]:
         return []
     milestones, notification = lead.response.milestones, lead.response.notification
     has_no_target = notification is not None and notification.delivery is Delivery.NO_TARGET
-    # Without an action, only a missing target shows that nobody can have been alerted.
-    noticed = milestones.first_action or (milestones.restored if has_no_target else None)
+    noticed = milestones.first_action
     if milestones.first_sign is None or noticed is None or (milestones.notified and not has_no_target):
         return []
     delay_s = noticed.seconds_since(milestones.first_sign)
     if delay_s < LONG_OUTAGE_S:
         return []
-    reason = "The first logged repair attempt came after" if milestones.first_action else "No repair is logged for"
     # The reason is a sentence of its own, which the brief leaves out: the logs do not show all that people did.
     measure = (_ADD_TARGET if has_no_target else _MONITOR).format(subject=_name_subject(lead))
-    text = f"{measure}. {reason} {duration_words(delay_s)}"
+    text = f"{measure}. The first logged repair attempt came after {duration_words(delay_s)}"
     return [AdvisedStep(Remedy(text, "later", goal=ALERTS), "later", (lead.view.head.id,))]
 
 

@@ -1,4 +1,4 @@
-"""Chooses the prevention for the first screen of an outage: a measure that would have spared its guests."""
+"""Chooses the prevention for the top of the report: a measure that would have spared the guests of its outage."""
 
 from collections.abc import Sequence
 
@@ -25,7 +25,7 @@ _REFUSING_A_FAILOVER = ("device-in-the-way", "local-file-in-the-way", "started-w
 def choose_prevention(
     steps: Sequence[AdvisedStep], lead: AssessedIncident | None, done: Sequence[DoneMeasure] = ()
 ) -> tuple[AdvisedStep, ...]:
-    """Return the ordered steps with only the prevention on the first screen that addresses the leading outage.
+    """Return the ordered steps with only a prevention of the leading outage at the top of the report.
 
     The other measures remain in the complete list.
     """
@@ -135,6 +135,6 @@ def _bond_uplink(steps: Sequence[AdvisedStep], lead: AssessedIncident) -> tuple[
 
 
 def _show_only(steps: Sequence[AdvisedStep], chosen: Sequence[AdvisedStep]) -> tuple[AdvisedStep, ...]:
-    """Return the steps with `chosen` as the prevention of the first screen, whose steps come first."""
+    """Return the steps with `chosen` as the prevention at the top of the report, whose steps come first."""
     marked = (replace(step, immediate=step in chosen) if step.purpose == Purpose.PREVENT else step for step in steps)
     return tuple(sorted(marked, key=lambda step: (not step.immediate, step.purpose == Purpose.PREVENT)))

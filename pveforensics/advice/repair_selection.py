@@ -1,4 +1,4 @@
-"""Chooses the repairs that the first screen shows whole, and lists their steps among the other ones."""
+"""Chooses the repairs that the top of the report shows whole, and lists their steps among the other ones."""
 
 import re
 from collections.abc import Collection, Iterator, Sequence
@@ -99,7 +99,7 @@ def is_outage_addressed(repairs: Sequence[Repair], leading: Collection[str]) -> 
 def merge_with_repairs(
     actions: Sequence[AdvisedStep], repairs: Sequence[Repair], faults: Collection[str]
 ) -> tuple[AdvisedStep, ...]:
-    """Return the steps of the repairs and the actions of the rules as one list, which begins with the first screen.
+    """Return the steps of the repairs and the actions of the rules as one list, the top of the report first.
 
     The actions for a fault that has no repair precede the repairs of its effects. They follow those for data and
     quorum, because they might reconnect a node.

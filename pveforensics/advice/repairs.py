@@ -231,7 +231,7 @@ class _Plan:
         self.add_needs(alone)
 
     def _can_host(self, host: RepairDraft, start: Need) -> bool:
-        """Return whether a start can end a repair. A first screen that needs the start must show that repair too."""
+        """Return whether a start can end a repair. At the top of the report, the start needs that repair too."""
         if host.has_table or host.stage is RepairStage.DATA or start.procedure == GUEST_STOPPED:
             return False
         return not host.incidents or set(host.incidents).issuperset(self._context.incidents_of(start))

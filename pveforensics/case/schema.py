@@ -579,7 +579,6 @@ class StoryRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     evidence: list[str] = []
     label: str = ""
     bound: str = "exact"
-    repeat: bool = False
 
 
 class SequenceRow(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -756,7 +755,6 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     title: str = ""
     head: str = ""
     kind: str = ""
-    kind_title: str = ""
     severity: str = "info"
     status: str = "unknown"
     start: Time = None
@@ -785,6 +783,11 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     without_both: str = ""
     without_time: str = ""
     guest_sentences: list[str] = []
+
+    @property
+    def kind_title(self) -> str:
+        """The title of all incidents of its kind."""
+        return f"{self.title}, and similar incidents"
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -1019,7 +1022,6 @@ class NextFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     unknown: int = 0
     total: int = 0
     scenario: str = ""
-    offline: tuple[str, ...] = ()
 
 
 class Redaction(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -149,7 +149,7 @@ class Action(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 
 
 class Fact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    """One answer on the first screen, with the ids of the rows that it is about.
+    """One answer at the top of the report, with the ids of the rows that it is about.
 
     `topic` is `resolved`, `new_or_worse`, `changes`, `confidence` or `missing_evidence`.
     """
@@ -161,7 +161,7 @@ class Fact(msgspec.Struct, frozen=True, kw_only=True, gc=False):
 
 
 class Summary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
-    """The first screen. `severity` is the highest of the new and worse rows, and `counts` has the rows by status."""
+    """The top of the report. `severity` is the highest of the new and worse rows, and `counts` is by status."""
 
     headline: str = ""
     headline_parts: list[Phrase] = []

@@ -1,4 +1,4 @@
-"""The first screen of a comparison: its headline and its key facts.
+"""The top of a comparison: its headline and its key facts.
 
 The first result that fits applies. An improvement is a finding that is resolved or was not seen again.
 
@@ -61,7 +61,7 @@ def regressions(rows: Sequence[Row]) -> list[Row]:
 
 
 def is_problem(row: Row) -> bool:
-    """Return whether a row counts for the first screen. Informational and accepted findings do not."""
+    """Return whether a row counts for the top of the report. Informational and accepted findings do not."""
     return row.accepted is None and row.criticality != "info"
 
 

@@ -112,7 +112,7 @@ def _merge_across_nodes(
 
 
 def _merge_across_guests(steps: Sequence[AdvisedStep], scope: Callable[[AdvisedStep], int]) -> list[AdvisedStep]:
-    """Merge the manual checks that differ only in their guest, so that the first screen names all or none."""
+    """Merge the manual checks that differ only in their guest, so that the top of the report names all or none."""
 
     def key(step: AdvisedStep) -> Hashable:
         text, count = _GUEST.subn("", step.remedy.text)

@@ -12,7 +12,6 @@ class LogContext(Protocol):
 
     nodes: dict[str, NodeInfo]
     clock: WallClock
-    start: Instant | None
     end: Instant | None
     ongoing: frozenset[str]
 

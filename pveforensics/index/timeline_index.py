@@ -19,7 +19,7 @@ from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.wrapped_errors import with_failed_backups
 from pveforensics.model import Boot, BootManner, Cluster, Coverage, Event, Member, Snapshot, Timeline, is_id_name
 from pveforensics.sources.readings import NodeNames
-from pveforensics.timebase import SECOND, Instant, merge_spans
+from pveforensics.timebase import SECOND, Instant, is_in_one_span, merge_spans
 
 # A fence is attributed to a node that left the membership only if it follows within this range.
 _SHORTEST_FENCE_DELAY_S = 50
@@ -358,9 +358,7 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
 
     def covered(self, node: str, start: Instant, end: Instant) -> bool:
         """Return whether complete logs of the node cover the span without a gap."""
-        spans = self.whole_coverage(node)
-        begun = bisect_right(spans, start.us, key=lambda span: span[0].us)
-        return begun > 0 and end.us <= spans[begun - 1][1].us
+        return is_in_one_span(self.whole_coverage(node), start, end)
 
     def last_sign(self, node: str) -> Instant | None:
         """Return the latest time in any log of the node."""

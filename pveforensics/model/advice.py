@@ -183,7 +183,7 @@ IF_INTERRUPTED = "If you stop early, replication stays disabled. Repeat these st
 
 
 class Repair(Struct, frozen=True, kw_only=True):
-    """The procedure that ends one state, with the names of this cluster. The first screen has `immediate` ones whole."""
+    """The procedure that ends one state, with the names of this cluster. `immediate` ones open the report."""
 
     id: str
     incident: str = ""

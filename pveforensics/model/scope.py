@@ -50,7 +50,6 @@ class QuietUplink(Struct, frozen=True):
     """The interface with the default route of a node, on which no host is shown to have responded lately."""
 
     node: str
-    interface: str
     gateway: str
     has_lost_link: bool
     evidence: tuple[Evidence, ...]

@@ -44,8 +44,6 @@ class StoryRow(Struct, frozen=True, gc=False):
     key: bool = True
     label: str = ""
     bound: str = "exact"
-    repeat: bool = False
-    """Whether an earlier row already counts this one."""
 
 
 class ExcerptLine(Struct, frozen=True):
@@ -268,7 +266,6 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     title: str
     head: str
     kind: str = ""
-    kind_title: str = ""
     severity: Criticality = Criticality.INFO
     status: Status = Status.UNKNOWN
     start: Instant | None = None

@@ -200,4 +200,4 @@ def _quiet_uplinks(view: TimelineIndex, link_losses: Sequence[UnloggedLinkLoss])
         nics = (interface, *network_of(view, node).live_ports(interface))
         losses = [loss for loss in link_losses if loss.node == node and loss.nic in nics]
         lines = distinct_lines(entry.line, *(line for loss in losses for line in loss.evidence))
-        yield QuietUplink(node, interface, gateway, bool(losses), lines)
+        yield QuietUplink(node, gateway, bool(losses), lines)

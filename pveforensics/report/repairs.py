@@ -179,7 +179,7 @@ def display_repairs(
     preceding: Mapping[str, Sequence[AdvisedAction]] | None = None,
     other_faults: Mapping[str, schema.Finding] | None = None,
 ) -> list[DisplayedRepair]:
-    """Return the repairs in their order, those of the first screen first.
+    """Return the repairs in their order, those at the top of the report first.
 
     Each begins with its `preceding` actions. Those for one of the `other_faults` get a heading of their own.
     """
@@ -198,7 +198,7 @@ def display_repairs(
 def select_repairs(
     repairs: Sequence[DisplayedRepair], is_whole: Callable[[DisplayedRepair], bool] = lambda repair: repair.is_immediate
 ) -> RepairSelection:
-    """Divide the repairs into those that are shown whole, by default those of the first screen, and the others."""
+    """Divide the repairs into those shown whole, by default those at the top of the report, and the others."""
     return RepairSelection(list(filter(is_whole, repairs)), [repair for repair in repairs if not is_whole(repair)])
 
 

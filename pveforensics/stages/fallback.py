@@ -198,7 +198,7 @@ def _endangers_data(finding: Finding) -> bool:
 
 
 def _list_cautions(findings: Sequence[Finding]) -> Iterator[AdvisedStep]:
-    """Yield each caution once. Those about data come first, and are on the first screen with those of the worst findings."""
+    """Yield each caution once. Those about data and of the worst findings are at the top of the report, in this order."""
     in_order = sorted(findings, key=lambda finding: (_endangers_data(finding), _weight(finding)), reverse=True)
     by_caution = group_by_key((remedy, finding) for finding in in_order for remedy in finding.remedies)
     for caution, reasons in by_caution.items():

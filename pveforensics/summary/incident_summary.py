@@ -43,7 +43,6 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: S
         title=title,
         head=view.head.id,
         kind=view.head.rule,
-        kind_title=f"{title}, and similar incidents",
         severity=most_severe(view.problems, view.head).criticality,
         status=incident.status,
         start=incident.at if view.start else None,

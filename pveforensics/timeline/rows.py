@@ -33,11 +33,12 @@ def event_rows(events: Sequence[Event], grep: str = "") -> Iterator[list[Timelin
     """Yield the events that `grep` finds as batches of rows, with secrets masked."""
     known = KnownSecrets(secrets_near(events), services_of(events))
     for begin in range(0, len(events), BATCH_ROWS):
-        rows = [_row_of_event(event, known) for event in events[begin : begin + BATCH_ROWS]]
+        rows = [row_of_event(event, known) for event in events[begin : begin + BATCH_ROWS]]
         yield shown_rows(rows, known, RowSelection(grep=grep))
 
 
-def _row_of_event(event: Event, known: KnownSecrets) -> TimelineRow:
+def row_of_event(event: Event, known: KnownSecrets) -> TimelineRow:
+    """Return the row of an event, whose message is still to be masked."""
     at = event.at
     line = event.evidence[0] if event.evidence else None
     return {

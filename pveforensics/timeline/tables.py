@@ -13,9 +13,7 @@ from pveforensics.common.structure_masking import secrets_in
 from pveforensics.errors import UsageError
 from pveforensics.model import Event
 from pveforensics.model.known_secrets import KnownSecrets, secrets_near, services_of
-from pveforensics.timebase import SECOND
-from pveforensics.timeline.line_parts import message_of
-from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, fields_as_json, shown_messages
+from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, row_of_event, shown_messages
 from pveforensics.timeline.selection import GuestRows
 
 TIME = pa.timestamp("us", "UTC")
@@ -115,44 +113,11 @@ def event_batches(events: Sequence[Event], grep: str = "") -> Iterator[pa.Record
 
 def _batch_of_events(events: Sequence[Event], known: KnownSecrets, grep: str) -> pa.RecordBatch:
     """Return one row for each event that `grep` finds, with secrets masked."""
-    logged = text_array(message_of(event.evidence[0].text) if event.evidence else "" for event in events)
-    columns = {
-        **_time_columns(events),
-        **_evidence_columns(events, mask_messages(logged, known)),
-        "node": _coded_texts(event.node for event in events),
-        "kind": _coded_texts(event.kind for event in events),
-        "program": _coded_texts(event.program or None for event in events),
-        "count": pa.array([event.count for event in events], pa.int64()),
-        "fields": text_array(fields_as_json(event.fields, known) for event in events),
-        "event": text_array(event.id for event in events),
-    }
-    batch = pa.RecordBatch.from_arrays([columns[name] for name in EVENTS.names], schema=EVENTS)
-    return select_rows(batch, logged, grep)
-
-
-def _time_columns(events: Sequence[Event]) -> dict[str, pa.Array]:
-    """Return the columns that describe when each event happened. They are null for an undated event."""
-    times = [event.at for event in events]
-    return {
-        "time": pa.array([at.us if at else None for at in times], TIME),
-        "basis": _coded_texts(at.basis.value if at else None for at in times),
-        "error_s": pa.array([at.error_us / SECOND if at else None for at in times], pa.float64()),
-        "last": pa.array([event.last.us if event.last else None for event in events], TIME),
-    }
-
-
-def _evidence_columns(events: Sequence[Event], messages: pa.Array) -> dict[str, pa.Array]:
-    """Return the columns that quote and locate the first log line of each event."""
-    lines = [event.evidence[0] if event.evidence else None for event in events]
-    return {
-        "message": withhold_user_text(_coded_texts(event.program for event in events), messages),
-        "path": _coded_texts(line.path if line else None for line in lines),
-        "line": pa.array([line.line if line else None for line in lines], pa.int64()),
-    }
-
-
-def _coded_texts(values: Iterable[str | None]) -> pa.DictionaryArray:
-    return text_array(values).dictionary_encode()
+    batch = pa.RecordBatch.from_pylist([row_of_event(event, known) for event in events], EVENTS)
+    logged = batch["message"]
+    shown = withhold_user_text(batch["program"], mask_messages(logged, known))
+    columns = [shown if name == "message" else batch[name] for name in EVENTS.names]
+    return select_rows(pa.RecordBatch.from_arrays(columns, schema=EVENTS), logged, grep)
 
 
 def check_pattern(pattern: str) -> None:

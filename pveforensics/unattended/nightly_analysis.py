@@ -71,7 +71,7 @@ def examine_result(
 
 
 def _describe_findings(document: Document) -> str:
-    """Return the first screen of a report that has only findings as one paragraph."""
+    """Return the top of a report that has only findings as one paragraph."""
     cautions = (as_sentence(step.remedy.text) for step in document.steps if step.immediate)
     facts = (f"{label_of(TOPICS, fact.topic)}: {fact.answer}" for fact in document.summary.facts)
     return as_one_line(" ".join(["The report has only the findings.", *cautions, *facts]))

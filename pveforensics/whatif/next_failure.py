@@ -43,7 +43,6 @@ def predict_next_failure(state: ClusterState, accepted: Sequence[Finding] = ()) 
         unknown=unknown,
         total=len(played),
         scenario=scenario,
-        offline=offline,
     )
 
 

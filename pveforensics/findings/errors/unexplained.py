@@ -48,7 +48,7 @@ from pveforensics.rulepack.alarms import TROUBLE, AlarmWords
 from pveforensics.rulepack.error_structure import ErrorStructure
 from pveforensics.rulepack.routine import routine_messages
 from pveforensics.rulepack.signatures import Signature, match_line, shared_index
-from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, merge_spans
+from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, is_in_one_span, merge_spans
 
 _BEFORE_S, _AFTER_S = 60, 120  # The errors that accompany a finding are logged this long before and after it.
 
@@ -642,7 +642,7 @@ class _ExplainedTimes:
             return self._cites(event)
         # Planned work explains no error that outlasts it.
         spans = (self._unplanned_spans if event in self._persistent else self._spans).get(event.node, ())
-        return _is_in_one_span(spans, event.at, event.last or event.at) or self._cites(event)
+        return is_in_one_span(spans, event.at, event.last or event.at) or self._cites(event)
 
     def covers(self, alarm: _Alarm) -> bool:
         """Return whether a finding, a benign rule, a restart of corosync, a startup or a shutdown explains the line."""
@@ -661,7 +661,7 @@ class _ExplainedTimes:
             return False
         if event.at is None or alarm.signature or alarm.says or self._accompanies_disk_errors(alarm):
             return True
-        return _is_in_one_span(self._spans_from_onsets.get(event.node, ()), event.at, event.at)
+        return is_in_one_span(self._spans_from_onsets.get(event.node, ()), event.at, event.at)
 
     def is_routine_or_cited(self, alarm: _Alarm) -> bool:
         """Return whether a line cannot be a failure of its own, however grave its words are."""
@@ -677,7 +677,7 @@ class _ExplainedTimes:
             return False
         spans = self._disk_spans.get(event.node, ())
         moments = (event.at, event.last or event.at)
-        return all(_is_in_one_span(spans, moment, moment) for moment in moments)
+        return all(is_in_one_span(spans, moment, moment) for moment in moments)
 
     def is_benign(self, event: Event) -> bool:
         """Return whether a benign rule accepts the line."""
@@ -773,12 +773,6 @@ def _lines_of_findings(findings: Iterable[Finding]) -> Iterator[Evidence]:
         for cause in finding.causes:
             for reason in (*cause.speaks_for, *cause.speaks_against):
                 yield from reason.evidence
-
-
-def _is_in_one_span(spans: Sequence[tuple[Instant, Instant]], first: Instant, last: Instant) -> bool:
-    """Return whether one of the spans that `merge_spans` gave includes both times."""
-    begun_count = bisect_right(spans, first.us, key=lambda span: span[0].us)
-    return begun_count > 0 and last.us <= spans[begun_count - 1][1].us
 
 
 def _is_planned(finding: Finding) -> bool:

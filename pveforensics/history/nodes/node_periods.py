@@ -1,6 +1,5 @@
 """Records the answers of `states.py` as periods, for the stages that have only the case or its JSON report."""
 
-from bisect import bisect_right
 from collections.abc import Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
@@ -35,7 +34,7 @@ from pveforensics.model import (
     PeriodBasis,
     latest_line,
 )
-from pveforensics.timebase import Instant, merge_spans
+from pveforensics.timebase import Instant, is_in_one_span, merge_spans
 
 _MOST_EDGES = 2_000
 """A node that changes its state more often than this has only its latest periods recorded."""
@@ -121,17 +120,13 @@ class _Recorder:
         return (Instant(end.us - LOSS_NOTICED_US) for end in ends)
 
     def _outside_of_own_log(self, times: Iterable[Instant]) -> list[Instant]:
-        return [at for at in times if not self._is_logged(at)]
-
-    def _is_logged(self, at: Instant) -> bool:
-        position = bisect_right(self._logged, at.us, key=lambda span: span[0].us)
-        return position > 0 and at.us <= self._logged[position - 1][1].us
+        return [at for at in times if not is_in_one_span(self._logged, at, at)]
 
     def _period_at(self, at: Instant) -> NodePeriod | None:
         """Return the state at a time as a period without edges, or None if nothing is known."""
         status = state_at(self._view, self._node, at)
         boot = status.boot
-        if boot is not None and status.is_alive and self._is_logged(at):
+        if boot is not None and status.is_alive and is_in_one_span(self._logged, at, at):
             return self._running(boot, at)
         if boot is not None and not status.is_alive and boot.next_start is None and self._has_only_stopped_services:
             return NodePeriod(NodeState.UNKNOWN)  # The services may only have been restarted.

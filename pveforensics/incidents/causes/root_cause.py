@@ -1,4 +1,4 @@
-"""Why the main failure of an incident happened, and how certain that is. Headline and first screen share this."""
+"""Why the main failure of an incident happened, and how certain that is. All of the top of the report uses this."""
 
 from collections.abc import Sequence
 

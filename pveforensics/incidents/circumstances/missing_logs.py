@@ -1,4 +1,4 @@
-"""Finds the logs that a bundle lacks and that its first screen must ask for: earlier boots, and other members."""
+"""Finds the logs that a bundle lacks and that the top of the report must ask for: earlier boots, and other members."""
 
 from collections.abc import Collection, Sequence
 from typing import NamedTuple

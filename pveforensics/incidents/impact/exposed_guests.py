@@ -24,7 +24,6 @@ class NodeOutage(Struct, frozen=True):
 
     node: str
     start: Instant
-    end: Instant | None
     evidence: tuple[Evidence, ...]
     is_confirmed: bool
 
@@ -58,13 +57,13 @@ def find_node_outages(index: CaseIndex, first_us: int = -FOREVER_US, last_us: in
         yield from _unexpected_ends(index, name, first_us, last_us)
         for loss in index.series(f"node:{name}", "unreachable").starts.touching(first_us, last_us):
             if loss.start is not None and _is_unexplained(index, loss, loss.start):
-                yield NodeOutage(name, loss.start, loss.end, loss.evidence[:1], is_confirmed=False)
+                yield NodeOutage(name, loss.start, loss.evidence[:1], is_confirmed=False)
 
 
 def _unexpected_ends(index: CaseIndex, node: str, first_us: int, last_us: int) -> Iterator[NodeOutage]:
     for boot in index.node_series(node).boots.touching(first_us, last_us):
         if boot.manner == "unclean" and boot.end is not None and first_us <= boot.end.us <= last_us:
-            yield NodeOutage(node, boot.end, boot.next_start, boot.evidence[-1:], is_confirmed=True)
+            yield NodeOutage(node, boot.end, boot.evidence[-1:], is_confirmed=True)
 
 
 def _is_unexplained(index: CaseIndex, loss: Interval, start: Instant) -> bool:

@@ -9,6 +9,7 @@ from itertools import pairwise, product
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.history.guests.mentions import number_of
 from pveforensics.incidents.failures import is_current_failed_start, is_failed_start, is_failure, role_of_requirement
 from pveforensics.model import Case, Course, Ending, Evidence, Finding, Interval, Link, RequirementRow
 
@@ -23,7 +24,7 @@ class RequirementLinks:
         self._needs = [state for state in intervals if state.state == "unmet" and state.is_about("need")]
         self._unstarted = {state.fields["guest"]: state for state in intervals if state.state == "unstarted"}
         failures = list(filter(is_failure, findings))
-        self._by_vmid = group_by_key((_vmid(guest), failure) for failure in failures for guest in failure.guests)
+        self._by_vmid = group_by_key((number_of(guest), failure) for failure in failures for guest in failure.guests)
         self._by_storage = _outages_by_storage(failures)
         self._reports = {
             _key(match.first.fields): finding
@@ -49,7 +50,7 @@ class RequirementLinks:
         for pause in self._pauses:
             if any(match.first.fields["blocked_by"] for match in pause.facts):
                 continue
-            naming = (failure for guest in pause.guests for failure in self._by_vmid[_vmid(guest)])
+            naming = (failure for guest in pause.guests for failure in self._by_vmid[number_of(guest)])
             for outage in filter(_is_open_storage_failure, naming):
                 if outage.rule != _PAUSE_RULE:
                     yield Link(outage.id, pause.id, "QEMU pauses a VM when its storage refuses a write")
@@ -103,7 +104,7 @@ class RequirementLinks:
             return [failure for failure in failures if failure.traits.interrupts == "backups"][-1:]
         guest = need.fields.get("guest", "")
         unstarted = self._unstarted.get(guest)
-        naming = self._by_vmid[_vmid(guest)]
+        naming = self._by_vmid[number_of(guest)]
         return [each for each in naming if each.rule == _PAUSE_RULE or is_current_failed_start(each, unstarted)]
 
 
@@ -119,10 +120,6 @@ def _pairs(causes: Iterable[Finding], effects: Iterable[Finding]) -> Iterator[tu
 
 def _key(fields: Mapping[str, str]) -> tuple[str, str]:
     return fields["user"], fields["needs"]
-
-
-def _vmid(guest: str) -> str:
-    return guest.partition(":")[2]
 
 
 def _is_open_storage_failure(failure: Finding) -> bool:

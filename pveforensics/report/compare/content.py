@@ -246,7 +246,7 @@ def _highest_rank(rows: Sequence[Row], *statuses: str) -> int:
 
 
 def topic_label(topic: str) -> str:
-    """Return the heading of an answer on the first screen."""
+    """Return the heading of an answer at the top of the report."""
     return label_of(_TOPICS, topic)
 
 

@@ -1,4 +1,4 @@
-"""Prepares the tables of the overview page that follow its first screen."""
+"""Prepares the tables that follow the top of the overview page."""
 
 from collections.abc import Sequence
 

@@ -164,5 +164,4 @@ def _write_timeline(index: CaseIndex, incident: str, states: Sequence[Entry]) ->
             key=state in key_entries,
             label=without_parentheses(clause) if state in labeled else "",
             bound=bound_of(state.at.meaning),
-            repeat=state.is_repeat,
         )

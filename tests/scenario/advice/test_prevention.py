@@ -1,4 +1,4 @@
-"""The first screen names a prevention only if it would have spared the guests."""
+"""The top of the report names a prevention only if it would have spared the guests."""
 
 from support.shared_cases import recording_case
 

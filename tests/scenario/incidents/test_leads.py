@@ -1,4 +1,4 @@
-"""A fault that no rule knows still gets a useful first screen, and a healthy node a calm one."""
+"""A fault that no rule knows still gets a useful top of the report, and a healthy node a calm one."""
 
 import json
 import random

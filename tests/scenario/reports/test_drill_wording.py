@@ -1,4 +1,4 @@
-"""Statements of the first screen for which the report has no other key than their sentence. Each is here once."""
+"""Statements of the top of the report for which the report has no other key than their sentence. Each is here once."""
 
 from typing import NamedTuple
 
@@ -9,7 +9,7 @@ from support.shared_cases import recording_case
 
 
 class Wording(NamedTuple):
-    """A phrase, a drill whose first screen has it, and drills for which it would be false.
+    """A phrase, a drill whose report has it at the top, and drills for which it would be false.
 
     A rewording fails on the first drill, so the check of the others cannot become empty unnoticed.
     """

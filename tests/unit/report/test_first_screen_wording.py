@@ -1,4 +1,4 @@
-"""The parts of the first screen neither contradict nor repeat the headline."""
+"""The parts of the top of the report neither contradict nor repeat the headline."""
 
 from functools import cache
 

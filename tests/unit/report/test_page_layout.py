@@ -1,4 +1,4 @@
-"""The first screen of the page has no empty column and no repeated link, and a closed group hides no warning."""
+"""The top of the page has no empty column and no repeated link, and a closed group hides no warning."""
 
 import re
 

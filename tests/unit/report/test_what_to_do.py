@@ -1,4 +1,4 @@
-"""The steps of the first screen as they are displayed."""
+"""The steps of the top of the report as they are displayed."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Which failures outside the leading incident have their steps on its first screen."""
+"""Which failures outside the leading incident have their steps at the top of the report."""
 
 import pytest
 from small_cases import account, finding, line
