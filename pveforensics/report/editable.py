@@ -60,12 +60,11 @@ def status_attributes(outcome: schema.StoryOutcome) -> Attributes:
 
 def item_attributes(reading: StoryReading, statement: schema.StoryStatement) -> Attributes:
     """Return the attributes of a statement. It has the same key in the report and in the brief."""
-    key = reading.story.statements.index(statement)
     incident = reading.report.summaries.get(reading.story.incident)
     # The brief has other words in the same position.
-    text = reading.report.story.statements[key].text
+    text = reading.report.story.statements[reading.story.statements.index(statement)].text
     return {
-        "data-key": f"s{key}",
+        "data-key": _key_of(reading, statement),
         "data-kind": statement.kind,
         "data-about": as_one_line(statement.incident) or None,
         "data-repair": as_one_line(statement.repair) or None,
@@ -80,7 +79,7 @@ def row_attributes(reading: StoryReading, row: schema.StoryStatement, outside: s
     """Return the attributes of a row of the list. `outside` is its text for the brief, if it may appear there."""
     is_alarm = not _has_outage(reading) and not set(row.evidence).isdisjoint(reading.title.evidence)
     return {
-        "data-key": item_attributes(reading, row)["data-key"],
+        "data-key": _key_of(reading, row),
         **activity_attributes(row, outside),
         "data-fix": _flag(is_set=_is_marked_as_fix(reading, row)),
         "data-alarm": _flag(is_set=is_alarm),
@@ -98,7 +97,15 @@ def label_attributes(reading: StoryReading, label: EventLabel) -> Attributes:
     citing = [row for row in reading.sequence if not set(label.evidence).isdisjoint(row.evidence)]
     at_once = [row for row in citing if abs((time_us(row.at) or 0) - label.us) < SECOND]
     rows = at_once or [row for row in citing if label.evidence[0] in row.evidence]
-    return {"data-key": label.key, "data-of": _join(f"s{reading.story.statements.index(row)}" for row in rows)}
+    return {"data-key": label.key, "data-of": _join(_key_of(reading, row) for row in rows)}
+
+
+def line_attributes(reading: StoryReading, line: schema.Evidence) -> Attributes:
+    """Return the attributes of a line that the brief quotes. It goes with the logs, and with a row that cites it."""
+    lines = reading.report.doc.evidence
+    keys = {key for key, cited in lines.items() if (cited.path, cited.line) == (line.path, line.line)}
+    rows = (row for row in reading.sequence if not keys.isdisjoint(row.evidence))
+    return {"data-of": _join(["logs", *(_key_of(reading, row) for row in rows)])}
 
 
 def impact_attributes(reading: StoryReading, row: schema.StoryImpact) -> Attributes:
@@ -157,7 +164,7 @@ def step_attributes(key: str, repair: DisplayedRepair, step: DisplayedStep) -> A
     return {
         "data-key": key,
         "data-part": "step",
-        "data-changes": _flag(is_set=step.role == StepRole.CHANGE),
+        "data-changes": _flag(is_set=step.role in (StepRole.CHANGE, StepRole.PROTECT)),
         "data-guards": reach if is_guarded else None,
     }
 
@@ -195,6 +202,10 @@ def title_attributes(reading: StoryReading, word: Callable[[str], str] = str) ->
         if text
     ]
     return {"data-key": "title", "data-at": _write_time(next(iter(times), None)), "data-forms": json.dumps(written)}
+
+
+def _key_of(reading: StoryReading, statement: schema.StoryStatement) -> str:
+    return f"s{reading.story.statements.index(statement)}"
 
 
 def _write_time(us: int | None) -> str | None:

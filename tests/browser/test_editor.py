@@ -46,7 +46,8 @@ def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report
     gone.append(remove(page, page.locator(".sequence li").first))
     row = words_of(page.locator(".sequence li").first)
     control(page.locator(".sequence li").first)
-    answer(page, "Move to Other activity")
+    row += " It was checked."
+    answer(page, "Move to Other activity", What_happened=row)
     include(page, CHANGE)
     press(page, "Cause and fix")
     answer(page, What_caused=f"A cable was pulled. {MARKUP}")
@@ -159,7 +160,8 @@ def test_the_editor_says_where_a_removed_name_remains_and_removes_it_there(edit,
         answer(page, "Remove")
     assert "Quoted log lines still name bo@pve" in notices(page)
     press(page, re.compile("Remove the logs"))
-    assert "bo@pve" not in save(page, tmp_path / "saved.html")
+    source = save(page, tmp_path / "saved.html")
+    assert ("bo@pve" in source, 'class="line"' in source) == (False, False)
     assert notices(page) == ""
 
 

@@ -175,3 +175,15 @@ def test_a_stated_outage_follows_its_status_and_reopens_with_its_values_also_aft
     answer(page, Status="ongoing")
     assert shown(page, "h1").startswith("The shop has been unavailable since 03:33.")
     assert shown(page, ".status").startswith("Ongoing.")
+
+
+def test_the_status_dialog_shows_a_typed_headline_because_its_words_cannot_follow(edit):
+    page = edit(healthy())
+    press(page, "State the outage")
+    answer(page, What_was_out="*", Name="Shop", Start="3:33", End="3:35", Headline="Out until 03:35 (2 min).")
+    press(page, "Status")
+    field(page, "Time").fill("3:50")
+    assert field(page, "Headline").input_value() == "Out until 03:50 (17 min)."
+    assert "Nothing failed" not in field(page, "Status").inner_text()
+    answer(page, Status="ongoing", Headline="Still out.")
+    assert shown(page, "h1").startswith("Still out.")

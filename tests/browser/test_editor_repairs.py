@@ -13,6 +13,7 @@ from editing import (
     field,
     found_in,
     healthy,
+    notices,
     press,
     remove,
     report_of,
@@ -116,10 +117,13 @@ def test_a_protecting_step_only_takes_a_comment_until_what_it_guards_is_gone(edi
         "Disable the job.",
         "Rename",
     ]
+    assert "A restored step needs the original words" in notices(page)
 
 
 def test_a_stated_recovery_keeps_the_cautions_and_the_repair_that_protects_data(edit):
     page = edit(with_repairs())
+    control(step(page, "Start the guest"))
+    answer(page, Node="pve2")
     press(page, "Status")
     answer(page, Status="recovered")
     kept = ["advised for the state at the end of the logs", CAUTION, "pvesr disable", "zfs rename", "Do not reboot"]
@@ -144,6 +148,9 @@ def test_a_warning_about_data_only_takes_a_comment(edit, tmp_path):
     control(hazard)
     assert page.locator("dialog button").all_inner_texts() == ["OK", "Cancel"]
     answer(page, Comment="No data was missing.")
+    control(page.locator("#repair > h2"))
+    assert "The warning at the top needs the repair" in page.locator("dialog").inner_text()
+    answer(page, "Cancel")
     press(page, "State another outage")
     answer(page, What_was_out="*", Name="Shop", Headline="The shop was down.", Status="recovered")
     kept = [text, *repair, "No data was missing. (stated by the administrator)"]

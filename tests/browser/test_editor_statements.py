@@ -300,3 +300,28 @@ def test_another_fix_replaces_the_suggested_one_but_a_confirmation_does_not(edit
     answer(page, What_fixed="A core was added.")
     assert (sentence.is_visible(), marks.all_inner_texts()) == (False, ["Trigger"])
     assert words_of(page.locator("header [data-key=fix]")) == "A core was added."
+
+
+def test_a_stated_status_leaves_no_row_or_fix_that_contradicts_it(edit):
+    page = edit(report_of("too-many-vcpus"))
+    fix, guest = words_of(page.locator("[data-kind=fix]")), words_of(page.locator(".impact tbody tr").first)
+    press(page, "Status")
+    field(page, "Status").select_option("ongoing")
+    page.locator("dialog").get_by_label(guest).check()
+    answer(page)
+    assert fix not in shown(page)
+    assert "Ongoing" in shown(page, ".impact")
+    press(page, "Undo")
+    press(page, "Status")
+    answer(page, Status="no_failure")
+    assert shown(page, ".impact, .draw") == ""
+
+
+def test_a_typed_duration_reaches_the_lead_and_a_replaced_guest_is_noticed(edit):
+    page = edit(report_of("too-many-vcpus"))
+    control(page.locator(".impact tbody tr").first)
+    answer(page, Duration="about 77 min")
+    assert re.findall(r"\d+ (?:s|min)\b", shown(page, "h1, .lead")) == ["77 min"]
+    control(page.locator(".impact tbody tr").first)
+    answer(page, What="VM 999")
+    assert "The headline still names" in notices(page)

@@ -34,7 +34,7 @@ test("another time of the recovery moves the row that had that time, and an unkn
   const before = course(recovered("03:35"), [row("a", "03:00", "03:35"), row("b", "03:00", "03:10")]);
   assert.deepEqual(stateStatus(before, recovered("03:50")).periods, { a: period("03:00", "03:50") });
   assert.deepEqual(stateStatus(before, recovered(null)).periods, {});
-  assert.deepEqual(stateStatus(before, ONGOING).periods, {});
+  assert.deepEqual(stateStatus(before, ONGOING).periods, { a: period("03:00", "ongoing") });
 });
 
 test("a recovery before the outage or before one of its rows is refused", () => {

@@ -9,6 +9,8 @@ const HIDDEN = [
   ["Kofi and kofi@pve did it.", "An administrator and an administrator did it."],
   ["It was helpdesk@pve. ci@pve!deploy retried.", "It was an administrator. An API token retried."],
   ["The client was 198.51.100.4, then 2001:db8::7.", "The client was [address], then [address]."],
+  ["From 198.51.100.4:51234 or ::ffff:198.51.100.5: denied.", "From [address]:51234 or [address]: denied."],
+  ["Ask müller@pve or 1stline@pve.", "Ask an administrator or an administrator."],
   ["root restarted it as root@pam.", "An administrator restarted it as an administrator."],
 ];
 for (const [typed, shown] of HIDDEN) {

@@ -16,11 +16,11 @@ from pveforensics.report.story.proofs import ProvenClaim
 from pveforensics.report.story.reading import StoryReading
 
 
-class LabeledText(NamedTuple):
-    """A text after a label, which may be empty."""
+class LabeledLine(NamedTuple):
+    """A log line after a label, which may be empty."""
 
     label: str
-    text: str
+    line: schema.Evidence
 
 
 class Brief(StoryReading):
@@ -60,10 +60,10 @@ class Brief(StoryReading):
         return next((each for each in own if each.guest and each.charts), None)
 
     @property
-    def lines(self) -> list[LabeledText]:
+    def lines(self) -> list[LabeledLine]:
         """The log lines that prove the cause, the failure and the recovery."""
         quoted = select_lines(self._find_candidates(), self._private)
-        return [LabeledText(label_line(line, self.report, self.clock, self._private), line.text) for line in quoted]
+        return [LabeledLine(label_line(line, self.report, self.clock, self._private), line) for line in quoted]
 
     def _find_candidates(self) -> Iterator[Sequence[schema.Evidence]]:
         for proof in self.story.proofs:

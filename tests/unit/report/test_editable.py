@@ -91,4 +91,5 @@ def test_a_step_guards_later_changes_only_where_something_is_protected(protects_
         "repair-1", "Repair", [], [], steps, "", [], is_immediate=True, protects_data=protects_data
     )
     first, then = (step_attributes("key", repair, step) for step in steps)
-    assert (first["data-guards"], first["data-changes"], then["data-changes"]) == (guards, None, "")
+    assert (first["data-guards"], then["data-changes"]) == (guards, "")
+    assert (first["data-changes"] is None) == (role == "check")

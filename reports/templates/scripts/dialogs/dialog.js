@@ -24,7 +24,8 @@ import { typedText } from "./fields.js";
  * @property {HTMLElement[]} fields
  * @property {Change} [store] What OK does, if a field has changed.
  * @property {() => string} [check] Returns why the fields cannot be stored, or nothing.
- * @property {Record<string, Change>} [answers] The other buttons.
+ * @property {Record<string, Change>} [alsoStoring] Further buttons that do what OK does, and more.
+ * @property {Record<string, Change>} [answers] The other buttons, which make the fields obsolete.
  */
 
 /** @type {(() => boolean) | null} */
@@ -81,13 +82,18 @@ export function openDialog(task, apply) {
     dialog.remove();
     apply(change);
   };
-  const confirmFields = () => {
+  /** @param {Change[]} further */
+  const confirmFields = (...further) => {
     problem.textContent = findProblem(dialog, task);
-    if (!problem.textContent) finish(isChanged() ? task.store : undefined);
+    const changes = task.store && isChanged() ? [task.store, ...further] : further;
+    if (!problem.textContent) finish(edits => changes.forEach(change => change(edits)));
   };
-  const ok = task.store ? [makeButton("OK", confirmFields, "primary")] : [];
-  const others = Object.entries(task.answers ?? {}).map(([label, change]) => makeButton(label, () => finish(change)));
-  dialog.append(make("p", { className: "answers" }, problem, ...ok, ...others, makeButton("Cancel", () => finish())));
+  const buttons = [
+    ...task.store ? [makeButton("OK", () => confirmFields(), "primary")] : [],
+    ...Object.entries(task.answers ?? {}).map(([label, change]) => makeButton(label, () => finish(change))),
+    ...Object.entries(task.alsoStoring ?? {}).map(([label, change]) => makeButton(label, () => confirmFields(change))),
+  ];
+  dialog.append(make("p", { className: "answers" }, problem, ...buttons, makeButton("Cancel", () => finish())));
   // A browser lets a page refuse the `cancel` event only once, so Escape is handled before that.
   dialog.addEventListener("keydown", event => {
     if (event.key !== "Escape" && !isConfirmation(event)) return;

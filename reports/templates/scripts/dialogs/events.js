@@ -58,6 +58,7 @@ export function eventTask(view, key) {
       if (time.value !== null && time.value !== before) edits.times[own] = time.value;
       if (label !== null) edits.marks[own] = label;
     },
-    answers: row ? { ...commonAnswers(view, key), ...offerMoves(view, row) } : {},
+    answers: row ? commonAnswers(view, key) : {},
+    alsoStoring: row ? offerMoves(view, row) : {},
   };
 }

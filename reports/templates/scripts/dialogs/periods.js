@@ -3,7 +3,7 @@ import { all, find, make } from "../dom.js";
 import { clockOf } from "../editor/marks.js";
 import { statusOf } from "../editor/statements.js";
 import { IMPACT_ROWS, describeLength, periodOf, readRow } from "../editor/tables.js";
-import { OWN_ROW, addItem, isSame, setText } from "../logic/edits.js";
+import { OWN_ROW, addItem, isSame, noEdits, setText } from "../logic/edits.js";
 import {
   NO_PERIOD, refusePeriod, refuseStatus, rowsUnderStatus, setPeriod, setStatus, useLoggedTimes,
 } from "../logic/periods.js";
@@ -12,7 +12,7 @@ import { SETTINGS } from "../page/source.js";
 import { TimeField, checkbox, hint, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
 import { commonAnswers, wordFields } from "./texts.js";
 
-/** @import { Course, Period } from "../logic/periods.js" */
+/** @import { Course, Period, Row, Status } from "../logic/periods.js" */
 /** @import { Clock } from "../logic/times.js" */
 /** @import { Change, Task, View } from "./dialog.js" */
 
@@ -113,12 +113,18 @@ function rowsField(course) {
   const boxes = course.rows.map(row => ({ row, ...checkbox(`${row.what}: ${row.effect}`, true) }));
   const legend = make("legend", {}, "Also applies to");
   const element = make("fieldset", {}, legend, ...boxes.map(box => box.element));
+  let offered = "";
   return {
     element,
     /** @param {string} name @param {boolean} isChanged */
     offer(name, isChanged) {
       const rows = rowsUnderStatus(course, name);
       for (const box of boxes) box.element.hidden = !rows.includes(box.row) || box.row.key === OWN_ROW;
+      // A logged end is taken back only on request.
+      for (const { row, field } of name === offered ? [] : boxes) {
+        field.checked = name !== "ongoing" || row.period.end === null || row.key === OWN_ROW;
+      }
+      offered = name;
       element.hidden = !isChanged || boxes.every(box => box.element.hidden);
     },
     /** @param {string} name */
@@ -127,6 +133,14 @@ function rowsField(course) {
       return rowsUnderStatus(course, name).filter(row => checked.includes(row));
     },
   };
+}
+
+/** @param {Course} course @param {string} title @param {Status} status @param {Row[]} rows */
+function proposeTitle(course, title, status, rows) {
+  if (status.name === "no_failure" && course.status.name !== status.name) return course.title || "No outage occurred.";
+  const followed = noEdits();
+  setStatus(followed, course, status, rows);
+  return followed.texts.title?.Text ?? title;
 }
 
 /** @param {View} view @returns {Record<string, Change>} */
@@ -144,32 +158,36 @@ function answersOfStatus({ edits: current }) {
 export function statusTask(view) {
   const course = readCourse(view);
   const { status: before } = course;
-  const names = new Set([...hasOutage(view.story) ? OUTAGE_STATUSES : ["unknown"], "no_failure", before.name]);
+  const denial = findItem(view.story, OWN_ROW) ? [] : ["no_failure"];
+  const names = new Set([...hasOutage(view.story) ? OUTAGE_STATUSES : ["unknown"], ...denial, before.name]);
   const name = statusField([...names], before.name);
   const time = new TimeField(course.clock, "Time, if known", before.at);
   const rows = rowsField(course);
-  // A headline about a failure would contradict "Nothing failed", and one that was typed can have any status.
   const title = textOf(itemOf(view.story, "title"));
-  const proposed = course.title || before.name === "no_failure" ? title : "No outage occurred.";
-  const headline = sentenceField(proposed, true);
+  const headline = sentenceField(title, true);
   const headlineLabel = labeled("Headline", headline);
   const read = () => ({ name: name.value, at: name.value === "recovered" ? time.value : null });
+  let proposed = title;
   const adapt = () => {
     time.element.hidden = name.value !== "recovered";
-    headlineLabel.hidden = name.value !== "no_failure";
     rows.offer(name.value, !isSame(read(), before));
+    // The words of a typed headline can contradict any status, and those of the analysis "Nothing failed".
+    headlineLabel.hidden = !course.title && name.value !== "no_failure";
+    const isUntouched = headline.value === proposed;
+    proposed = proposeTitle(course, title, read(), rows.chosen(name.value));
+    if (isUntouched) headline.value = proposed;
   };
-  const fields = make("div", { oninput: adapt }, labeled("Status", name), time.element);
+  const fields = make("div", { oninput: adapt }, labeled("Status", name), time.element, rows.element);
   adapt();
   const note = hint("The state at the end of the logs, the cautions and the steps that protect data stay on the page.");
   return {
     title: "Status",
-    fields: [note, fields, rows.element, headlineLabel],
+    fields: [note, fields, headlineLabel],
     check: () => (time.element.hidden ? "" : time.problem) || refuseStatus(course, read(), rows.chosen(name.value)),
     store(edits) {
-      const isDenial = !headlineLabel.hidden;
-      if (isDenial || !isSame(read(), before)) setStatus(edits, course, read(), rows.chosen(name.value));
-      if (isDenial && typedText(headline) !== title) setText(edits, "title", typedText(headline));
+      const isStated = name.value === "no_failure" || !isSame(read(), before);
+      if (isStated) setStatus(edits, course, read(), rows.chosen(name.value));
+      if (!headlineLabel.hidden && typedText(headline) !== title) setText(edits, "title", typedText(headline));
     },
     answers: answersOfStatus(view),
   };

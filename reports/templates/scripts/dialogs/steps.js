@@ -1,5 +1,5 @@
 // The dialogs for the steps of a repair, and for removing a whole part of the page.
-import { all, clone, make, one } from "../dom.js";
+import { all, clone, find, make, one } from "../dom.js";
 import { completeStep } from "../editor/additions.js";
 import { findLocked } from "../editor/repairs.js";
 import { addItem, setShown } from "../logic/edits.js";
@@ -21,11 +21,14 @@ function makeInput(name, value) {
 
 /** @param {View} view @param {string} key @returns {Task} */
 export function stepTask(view, key) {
-  const step = clone(itemOf(view.report, key));
+  const shown = itemOf(view.report, key);
+  const step = clone(shown);
+  const precedesChange = !("changes" in shown.dataset) && shown.matches(":not([data-added]):has(~ [data-changes])");
+  const warning = precedesChange ? [hint("The steps after this check change the system, and rely on it.")] : [];
   completeStep(step);
   const { elements, store } = wordFields(wordsOf(step).map(words => makeInput(nameOf(words), words.textContent)));
   const answers = commonAnswers(view, key);
-  return { title: "Edit the step", fields: elements, store: edits => store(edits, key), answers };
+  return { title: "Edit the step", fields: [...warning, ...elements], store: edits => store(edits, key), answers };
 }
 
 /** @param {View} view @returns {Task} */
@@ -48,6 +51,9 @@ function removalTask({ report }, title, part) {
   const locked = findLocked(report, new Set(keys));
   if (keys.some(key => locked.has(key))) {
     return { title, fields: [hint("This repair protects data from the steps that follow it. Remove those first.")] };
+  }
+  if (find(report, "header [data-kind=hazard]") && find(part, "[data-guards=all]")) {
+    return { title, fields: [hint("The warning at the top needs the repair that protects data. Comment on it.")] };
   }
   const guards = items.filter(item => item.matches("[data-part=caution], [data-guards]"));
   const list = make("ul", {}, ...guards.map(guard => make("li", {}, textOf(guard, "Text"))));

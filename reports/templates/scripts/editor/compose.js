@@ -11,7 +11,7 @@ import { clockOf } from "./marks.js";
 import { dateKeptTimes, moveToDay, nameLoggedDay, replaceLogs } from "./own_outage.js";
 import { dateRepair, numberSteps } from "./repairs.js";
 import { dateRows, labelRows, listInBrief, placeRows } from "./rows.js";
-import { makeFold } from "./sections.js";
+import { makeFold, makeGroup } from "./sections.js";
 import { findStatements } from "./statements.js";
 import { listDisplacedOutage } from "./tables.js";
 import { findLoggedOutcome, nameEndOfLogs } from "./top.js";
@@ -36,8 +36,11 @@ function makeAppendix(story) {
   const guests = copyOf(`[data-guests="${outage}"]`).map(list => withData(list, { key: "guests", sums: "" }));
   const panes = copyOf(`[data-page="${outage}"] .pane, #appendix > div > [data-key=logs] > .pane`);
   const logs = panes.map(pane => withData(make("section", {}, pane), { key: "logs" }));
-  const sources = make("section", {}, make("h2", {}, "Evidence"), ...copyOf("#sources, #redaction"));
+  // The name of a task log has an account, so this list can be removed too.
+  const files = copyOf("#sources").map(list => withData(list, { key: "sources" }));
+  const sources = makeGroup("section", "", make("h2", {}, "Evidence"), ...files);
   const appendix = makeFold("Appendix", "Evidence and sources.", [...guests, ...copyOf("#repairs"), ...logs, sources]);
+  one(appendix, ":scope > div").append(...copyOf("#redaction"));
   return Object.assign(appendix, { id: "appendix" });
 }
 
@@ -59,7 +62,7 @@ function linkFollowers(report, brief) {
   for (const repair of all(report, ".repair[data-repair]")) {
     const goals = `[data-kind][data-repair="${CSS.escape(repair.dataset.repair ?? "")}"]`;
     if (repair.closest("#repairs")) link(all(repair, "[data-key]"), all(report, goals));
-    else link([...all(report, goals), ...all(brief, goals)], all(repair, ":is(h3, summary b)[data-key]"));
+    else link([...all(report, goals), ...all(brief, goals)], all(repair, "[data-goal]"));
   }
   link(all(brief, "[data-in-repair]:not([data-repair])"), all(report, ".to-do > div > ol > li"));
 }
@@ -113,7 +116,8 @@ function arrangeStory(story, original, edits) {
     loggedOutcome: findLoggedOutcome(original, edits),
     endOfLogs: timeIn(story, "end"),
     nameEndOfLogs: () => nameEndOfLogs(story, clock),
-    changed: new Set(),
+    // The lines behind the statements can be removed from a page without an excerpt too.
+    changed: new Set(edits.shown.logs === false ? ["logs"] : []),
   };
 }
 

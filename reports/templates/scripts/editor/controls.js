@@ -29,7 +29,7 @@ function place(item, ...controls) {
 function chooseTasks(item, isLocked) {
   if (isLocked || isWarning(item)) return [["comment", "Comment"]];
   if (item.closest(".activity")) return [["include", "Include"], ["edit", "Edit"]];
-  if (keyOf(item).endsWith("-goal")) return [["edit", "Edit"], ["removeRepair", "Remove this repair"]];
+  if ("goal" in item.dataset) return [["edit", "Edit"], ["removeRepair", "Remove this repair"]];
   return wordsOf(item).length || keyOf(item) === "status" ? [["edit", "Edit"]] : [["remove", "Remove"]];
 }
 

@@ -1,5 +1,5 @@
 // Applies the edits to a copy of a story, for the report or for the brief. Whatever they withdraw is deleted from it.
-import { all, find, make, one, removeAll } from "../dom.js";
+import { all, closest, find, make, one, removeAll } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
 import { findItem, itemOf, keyOf, listIn, nameOf, textOf, wordsOf } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
@@ -130,6 +130,7 @@ export class Drawing {
   #withdraw(item) {
     // What is within a withdrawn item goes with it.
     if (!this.page.contains(item)) return;
+    item.dataset.within = closest(item, ".repair")?.dataset.repair ?? "";
     item.remove();
     if (!keyOf(item)) return;
     this.plan.changed.add(keyOf(item));
@@ -147,6 +148,7 @@ export class Drawing {
     const isOwnTitle = key === "title" && findItem(this.page, OWN_ROW) !== null;
     markEdited(item, changed, this.plan.clock, isOwnTitle ? SETTINGS.stated : "edited");
     if ("stated" in item.dataset) item.hidden = !textOf(item);
+    if (item.matches(IMPACT_ROWS) && "Duration" in texts) item.dataset.statedEdges ||= "length";
     this.plan.changed.add(key);
   }
 

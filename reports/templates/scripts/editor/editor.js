@@ -11,11 +11,11 @@ import { copyStory } from "../page/summary.js";
 import { compose } from "./compose.js";
 import { addControls } from "./controls.js";
 import { clockOf } from "./marks.js";
-import { listLosses, listRemainingNames } from "./notices.js";
+import { listConflicts, listLosses, listRemainingNames } from "./notices.js";
 import { saveFile } from "./save.js";
 import { keepSettings, rememberControl, replacePage, useStyle } from "./screen.js";
 
-/** @import { View } from "../dialogs/dialog.js" */
+/** @import { Change, View } from "../dialogs/dialog.js" */
 /** @import { Version } from "./compose.js" */
 /** @import { Notice } from "./notices.js" */
 
@@ -119,7 +119,7 @@ class Editor {
     saveFile(this.#compose(), this.version);
     if (this.version === "report") {
       this.history.markSaved();
-      this.#say("Saved the report.", listRemainingNames(view));
+      this.#say("Saved the report.", [...listRemainingNames(view), ...listConflicts(view)]);
       return;
     }
     // A brief cannot be edited again, and lacks part of the edits.
@@ -127,15 +127,15 @@ class Editor {
     this.#say(`Saved the brief.${reminder}`);
   }
 
-  /** @param {HTMLElement} control @param {Notice["change"]} change */
+  /** @param {HTMLElement} control @param {Change} change */
   #edit(control, change) {
     const known = this.#listNotices().map(notice => notice.text);
     const refocus = control.matches(".control") ? rememberControl(control) : () => this.#focusTool(control);
     this.history.edit(change);
     this.redraw();
     const news = this.#listNotices().filter(notice => !notice.isRequested && !known.includes(notice.text));
-    const isLoss = news.some(notice => notice.button === "Restore");
-    if (news.length) this.#say(isLoss ? "This edit also removed:" : "Check this:", news);
+    const isLoss = news.every(notice => notice.button === "Restore");
+    if (news.length) this.#say(isLoss ? "This edit also removed:" : "Check what this edit also did:", news);
     refocus();
   }
 
@@ -150,7 +150,8 @@ class Editor {
   }
 
   #listNotices() {
-    return this.view ? [...listLosses(this.view), ...listRemainingNames(this.view)] : [];
+    const { view } = this;
+    return view ? [...listRemainingNames(view), ...listConflicts(view), ...listLosses(view)] : [];
   }
 
   /** @param {string} text @param {Notice[]} notices */
@@ -159,13 +160,15 @@ class Editor {
     const list = one(this.toolbar, ".notices");
     list.hidden = !notices.length;
     list.replaceChildren(...notices.map(notice => {
-      const button = makeButton(notice.button, () => {
-        this.#edit(button, notice.change);
+      const { button: label, change } = notice;
+      if (!label || !change) return make("li", {}, notice.text);
+      const button = makeButton(label, () => {
+        this.#edit(button, change);
         const current = this.#listNotices().map(each => each.text);
         const rest = notices.filter(other => current.includes(other.text));
         if (rest.length) this.#say(text, rest);
       });
-      button.ariaLabel = `${notice.button}: ${notice.text}`;
+      button.ariaLabel = `${label}: ${notice.text}`;
       return make("li", {}, button, " ", notice.text);
     }));
   }

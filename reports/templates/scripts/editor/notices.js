@@ -5,35 +5,35 @@ import { findNames } from "../logic/privacy.js";
 import { anyPhrase, countWords } from "../logic/words.js";
 import { findItem, itemOf, keyOf, textOf } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
+import { findLocked } from "./repairs.js";
 import { isListed } from "./rows.js";
+import { IMPACT_ROWS } from "./tables.js";
 import { formsOf } from "./top.js";
 
 /** @import { Edits } from "../logic/edits.js" */
-/** @import { View } from "../dialogs/dialog.js" */
+/** @import { Change, View } from "../dialogs/dialog.js" */
 
 /**
  * `isRequested` is set for what the administrator removed directly, which is no news.
- * @typedef {{ text: string, button: string, change: (edits: Edits) => void, isRequested?: boolean }} Notice
+ * @typedef {{ text: string, button?: string, change?: Change, isRequested?: boolean }} Notice
  */
 
 const NAMES_OF_PARTS = new Map([
   ["chart", "The chart of the analysis"],
   ["guests", "The list of guests in the appendix"],
+  ["sources", "The list of sources"],
   ["totals", "The totals of all guests"],
 ]);
-const LOG_LINES = ".proof samp, .pane td > samp, .log pre";
+// Each has its key, the place of its text, the opening of its notice, and the label of its button.
+const QUOTING_PARTS = [
+  ["logs", ".proof samp, .pane samp, .log :is(pre, samp)", "Quoted log lines still name", "Remove the logs"],
+  ["sources", "#sources", "The list of sources still names", "Remove the list"],
+];
 
 /** @param {HTMLElement} item */
 export function nameItem(item) {
   const known = NAMES_OF_PARTS.get(keyOf(item));
   return known ?? (textOf(item) || lineOf(find(item, "h2, h3, summary") ?? item));
-}
-
-/** @param {HTMLElement} item */
-function describeLoss(item) {
-  const prefixes = { label: "Label in the chart: ", note: "Note on a log line: " };
-  const [, prefix = ""] = Object.entries(prefixes).find(([start]) => keyOf(item).startsWith(`${start}-`)) ?? [];
-  return prefix + nameItem(item);
 }
 
 /** @param {string} text @param {string[]} keys @param {Edits} edits @returns {Notice} */
@@ -47,11 +47,14 @@ function offerRestore(text, keys, edits) {
  * @param {View} view
  */
 function listWithdrawn({ withdrawn, edits }) {
-  const goals = withdrawn.filter(item => keyOf(item).endsWith("-goal"));
+  const goals = withdrawn.filter(item => "goal" in item.dataset);
   /** @param {HTMLElement} item */
-  const leaderOf = item => goals.find(goal => keyOf(item).startsWith(keyOf(goal).replace(/goal$/, ""))) ?? item;
-  const groups = Map.groupBy(withdrawn, item => keyOf(leaderOf(item)));
-  return [...groups.values()].map(items => offerRestore(describeLoss(leaderOf(items[0])), items.map(keyOf), edits));
+  const leaderOf = item => goals.find(goal => goal.dataset.within === item.dataset.within) ?? item;
+  return [...Map.groupBy(withdrawn, item => keyOf(leaderOf(item))).values()].map(items => {
+    const leader = leaderOf(items[0]);
+    const text = [leader.dataset.called, nameItem(leader)].filter(Boolean).join(": ");
+    return offerRestore(text, items.map(keyOf), edits);
+  });
 }
 
 /** @param {View} view @returns {Notice[]} */
@@ -110,10 +113,26 @@ export function listRemainingNames(view) {
     const change = (/** @type {Edits} */ edits) => setShown(edits, rows.map(keyOf), false);
     notices.push({ text, button: `Remove ${countWords(rows.length, "row")}`, change });
   }
-  const inLogs = names.length ? namesIn(all(view.report, LOG_LINES)) : "";
-  if (inLogs) {
-    const change = (/** @type {Edits} */ edits) => setShown(edits, ["logs"], false);
-    notices.push({ text: `Quoted log lines still name ${inLogs}.`, button: "Remove the logs", change });
+  for (const [key, selector, opening, button] of names.length ? QUOTING_PARTS : []) {
+    const found = namesIn(all(view.report, selector));
+    const change = (/** @type {Edits} */ edits) => setShown(edits, [key], false);
+    if (found) notices.push({ text: `${opening} ${found}.`, button, change });
   }
   return notices;
+}
+
+/**
+ * Returns what an edit could not do, or has left in doubt.
+ * @param {View} view @returns {Notice[]}
+ */
+export function listConflicts({ report, story, original, edits }) {
+  const setAside = [...findLocked(report)].filter(key => key in edits.texts).map(key => nameItem(itemOf(report, key)));
+  /** @param {HTMLElement} page */
+  const guestsIn = page => all(page, IMPACT_ROWS).flatMap(row => textOf(row, "What").match(/\b(VM|CT) \d+/g) ?? []);
+  const unlisted = new Set(guestsIn(original)).difference(new Set(guestsIn(story)));
+  const named = textOf(itemOf(story, "title")).match(anyPhrase([...unlisted])) ?? [];
+  return [
+    ...setAside.map(text => ({ text: `A restored step needs the original words of this one: ${text}` })),
+    ...named.map(guest => ({ text: `The headline still names ${guest}, which has no row under Impact.` })),
+  ];
 }

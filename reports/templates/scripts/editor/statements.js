@@ -23,8 +23,10 @@ import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
 
 // These stay true whatever outage the page is about.
 const OF_ANY_OUTAGE = `[data-kind=state], [data-kind=unread], [data-kind=other_problem], [data-kind=other_outage],
-  [data-key=subject], [data-key=logs], .pane tr:not(.first) [data-key], [data-story] .downtime tr`;
-const OF_ALARM = ".lead > [data-key], [data-replaced-by], [data-no-outage] > [data-key=logs]";
+  [data-key=subject], [data-key=logs], [data-key=sources], .pane tr:not(.first) [data-key],
+  [data-story] .downtime tr`;
+const OF_ALARM = `.lead > [data-key], [data-replaced-by], [data-no-outage] > [data-key=logs],
+  [data-kind=still_affected], .impact [data-key]:not([data-tone=planned]), [data-key=chart]`;
 // The brief has only the goals of the repair.
 const OF_REPAIR = ".to-do [data-key], [data-kind=next_step], [data-in-repair]";
 const CHARTED = ["What", "Effect", "Duration"];
@@ -84,17 +86,17 @@ export function findStatements(story, edits) {
     endsRepair: isOver(stated) && found !== "recovered" && (hasOutage(story) || deniesAlarm),
     contradictsStatus: isDecided && isOver(found) !== isOver(stated),
     changedRows: all(story, IMPACT_ROWS).filter(row => isChangedRow(row, edits)),
-    changesDowntime: addsDowntime || all(story, "tr[data-key]").some(row => isChangedRow(row, edits)),
+    changesDowntime: deniesAlarm || addsDowntime || all(story, "tr[data-key]").some(row => isChangedRow(row, edits)),
   };
 }
 
 /**
- * A stated recovery or another outage leaves the cautions, and every repair with a step that protects data.
+ * A stated recovery or another outage leaves every repair with a protecting step, unless it is only an alternative.
  * @param {HTMLElement} item
  */
 function outlastsOutage(item) {
   const repair = item.closest(".repair") ?? item.parentElement ?? item;
-  return find(repair, "[data-guards]") !== null;
+  return find(repair, repair.matches("details") ? "[data-guards=all]" : "[data-guards]") !== null;
 }
 
 /** @param {HTMLElement} item @param {Edits} edits @param {Period} stated */
@@ -118,16 +120,18 @@ function isOutdated(item, stated) {
   return hasOldFigures
     || ("sums" in item.dataset && stated.changesDowntime)
     || (item.dataset.kind === "remark" && stated.contradictsStatus)
+    || (item.dataset.kind === "fix" && stated.contradictsStatus && !stated.endsRepair)
     || stated.answers.has(item.dataset.replacedBy ?? "");
 }
 
 /**
  * A sentence that the administrator has written or reworded no longer says what the analysis found.
+ * A reworded step still belongs to its repair, and must not outlast the checks before it.
  * @param {HTMLElement} item @param {Edits} edits
  */
 function isAdministrators(item, edits) {
   const isReworded = keyOf(item) in edits.texts || find(item, ".edited")?.closest("[data-key]") === item;
-  return "stated" in item.dataset || (isReworded && !item.matches("[data-key=figures]"));
+  return "stated" in item.dataset || (isReworded && !item.matches("[data-key=figures], [data-part]"));
 }
 
 /** @param {HTMLElement} item @param {Edits} edits @param {Statements} stated */
@@ -158,7 +162,7 @@ export function findDeniedClaims(title, edits, stated) {
   const denied = {
     cause: stated.answers.has("cause") && !edits.shown.title,
     status: stated.contradictsStatus,
-    figures: retimed.length > 0,
+    figures: retimed.length > 0 || stated.changedRows.some(row => edits.texts[keyOf(row)]?.Duration),
     start: movesOnset,
   };
   return Object.entries(denied).filter(([, isDenied]) => isDenied).map(([claim]) => claim);

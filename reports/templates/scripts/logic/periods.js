@@ -52,10 +52,10 @@ function isSameFigure(first, second) {
  */
 export function rowsUnderStatus({ rows, status }, name) {
   return rows.filter(({ key, period, isPlanned }) => {
-    if (key === OWN_ROW) return name !== "no_failure";
+    if (key === OWN_ROW) return true;
     if (isPlanned) return false;
-    if (name === "ongoing") return period.end === null && !period.isOngoing;
-    return name === "recovered" && (period.end === null || isSameFigure(period.end, status.at));
+    const isDecided = period.end === null || isSameFigure(period.end, status.at);
+    return isDecided && (name === "recovered" || (name === "ongoing" && !period.isOngoing));
   });
 }
 

@@ -4,8 +4,10 @@ import { anyPhrase } from "./words.js";
 const PERSON = "an administrator";
 const TOKEN = /\w[\w.@!:+-]*\w|\S/g;
 // A path is no account, and neither is a snapshot or a numbered unit.
-const ACCOUNT = /(?<![\w./+-])[a-z][\w.+-]*@[a-z][\w.-]*\w(![\w.-]*\w)?/gi;
-const ADDRESS = /(?<![\w.:])(?:(?:\d{1,3}\.){3}\d{1,3}|(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4})(?![\w:]|\.\d)/gi;
+const ACCOUNT = /(?<![\p{L}\p{N}_./+-])[\p{L}\p{N}_][\p{L}\p{N}_.+-]*@[a-z][\w.-]*\w(![\w.-]*\w)?/giu;
+const IPV4 = String.raw`(?:::ffff:)?(?<![\w.])(?:\d{1,3}\.){3}\d{1,3}(?!\w|\.\d)`;
+const IPV6 = String.raw`(?<![\w.:])(?:[\da-f]{0,4}:){2,7}[\da-f]{1,4}(?!\w|[.:][\da-f])`;
+const ADDRESS = new RegExp(`${IPV4}|${IPV6}`, "gi");
 const TIME = /^\d?\d:\d\d:\d\d$/;
 const NOUNS_AFTER_ROOT = "cause|file|filesystem|partition|disk|directory|volume|dataset|pool|certificate|CA";
 const ROOT = new RegExp(`(?<![\\w/@.-]|\\b(?:the|a|its) )root(?![\\w/@-]| (?:${NOUNS_AFTER_ROOT})s?\\b)`, "gi");
