@@ -1,6 +1,7 @@
 """An outage that the administrator states gets a whole page."""
 
 import datetime
+import re
 
 import pytest
 from axe_core import AXE, COLOR_RULES, needed, violations
@@ -187,3 +188,19 @@ def test_the_status_dialog_shows_a_typed_headline_because_its_words_cannot_follo
     assert "Nothing failed" not in field(page, "Status").inner_text()
     answer(page, Status="ongoing", Headline="Still out.")
     assert shown(page, "h1").startswith("Still out.")
+
+
+def test_a_logged_stop_becomes_the_outage_with_its_times_and_the_other_stops_stay(edit):
+    page = edit(fenced())
+    for fold in page.locator(".other-downtime summary").all():
+        fold.click()
+    rows = page.locator(".downtime tbody tr:visible")
+    before = rows.all_inner_texts()
+    guest = next(name for name in rows.locator("th .words").all_inner_texts() if re.fullmatch(r"\w\w \d+ \S+", name))
+    press(page, "State another outage")
+    field(page, "What was out").select_option(label=guest)
+    field(page, "Use a logged period").select_option(index=1)
+    start = field(page, "Start").input_value()
+    answer(page)
+    assert start in shown(page, "h1")
+    assert [guest in text for text in set(before) - set(rows.all_inner_texts())] == [True]

@@ -148,9 +148,6 @@ def test_a_warning_about_data_only_takes_a_comment(edit, tmp_path):
     control(hazard)
     assert page.locator("dialog button").all_inner_texts() == ["OK", "Cancel"]
     answer(page, Comment="No data was missing.")
-    control(page.locator("#repair > h2"))
-    assert "The warning at the top needs the repair" in page.locator("dialog").inner_text()
-    answer(page, "Cancel")
     press(page, "State another outage")
     answer(page, What_was_out="*", Name="Shop", Headline="The shop was down.", Status="recovered")
     kept = [text, *repair, "No data was missing. (stated by the administrator)"]
@@ -163,3 +160,13 @@ def test_an_ongoing_outage_needs_no_step_that_only_checks_for_its_end(edit, tmp_
     press(page, "Status")
     answer(page, Status="ongoing")
     assert found_in(save(page, tmp_path / "saved.html"), [step]) == []
+
+
+def test_the_steps_in_a_warning_go_only_with_their_whole_repair(edit, tmp_path):
+    page = edit(fenced())
+    warning = words_of(page.locator(f"{STORY} [data-kind=hazard]"))
+    assert "pvesr disable" in shown(page, ".alert")
+    control(page.locator("#repair > h2"))
+    assert "These cautions and protecting steps go with it" in page.locator("dialog").inner_text()
+    answer(page, "Remove")
+    assert found_in(save(page, tmp_path / "saved.html"), [warning, "pvesr disable", "Then finish"]) == [warning]

@@ -297,6 +297,11 @@ def test_another_fix_replaces_the_suggested_one_but_a_confirmation_does_not(edit
     assert text in notices(page)
     press(page, "Undo")
     press(page, "Cause and fix")
+    answer(page, What_fixed="The cores were reduced.")
+    assert (sentence.is_visible(), marks.all_inner_texts()) == (False, ["Trigger", "Fix"])
+    press(page, "Undo")
+    press(page, "Cause and fix")
+    page.get_by_label("The fix is this row").uncheck()
     answer(page, What_fixed="A core was added.")
     assert (sentence.is_visible(), marks.all_inner_texts()) == (False, ["Trigger"])
     assert words_of(page.locator("header [data-key=fix]")) == "A core was added."
@@ -325,3 +330,17 @@ def test_a_typed_duration_reaches_the_lead_and_a_replaced_guest_is_noticed(edit)
     control(page.locator(".impact tbody tr").first)
     answer(page, What="VM 999")
     assert "The headline still names" in notices(page)
+
+
+def test_a_row_of_the_other_downtime_moves_to_the_impact_and_reaches_the_lead(edit):
+    page = edit(fenced())
+    status = shown(page, ".status")
+    page.locator(".other-downtime summary", has_text="requested stop").click()
+    row = page.locator(".downtime tbody tr:visible").last
+    what, before = words_of(row), shown(row, "td")
+    control(row)
+    answer(page, "Move to Impact")
+    assert f"{what} (stated by the administrator) Down" in shown(page, ".impact")
+    assert what in shown(page, ".lead")
+    assert before not in shown(page, ".downtime td")
+    assert shown(page, ".status") == status

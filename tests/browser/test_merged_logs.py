@@ -96,7 +96,7 @@ def test_paper_has_the_main_lines_whatever_the_filter_says(open_report, script):
 
 def test_the_filter_takes_its_words_in_any_order(open_report):
     page = open_report(log_cases.fenced_with_logs())
-    for words in ("gamma lrm status", "status gamma LRM"):
+    for words in ("beta lrm status", "status beta LRM"):
         page.get_by_label("Filter the log lines").fill(words)
         assert "unable to write lrm status file" in page.locator(ROWS).first.inner_text()
 

@@ -67,6 +67,12 @@ test("the status follows the row that decides it", () => {
   assert.deepEqual(statePeriod(lasting, "03:00", "03:20").status, recovered("03:20"));
 });
 
+test("a row that ends within the minute of the recovery leaves the logged status alone", () => {
+  const over = course(recovered("03:35"), [row("new", null, null), row("b", "03:00", null)]);
+  assert.equal(statePeriod(over, "03:00", "03:35:20").status, null);
+  assert.deepEqual(statePeriod(over, "03:00", "03:40").status, recovered("03:40"));
+});
+
 test("the end of one row is no recovery while another is ongoing, or if something else keeps the status", () => {
   const two = course(ONGOING, [row("a", "03:00", "ongoing"), row("b", "03:00", "ongoing")]);
   assert.equal(statePeriod(two, "03:00", "03:20").status, null);
@@ -91,7 +97,8 @@ test("the time between two outages is not counted", () => {
 test("any effect gives a sentence, and a row is described by what is known", () => {
   const propose = effect => proposeHeadline(CLOCK, { what: "It", effect }, period(null, null));
   assert.deepEqual(["Failed", "Packet loss"].map(propose), ["It was failing.", "It was affected (Packet loss)."]);
-  const describe = (duration, start, end) => describeRow(CLOCK, "VM 105", duration, period(start, end));
+  assert.equal(propose("Unreachable on TCP port 80"), "It was unreachable on TCP port 80.");
+  const describe = (duration, start, end) => describeRow(CLOCK, "of VM 105", duration, period(start, end));
   assert.equal(describe("17 min", null, "03:50"), "The outage of VM 105 lasted 17 min, until 03:50.");
   assert.equal(describe("", "03:33", "ongoing"), "The outage of VM 105 has lasted since 03:33.");
   assert.equal(describe("", null, null), "");

@@ -9,7 +9,7 @@ import { commonAnswers, hintOnBrief, wordFields } from "./texts.js";
 
 /** @import { Change, Task, View } from "./dialog.js" */
 
-const MARKS = ["Cause", "Fix"];
+const MARKS = ["Cause", "Fix", "No effect"];
 
 /**
  * Returns the answers that take a bystander out of the list, but leave it in the report.

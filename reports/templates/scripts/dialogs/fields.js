@@ -62,21 +62,29 @@ export function typedText(field) {
 // A time of day with its date.
 export class TimeField {
   #clock;
-  #initial;
+  /** @type {number | null} */
+  #initial = null;
 
   /** @param {Clock} clock @param {string} label @param {number | null} time */
   constructor(clock, label, time, required = false) {
     this.#clock = clock;
-    this.#initial = time;
-    const wall = readWall(clock, time ?? clock.day);
-    this.time = shortField(time === null ? "" : wall.time.replace(/:00$/, ""), required);
+    this.time = shortField("", required);
     this.time.placeholder = "HH:MM";
-    this.date = make("input", { type: "date", value: wall.date, min: "1970-01-01", max: "9999-12-31" });
+    this.date = make("input", { type: "date", min: "1970-01-01", max: "9999-12-31" });
+    this.value = time;
     const zone = zoneAt(clock, time ?? clock.day).name;
     const fields = [labeled(`${label} (${zone})`, this.time, "short"), labeled("Date", this.date, "short")];
     this.element = make("div", {}, ...fields);
   }
 
+  set value(time) {
+    const wall = readWall(this.#clock, time ?? this.#clock.day);
+    this.#initial = time;
+    this.time.value = time === null ? "" : wall.time.replace(/:00$/, "");
+    this.date.value = wall.date;
+  }
+
+  /** @returns {number | null} */
   get value() {
     const time = typedText(this.time);
     if (!TIME.test(time) || !this.date.value || !this.date.validity.valid) return null;

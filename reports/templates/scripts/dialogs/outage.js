@@ -1,26 +1,25 @@
 // The outage that the administrator states. One dialog gives its headline, status, impact, cause, fix and rows.
 import { all, make } from "../dom.js";
 import { isListed, markOf } from "../editor/rows.js";
-import { readRow } from "../editor/tables.js";
+import { periodOf, readRow } from "../editor/tables.js";
 import { OWN_ROW, isSame, setText } from "../logic/edits.js";
 import { followPeriod, proposeHeadline } from "../logic/headline.js";
-import { NO_PERIOD, refusePeriod } from "../logic/periods.js";
+import { refusePeriod } from "../logic/periods.js";
 import { MINUTE, writeTime } from "../logic/times.js";
 import { anyPhrase } from "../logic/words.js";
 import { findItem, keyOf, listIn, textOf, timeIn } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
 import { TimeField, checkbox, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
-import { OUTAGE_STATUSES, readCourse, statusField } from "./periods.js";
+import { OUTAGE_STATUSES, blankRow, readCourse, statusField } from "./periods.js";
 import { causeFields } from "./texts.js";
 
 /** @import { Course, Period, Row } from "../logic/periods.js" */
 /** @import { Clock } from "../logic/times.js" */
 /** @import { Task, View } from "./dialog.js" */
 
-// People notice an outage some minutes after the change that caused it, and round its end.
-const LEAD_UP = 10 * MINUTE;
-const AFTERMATH = 2 * MINUTE;
-const USUAL_LENGTH = 60 * MINUTE;
+// A wrong proposal costs more than a missing one, so only the rows of the period itself are proposed.
+const MARGIN = MINUTE;
+const ASSUMED_LENGTH = 5 * MINUTE;
 const ANY_SUBJECT = "*";
 
 /**
@@ -40,10 +39,11 @@ function namesSubject(row, subject) {
  */
 function isProposed(row, subject, { start, end, isOngoing }) {
   const at = timeIn(row) ?? 0;
-  const last = end ?? (isOngoing || start === null ? Infinity : start + USUAL_LENGTH);
-  const isNear = at >= (start ?? -Infinity) - LEAD_UP && at <= last + AFTERMATH;
-  if (!isNear || !namesSubject(row, subject)) return false;
-  const addsRows = start !== null && subject !== ANY_SUBJECT && !subject.startsWith("web:");
+  if (start === null && end === null) return isListed(row) && namesSubject(row, subject);
+  const first = start ?? (end ?? 0) - ASSUMED_LENGTH;
+  const last = end ?? (isOngoing ? Infinity : first + ASSUMED_LENGTH);
+  if (at < first - MARGIN || at > last + MARGIN || !namesSubject(row, subject)) return false;
+  const addsRows = subject !== ANY_SUBJECT && !subject.startsWith("web:");
   return isListed(row) || (addsRows && "outside" in row.dataset);
 }
 
@@ -62,20 +62,43 @@ function activityField(story, clock) {
   const [own, others] = ["Rows of this outage", "Other activity to include"].map(title => {
     return make("fieldset", { hidden: true }, make("legend", {}, title));
   });
-  const arrange = () => {
-    for (const box of boxes) (box.field.checked ? own : others).append(box.element);
+  const arrange = (subject = ANY_SUBJECT) => {
+    const isFar = (/** @type {{ row: HTMLElement }} */ { row }) => Number(!namesSubject(row, subject));
+    own.append(...boxes.filter(box => box.field.checked).map(box => box.element));
+    const rest = boxes.filter(box => !box.field.checked).sort((first, second) => isFar(first) - isFar(second));
+    others.append(...rest.map(box => box.element));
     for (const list of [own, others]) list.hidden = list.children.length === 1;
   };
   /** @param {string} subject @param {Period} period */
   const propose = (subject, period) => {
     for (const box of boxes.filter(each => !each.isChosen)) box.field.checked = isProposed(box.row, subject, period);
-    arrange();
+    arrange(subject);
   };
   return { elements: [own, others], boxes, arrange, propose };
 }
 
-/** @param {Clock} clock @param {Course} course @param {Row} before @param {string} about */
-function outageFields(clock, course, before, about) {
+/**
+ * Offers the periods that the other downtime has for the chosen subject.
+ * @param {HTMLElement} story @param {(period: Period) => void} use
+ */
+function loggedPeriodsField(story, use) {
+  const rows = all(story, ".downtime tr[data-start]");
+  const field = selectField([]);
+  const element = Object.assign(labeled("Use a logged period", field), { hidden: true });
+  field.oninput = () => rows.filter(row => keyOf(row) === field.value).map(periodOf).forEach(use);
+  /** @param {string} subject */
+  const offer = subject => {
+    const own = rows.filter(row => listIn(row, "about").includes(subject));
+    const describe = (/** @type {HTMLElement} */ row) => ["From", "Duration", "Reason"].map(name => textOf(row, name));
+    field.replaceChildren(new Option("", ""), ...own.map(row => new Option(describe(row).join(", "), keyOf(row))));
+    element.hidden = !own.length;
+  };
+  return { element, offer };
+}
+
+/** @param {HTMLElement} story @param {Course} course @param {Row} before @param {string} about */
+function outageFields(story, course, before, about) {
+  const { clock } = course;
   const known = Object.entries(SETTINGS.subjects);
   const choices = [["", "Select a guest or node"], ...known, [ANY_SUBJECT, "Something else"]];
   const isKnown = choices.some(([value]) => value === about);
@@ -86,11 +109,22 @@ function outageFields(clock, course, before, about) {
   const status = statusField(OUTAGE_STATUSES, about ? course.status.name : "recovered");
   const isRecovered = () => status.value === "recovered";
   const element = make("div", {}, labeled("What was out", subject), labeled("Name", what, "short"));
-  element.append(labeled("Effect", effect, "short"), start.element, labeled("Status", status), end.element);
+  const logged = loggedPeriodsField(story, period => {
+    start.value = period.start;
+    end.value = period.end;
+    status.value = period.isOngoing ? "ongoing" : "recovered";
+  });
+  element.append(labeled("Effect", effect, "short"), logged.element, start.element);
+  element.append(labeled("Status", status), end.element);
   end.follow(start);
   end.element.hidden = !isRecovered();
-  subject.oninput = () => Object.assign(what, { value: SETTINGS.subjects[subject.value] ?? "" });
-  status.oninput = () => Object.assign(end.element, { hidden: !isRecovered() });
+  subject.oninput = () => {
+    what.value = SETTINGS.subjects[subject.value] ?? "";
+    logged.offer(subject.value);
+  };
+  element.addEventListener("input", () => {
+    end.element.hidden = !isRecovered();
+  });
   /** @returns {Row} */
   const read = () => {
     const isOngoing = status.value === "ongoing";
@@ -117,9 +151,8 @@ export function outageTask(view) {
   const stated = findItem(view.story, OWN_ROW);
   // The header can have the day of an old event, and logs are usually collected on the day of the outage.
   const clock = stated ? course.clock : { ...course.clock, day: timeIn(view.story, "end") ?? course.clock.day };
-  const blank = { key: OWN_ROW, what: "", effect: "Unavailable", period: NO_PERIOD, isPlanned: false };
-  let latest = stated ? readRow(stated) : blank;
-  const outage = outageFields(clock, course, latest, stated?.dataset.about ?? "");
+  let latest = stated ? readRow(stated) : blankRow(OWN_ROW, "Unavailable");
+  const outage = outageFields(view.story, { ...course, clock }, latest, stated?.dataset.about ?? "");
   const headline = sentenceField(stated ? course.title : "", true);
   const answers = causeFields(view);
   const activity = activityField(view.story, clock);

@@ -27,6 +27,11 @@ export function readCourse({ story }) {
   return { clock: clockOf(story), status: statusOf(story), rows, title: isTyped ? textOf(title) : "" };
 }
 
+/** @param {string} key @returns {Row} */
+export function blankRow(key, effect = "") {
+  return { key, what: "", effect, period: NO_PERIOD, isPlanned: false };
+}
+
 /** @param {Clock} clock @param {HTMLElement | null} row */
 function periodFields(clock, row) {
   const before = row ? periodOf(row) : NO_PERIOD;
@@ -82,13 +87,15 @@ function answersOfRow(view, key) {
 export function tableRowTask(view, key, kind) {
   const row = findItem(view.story, key);
   const course = readCourse(view);
-  const cells = wordFields(cellInputs(row, kind));
+  const inputs = cellInputs(row, kind);
+  const cells = wordFields(inputs);
   const period = periodFields(course.clock, row);
   const names = make("datalist", { id: "subjects" }, ...Object.values(SETTINGS.subjects).map(name => new Option(name)));
   /** @type {Change} */
   const store = edits => {
-    const own = key || addItem(edits, { kind });
-    const before = row ? readRow(row) : { key: own, what: "", effect: "", period: NO_PERIOD, isPlanned: false };
+    const about = Object.keys(SETTINGS.subjects).find(each => SETTINGS.subjects[each] === typedText(inputs[0].field));
+    const own = key || addItem(edits, { kind, about });
+    const before = row ? readRow(row) : blankRow(own);
     const duration = period.typedDuration();
     cells.store(edits, own);
     if (!row || !isSame(period.read(), before.period)) edits.periods[own] = period.read();
@@ -97,7 +104,18 @@ export function tableRowTask(view, key, kind) {
   };
   const title = row ? "Edit" : `Add ${kind === "impact" ? "an impact" : "other downtime"}`;
   const fields = [...cells.elements, names, ...period.elements];
-  return { title, fields, store, check: period.check, answers: row ? answersOfRow(view, key) : {} };
+  /** @type {Change} */
+  const moveToImpact = edits => {
+    const own = addItem(edits, { kind: "impact" });
+    edits.texts[own] = { What: typedText(inputs[0].field), Effect: "Down" };
+    edits.shown[key] = false;
+    edits.periods[own] = period.read();
+    setPeriod(edits, course, blankRow(own), period.read());
+  };
+  const canMove = row && kind === "downtime" && hasOutage(view.story);
+  const answers = row ? answersOfRow(view, key) : {};
+  const alsoStoring = canMove ? { "Move to Impact": moveToImpact } : undefined;
+  return { title, fields, store, check: period.check, answers, alsoStoring };
 }
 
 /** @param {string[]} names @param {string} chosen */

@@ -1,5 +1,5 @@
 // The dialogs for the steps of a repair, and for removing a whole part of the page.
-import { all, clone, find, make, one } from "../dom.js";
+import { all, clone, make, one } from "../dom.js";
 import { completeStep } from "../editor/additions.js";
 import { findLocked } from "../editor/repairs.js";
 import { addItem, setShown } from "../logic/edits.js";
@@ -51,9 +51,6 @@ function removalTask({ report }, title, part) {
   const locked = findLocked(report, new Set(keys));
   if (keys.some(key => locked.has(key))) {
     return { title, fields: [hint("This repair protects data from the steps that follow it. Remove those first.")] };
-  }
-  if (find(report, "header [data-kind=hazard]") && find(part, "[data-guards=all]")) {
-    return { title, fields: [hint("The warning at the top needs the repair that protects data. Comment on it.")] };
   }
   const guards = items.filter(item => item.matches("[data-part=caution], [data-guards]"));
   const list = make("ul", {}, ...guards.map(guard => make("li", {}, textOf(guard, "Text"))));

@@ -113,12 +113,16 @@ export function causeTask(view) {
   const title = itemOf(view.original, "title");
   const keep = checkbox(`Keep the reason in the headline: ${textOf(title)}`, Boolean(view.edits.shown.title));
   const hasReason = formsOf(title).at(0)?.claims.includes("cause") && !view.edits.texts.title;
+  const [suggested] = all(view.story, ".sequence [data-fix]:has(.what > .mark)");
+  const confirmed = checkbox(`The fix is this row: ${suggested ? textOf(suggested) : ""}`, true);
   const note = hint("An answer replaces the one that the logs suggest. A blank field keeps that one.");
   return {
     title: "Cause and fix",
-    fields: [note, cause, ...hasReason ? [keep.element] : [], fix],
+    fields: [note, cause, ...hasReason ? [keep.element] : [], fix, ...suggested ? [confirmed.element] : []],
     store(edits) {
       store(edits);
+      if (suggested && !confirmed.field.checked) edits.marks[keyOf(suggested)] = "";
+      else if (suggested && edits.texts.fix?.Text) edits.marks[keyOf(suggested)] = "Fix";
       if (keep.field.checked) edits.shown[keyOf(title)] = true;
       else delete edits.shown[keyOf(title)];
     },

@@ -135,8 +135,8 @@ export function drawBars(page, clock, endOfLogs) {
   const ticks = findTicks(clock, window);
   const grid = ticks.map(time => positionIn(window, time));
   const chart = make("div", { className: "bars", role: "img", ariaLabel: "The rows of the Impact table over time" });
-  for (const { row, spans } of lanes.filter(lane => lane.spans.length)) {
-    chart.append(...makeLane(textOf(row, "What"), 22, grid, makeBars(row, spans, window)));
+  for (const [name, own] of Map.groupBy(lanes.filter(lane => lane.spans.length), ({ row }) => textOf(row, "What"))) {
+    chart.append(...makeLane(name, 22, grid, own.flatMap(({ row, spans }) => makeBars(row, spans, window))));
   }
   if (marked.length) chart.append(...makeLane("Events", 34, grid, makeMarks(marked, window)));
   const labels = ticks.map((time, at) => makeShape("text", { x: `${grid[at]}%`, y: 14 }, writeTime(clock, time)));

@@ -3,7 +3,7 @@ import { all, clone, find, make, one, removeAll, targetOf, targetsIn, withData }
 import { hasEdits } from "../logic/edits.js";
 import { findNames, findRewordings, hideNames } from "../logic/privacy.js";
 import { writeDay } from "../logic/times.js";
-import { findItem, keyOf, textOf, timeIn } from "../page/items.js";
+import { findItem, keyOf, listIn, textOf, timeIn } from "../page/items.js";
 import { SETTINGS, SOURCE, originalBrief, originalStory } from "../page/source.js";
 import { addItems } from "./additions.js";
 import { Drawing } from "./draw.js";
@@ -91,6 +91,11 @@ function removeLostEvidence(report, edits) {
   const linked = new Set(all(report, ".cite").map(targetOf));
   for (const proof of all(report, ".proof[id]")) if (!linked.has(proof.id)) proof.remove();
   removeAll(report, "template, .repair[hidden], #repairs:not(:has(.repair:not([hidden])))");
+  // The warning stays, but must not begin a repair that the page no longer has.
+  const repairs = all(report, ".repair").map(repair => repair.dataset.repair);
+  for (const steps of all(report, "[data-steps-of]")) {
+    if (!listIn(steps, "stepsOf").some(id => repairs.includes(id))) steps.remove();
+  }
   const ids = new Set(all(report, "[id]").map(element => element.id));
   for (const id of new Set(targetsIn(report)).difference(ids)) removeAll(report, `a[href="#${id}"]`);
 }

@@ -52,7 +52,8 @@ export class Drawing {
     if (edits.status) drawStatus(page, edits.status, clock, loggedOutcome, nameEndOfLogs);
     this.#drawTitle();
     this.#drawItems();
-    if (stated.changedRows.length && !stated.ownOutage) this.#drawFigures();
+    const addsImpact = Object.values(edits.added).some(({ kind }) => kind === "impact");
+    if ((stated.changedRows.length || addsImpact) && !stated.ownOutage) this.#drawFigures();
     findEmptyFrames(page).forEach(frame => this.#withdraw(frame));
     this.#drawFollowers();
     raiseAnswers(page, edits);

@@ -127,15 +127,17 @@ class Editor {
     this.#say(`Saved the brief.${reminder}`);
   }
 
-  /** @param {HTMLElement} control @param {Change} change */
-  #edit(control, change) {
-    const known = this.#listNotices().map(notice => notice.text);
+  /** @param {HTMLElement} control @param {Change} change @param {Notice[]} shown These stay while they hold. */
+  #edit(control, change, shown = []) {
+    const [known, kept] = [this.#listNotices(), shown].map(notices => notices.map(notice => notice.text));
     const refocus = control.matches(".control") ? rememberControl(control) : () => this.#focusTool(control);
     this.history.edit(change);
     this.redraw();
-    const news = this.#listNotices().filter(notice => !notice.isRequested && !known.includes(notice.text));
-    const isLoss = news.every(notice => notice.button === "Restore");
-    if (news.length) this.#say(isLoss ? "This edit also removed:" : "Check what this edit also did:", news);
+    const isNews = (/** @type {Notice} */ { text, isRequested }) => !isRequested && !known.includes(text);
+    const notices = this.#listNotices().filter(notice => isNews(notice) || kept.includes(notice.text));
+    const areLosses = notices.every(notice => notice.button === "Restore");
+    const heading = shown.length ? "Removed or replaced:" : "This edit also removed:";
+    if (notices.length) this.#say(areLosses ? heading : "Check this:", notices);
     refocus();
   }
 
@@ -162,12 +164,7 @@ class Editor {
     list.replaceChildren(...notices.map(notice => {
       const { button: label, change } = notice;
       if (!label || !change) return make("li", {}, notice.text);
-      const button = makeButton(label, () => {
-        this.#edit(button, change);
-        const current = this.#listNotices().map(each => each.text);
-        const rest = notices.filter(other => current.includes(other.text));
-        if (rest.length) this.#say(text, rest);
-      });
+      const button = makeButton(label, () => this.#edit(button, change, notices));
       button.ariaLabel = `${label}: ${notice.text}`;
       return make("li", {}, button, " ", notice.text);
     }));

@@ -3,7 +3,7 @@
 import { all, find } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
 import { MINUTE } from "../logic/times.js";
-import { findItem, hasOutage, itemOf, keyOf, listIn, timeIn } from "../page/items.js";
+import { findItem, hasOutage, itemOf, keyOf, timeIn } from "../page/items.js";
 import { isRow } from "./rows.js";
 import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
 
@@ -99,11 +99,21 @@ function outlastsOutage(item) {
   return find(repair, repair.matches("details") ? "[data-guards=all]" : "[data-guards]") !== null;
 }
 
-/** @param {HTMLElement} item @param {Edits} edits @param {Period} stated */
-function isOfOtherOutage(item, edits, stated) {
-  if (item.matches(".downtime tr") && listIn(item, "about").includes(edits.added[OWN_ROW].about ?? "")) {
-    return isDuring(item, stated);
-  }
+/**
+ * A row of the other downtime goes when the administrator adds the same subject and time to the Impact table.
+ * @param {HTMLElement} item @param {Edits} edits
+ */
+function isNowImpact(item, { added, periods, shown }) {
+  if (!item.matches(".downtime tr")) return false;
+  const subjects = item.dataset.about;
+  return Object.entries(added).some(([key, { kind, about }]) => {
+    const isSameSubject = kind === "impact" && about === subjects && shown[key] !== false;
+    return isSameSubject && key in periods && isDuring(item, periods[key]);
+  });
+}
+
+/** @param {HTMLElement} item */
+function isOfOtherOutage(item) {
   if (item.matches("[data-part]")) return !outlastsOutage(item) && !item.matches("[data-protects] > div > .dont");
   return !item.matches(OF_ANY_OUTAGE);
 }
@@ -143,7 +153,8 @@ export function isWithdrawn(item, edits, stated) {
   const { ownOutage } = stated;
   if (ownOutage && item.matches(IMPACT_ROWS)) return !("stated" in item.dataset);
   if (isAdministrators(item, edits)) return false;
-  return (ownOutage !== null && isOfOtherOutage(item, edits, ownOutage))
+  return (ownOutage !== null && isOfOtherOutage(item))
+    || isNowImpact(item, edits)
     || (stated.deniesAlarm && item.matches(OF_ALARM))
     || (stated.endsRepair && isEndedAdvice(item))
     || isOutdated(item, stated);

@@ -15,8 +15,6 @@ import { findOrMakeSection, makeGroup } from "./sections.js";
 export const IMPACT_ROWS = ".impact tr[data-key]";
 const IMPACT_COLUMNS = ["What", "Effect", "From", "Until", "Duration"];
 const DOWNTIME_COLUMNS = ["What", "From", "Duration", "Reason"];
-// People round the times that they state.
-const ROUNDING = 2 * MINUTE;
 
 /** @param {HTMLElement} row @returns {Period} */
 export function periodOf(row) {
@@ -154,8 +152,10 @@ export function isDuring(row, stated) {
   const { start, end, isOngoing } = periodOf(row);
   const statedStart = stated.start ?? stated.end ?? -Infinity;
   const statedEnd = stated.isOngoing ? Infinity : stated.end ?? stated.start ?? Infinity;
+  // A time without seconds stands for its whole minute.
+  const statedLast = statedEnd % MINUTE === 0 ? statedEnd + MINUTE - 1 : statedEnd;
   const last = isOngoing ? Infinity : end ?? start ?? Infinity;
-  return (start ?? -Infinity) <= statedEnd + ROUNDING && statedStart - ROUNDING <= last;
+  return (start ?? -Infinity) <= statedLast && statedStart <= last;
 }
 
 /**

@@ -43,20 +43,20 @@ function describeImpact(row, clock) {
   const edges = listIn(row, "statedEdges");
   const [start, end] = [edges.includes("start") ? period.start : null, edges.includes("end") ? period.end : null];
   const name = textOf(row, "What");
-  // Only the label of a guest begins with a name.
-  const what = /^[A-Z][a-z]/.test(name) && row.dataset.tone !== "down" ? name[0].toLowerCase() + name.slice(1) : name;
+  // Only the label of a guest is a name. The others would need an article.
+  const subject = /^(VM|CT) \d/.test(name) || row.dataset.tone === "down" ? `of ${name}` : `(${name})`;
   const duration = period.end === null ? "" : textOf(row, "Duration").replace(/^Unknown$/, "");
-  return describeRow(clock, what, duration, { ...period, start, end });
+  return describeRow(clock, subject, duration, { ...period, start, end });
 }
 
 /**
- * Gives the lead the figures of the changed table in place of those that it has lost.
+ * Gives the lead the figures of the changed and the added rows, and those that it has lost.
  * @param {HTMLElement} page @param {boolean} hasLostFigures @param {Clock} clock
  */
 export function restateFigures(page, hasLostFigures, clock) {
   findItem(page, "figures")?.remove();
   const rows = all(page, IMPACT_ROWS).filter(row => keyOf(row) !== OWN_ROW);
-  const retimed = rows.filter(row => listIn(row, "statedEdges").length > 0 && !("added" in row.dataset));
+  const retimed = rows.filter(row => listIn(row, "statedEdges").length > 0);
   const withGuests = rows.filter(row => retimed.includes(row) || (hasLostFigures && row.dataset.tone === "down"));
   const described = [withGuests, retimed].find(each => each.length <= MOST_DESCRIBED_ROWS) ?? [];
   const text = described.map(row => describeImpact(row, clock)).filter(Boolean).join(" ");

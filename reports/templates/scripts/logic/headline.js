@@ -8,7 +8,7 @@ import { anyPhrase, joinWords } from "./words.js";
 /** @typedef {{ text: string, claims: string[] }} TitleForm A wording of the headline, with what it claims. */
 
 // Not every effect can follow "was", as "Packet loss" shows.
-const STATE_WORDS = /^(down|failing|slow|offline|degraded|stopped|paused|un\w+(ble|ive))$/;
+const STATE_WORDS = /^(down|failing|slow|offline|degraded|stopped|paused|un\w+(ble|ive))\b/;
 
 /**
  * Returns the wordings of a headline that are still true, the fullest first.
@@ -34,8 +34,8 @@ function writeEdges(clock, { start, end, isOngoing }) {
 
 /** @param {Clock} clock @param {{ what: string, effect: string }} row @param {Period} period */
 export function proposeHeadline(clock, { what, effect }, period) {
-  const word = effect.toLowerCase().replace(/^failed$/, "failing");
-  const state = STATE_WORDS.test(word) ? word : `affected (${effect})`;
+  const words = effect.replace(/^\w+/, word => word.toLowerCase()).replace(/^failed$/, "failing");
+  const state = STATE_WORDS.test(words) ? words : `affected (${effect})`;
   const verb = period.isOngoing ? "has been" : "was";
   return `${joinWords(what, verb, state, writeEdges(clockOfPeriod(clock, period), period))}.`;
 }
@@ -63,12 +63,12 @@ export function followPeriod(title, clock, row, period) {
 
 /**
  * Returns the sentence of the lead for a row of the Impact table. It has only the times that were stated.
- * @param {Clock} clock @param {string} what @param {string} duration @param {Period} stated
+ * @param {Clock} clock @param {string} subject Such as `of VM 105`. @param {string} duration @param {Period} stated
  */
-export function describeRow(clock, what, duration, stated) {
+export function describeRow(clock, subject, duration, stated) {
   const edges = writeEdges(clock, stated);
-  if (stated.isOngoing) return `The outage of ${what} ${edges ? `has lasted ${edges}` : "is ongoing"}.`;
+  if (stated.isOngoing) return `The outage ${subject} ${edges ? `has lasted ${edges}` : "is ongoing"}.`;
   const length = [duration, edges].filter(Boolean).join(", ");
-  if (duration || stated.end !== null) return `The outage of ${what} lasted ${length}.`;
-  return stated.start === null ? "" : `The outage of ${what} began at ${writeTime(clock, stated.start)}.`;
+  if (duration || stated.end !== null) return `The outage ${subject} lasted ${length}.`;
+  return stated.start === null ? "" : `The outage ${subject} began at ${writeTime(clock, stated.start)}.`;
 }

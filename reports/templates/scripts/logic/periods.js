@@ -102,10 +102,10 @@ function statusAfter({ status, rows }, row, period) {
   if (periods.some(each => each.isOngoing)) return status;
   const hadDecided = row.key === OWN_ROW || row.period.isOngoing || isSameFigure(row.period.end, status.at);
   if (period.end === null) return hadDecided ? { name: "unknown", at: null } : status;
-  const outlasts = status.name === "recovered" && period.end > (status.at ?? Infinity);
+  const outlasts = status.name === "recovered" && period.end >= (status.at ?? Infinity) + MINUTE;
   if (!hadDecided && !outlasts) return status;
-  // Another row without an end leaves the time of the recovery open.
-  const isDated = periods.every(each => each.end !== null);
+  // Another row without an end leaves the time of the recovery open, unless the logs have dated that.
+  const isDated = status.at !== null || periods.every(each => each.end !== null);
   return { name: "recovered", at: isDated ? Math.max(...periods.map(each => each.end ?? 0)) : null };
 }
 
