@@ -344,3 +344,13 @@ def test_a_row_of_the_other_downtime_moves_to_the_impact_and_reaches_the_lead(ed
     assert what in shown(page, ".lead")
     assert before not in shown(page, ".downtime td")
     assert shown(page, ".status") == status
+
+
+def test_a_step_that_is_marked_as_useless_is_not_charted_as_the_one_that_restored_service(edit):
+    page = edit(report_of("too-many-vcpus"))
+    assert "Restored service" in shown(page, ".draw")
+    control(page.locator(".sequence li:has(.act-ended)"))
+    answer(page, Mark="No effect")
+    for version in ("report", "brief"):
+        show_version(page, version)
+        assert found_in(shown(page), ["No effect (marked by", "Restored service"]) == ["No effect (marked by"]

@@ -1,7 +1,7 @@
 // The dialog for a row of the list or of the other activity.
 import { all } from "../dom.js";
 import { clockOf } from "../editor/marks.js";
-import { isListed, markOf } from "../editor/rows.js";
+import { NO_EFFECT, isListed, markOf } from "../editor/rows.js";
 import { addItem } from "../logic/edits.js";
 import { findItem, hasOutage, keyOf, textOf, timeIn } from "../page/items.js";
 import { TimeField, labeled, selectField, sentenceField } from "./fields.js";
@@ -9,7 +9,7 @@ import { commonAnswers, hintOnBrief, wordFields } from "./texts.js";
 
 /** @import { Change, Task, View } from "./dialog.js" */
 
-const MARKS = ["Cause", "Fix", "No effect"];
+const MARKS = ["Cause", "Fix", NO_EFFECT];
 
 /**
  * Returns the answers that take a bystander out of the list, but leave it in the report.

@@ -73,6 +73,10 @@ export function followSteps(page) {
   const numbers = all(page, ".sequence .number");
   const steps = numbers.map(number => number.dataset.step);
   for (const shape of all(page, "[data-of^=step]")) if (!steps.includes(shape.dataset.of)) shape.remove();
+  for (const symbol of all(page, ".legend [class*=act-]")) {
+    const result = [...symbol.classList].find(name => name.startsWith("act-"));
+    if (!find(page, `.${result}[data-of^=step]`)) symbol.closest(".legend > *")?.remove();
+  }
   numbers.forEach((number, position) => {
     const step = `[data-of=${number.dataset.step}]`;
     for (const each of [number, ...all(page, `text${step}, ${step} text`)]) each.textContent = `${position + 1}`;

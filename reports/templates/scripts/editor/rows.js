@@ -7,6 +7,8 @@ import { inBothZones, makeSourceNote, makeWords, markEdited } from "./marks.js";
 /** @import { Edits } from "../logic/edits.js" */
 /** @import { Clock } from "../logic/times.js" */
 
+export const NO_EFFECT = "No effect";
+
 /** @param {HTMLElement} item */
 export function isRow(item) {
   return item.matches(".timed li");
@@ -85,6 +87,8 @@ export function labelRows(story, edits) {
   for (const row of all(story, ".sequence li").filter(each => keyOf(each) in edits.marks)) {
     removeAll(row, ".mark, .marked");
     const label = edits.marks[keyOf(row)];
+    // The mark of a step in the chart shows the result that the analysis found.
+    if (label === NO_EFFECT) removeAll(row, ".number");
     if (!label) continue;
     const source = "added" in row.dataset ? "" : makeSourceNote("marked by the administrator");
     const mark = make("span", { className: "marked" }, " ", make("b", { className: "mark" }, label), source);
@@ -105,7 +109,8 @@ export function listInBrief(brief, story, edits) {
     const notes = all(row, ".what > :is(.source, .mark, .marked)");
     const spaced = notes.flatMap(note => (note.matches(".mark") ? [" ", clone(note)] : [clone(note)]));
     const what = make("span", { className: "what" }, ...words, ...spaced);
-    const number = known && !(key in edits.times) ? all(known, ".number").flatMap(each => [" ", each]) : [];
+    const hasOwnMark = key in edits.times || edits.marks[key] === NO_EFFECT;
+    const number = known && !hasOwnMark ? all(known, ".number").flatMap(each => [" ", each]) : [];
     const copy = make("li", {}, clone(one(row, ".when")), " ", what, ...number);
     return withData(copy, { key, at: row.dataset.at ?? "" });
   });
