@@ -15,6 +15,8 @@ from pveforensics.timebase import SECOND
 
 _LAST_TEARDOWNS = 20
 _LINES_PER_TEARDOWN = 500
+_MOST_KEPT_WHOLE = 1_000
+"""A log with this few lines on ports keeps more than their edges, because the NIC of a container can come late."""
 _TEARDOWN_US = 2 * SECOND
 """A bridge that is taken down disables all of its ports within this time."""
 _PORT = re.compile(
@@ -38,6 +40,8 @@ def select_ports(scan: ScannedLog, log: RoutineLog, index: SignatureIndex) -> It
     if not teardowns:
         return
     following = {position for line in teardowns for position in positions[lines >= line][:_LINES_PER_TEARDOWN].tolist()}
+    if len(positions) <= _MOST_KEPT_WHOLE:
+        yield from following
     disabled = positions[is_disabled]
     uplink_times = [log.moments.moment_of(uplink.line, uplink.stamp) for uplink in uplinks if uplink.stamp]
     with_uplink = disabled[_count_near(log.at[disabled], np.array(uplink_times, np.int64)) > 0]
