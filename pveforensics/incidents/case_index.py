@@ -38,7 +38,7 @@ from pveforensics.model import (
     working_things,
 )
 from pveforensics.model.dependencies import Resource
-from pveforensics.model.evidence import latest_line
+from pveforensics.model.evidence import Coverage, latest_line
 from pveforensics.model.outages import Aspect, Capability, Outages, SeenIn
 from pveforensics.outages.fold import outages_of
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
@@ -445,7 +445,7 @@ class CaseIndex:
         ended = next((each for each in ends if each.end != at), None)
         if at is None or ended is None or node not in self.nodes:
             return []
-        last_line = latest_line(log for log in self.nodes[node].logs if log.end == ended.start)
+        last_line = latest_line(self._logs_by_end[node, ended.start])
         next_boot = ended.evidence[-1:] if ended.end else ()
         if last_line is None and next_boot:  # Without separators, a file is one period across its boots.
             last_line = next((replace(line, at=None, written="") for line in line_before(next_boot[0], "")), None)
@@ -453,6 +453,10 @@ class CaseIndex:
             return distinct_lines(last_line, *next_boot)
         losses = self.series(f"node:{node}", "unreachable").starts.touching(at.us, at.us + LOSS_NOTICED_US)
         return distinct_lines(*(losses[0].evidence[:1] if losses else ()), last_line, *ended.evidence[:1], *next_boot)
+
+    @cached_property
+    def _logs_by_end(self) -> Mapping[tuple[str, Instant | None], Sequence[Coverage]]:
+        return group_by_key(((name, log.end), log) for name, node in self.nodes.items() for log in node.logs)
 
     def with_lost_quorum_first(self, lines: Sequence[Evidence]) -> list[Evidence]:
         """Return the lines of a loss of quorum. The error with which pmxcfs loses corosync does not state that loss."""

@@ -123,6 +123,8 @@ def _prove_downtime(index: CaseIndex, row: OutageRow) -> Sequence[Evidence]:
         reason = row.evidence[-1:] if row.facts.stays_down in _WITH_LINE_OF_REASON else ()
         return (*lasting, *stop, *context, *reason) if lasting else ()
     back = (lines_of_return(index, row, row.end) if row.end else []) or (own if end else [])
+    if end and not back:
+        return ()  # The end of its node does not show that the guest was there.
     return index.with_times((*stop, *back[:1], *context), row.end)
 
 

@@ -33,5 +33,5 @@ def test_a_dead_migration_did_not_leave_a_lock_that_somebody_set_later(is_locked
     case = analyze(log.files() | files)
     story = all_stories(case)
     assert "stale migration lock" in story
-    assert ("leaves the guest locked" in story) != is_locked_anew
+    assert ("can leave its lock behind" in story) != is_locked_anew
     assert ("kim unlocked" in story) == is_locked_anew

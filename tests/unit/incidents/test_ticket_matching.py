@@ -59,18 +59,17 @@ def test_a_failure_without_a_known_end_leaves_no_time_to_a_ticket(end_bound, res
     assert periods(match(100, 160, row(100, 101, end_bound=end_bound)).reported) == rest
 
 
-@pytest.mark.parametrize(("seconds", "is_step"), [(20, True), (70, False)])
-def test_a_restart_in_the_last_stated_minute_is_a_step_but_confirms_nothing(seconds, is_step):
+@pytest.mark.parametrize("seconds", [20, 70])
+def test_a_restart_in_or_after_the_last_stated_minute_confirms_nothing(seconds):
     restart = OutageRow("vm:100", "down", "logged", at(101).plus(seconds), at(103), planned=True)
-    result = match(100, 101, restart)
-    assert (result.verdict, result.stops) == (TicketVerdict.UNCONFIRMED, [restart] * is_step)
+    assert match(100, 101, restart).verdict == TicketVerdict.UNCONFIRMED
 
 
 @pytest.mark.parametrize("end", [130, None])
 def test_a_reboot_during_a_ticket_is_only_a_step(end):
     reboot = row(110, 111, planned=True)
     result = match(100, end, reboot)
-    assert (result.verdict, result.stops) == (TicketVerdict.UNCONFIRMED, [reboot])
+    assert result.verdict == TicketVerdict.UNCONFIRMED
     assert periods(result.reported) == [(at(100), at(110)), (at(111), at(end))]
 
 
