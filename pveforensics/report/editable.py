@@ -7,12 +7,15 @@ import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from itertools import pairwise
 
+from msgspec.structs import replace
+
 from pveforensics.case import schema
 from pveforensics.model import ExplanationKind, Status, StepRole
 from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.sequence import RowMark
 from pveforensics.report.drawing.certainty import BarCertainty
 from pveforensics.report.drawing.event_labels import EventLabel
+from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.phrases import time_us
 from pveforensics.report.prose import plain_prose, times_in
@@ -78,9 +81,11 @@ def item_attributes(reading: StoryReading, statement: schema.StoryStatement) -> 
 def row_attributes(reading: StoryReading, row: schema.StoryStatement, outside: str | None) -> Attributes:
     """Return the attributes of a row of the list. `outside` is its text for the brief, if it may appear there."""
     is_alarm = not _has_outage(reading) and not set(row.evidence).isdisjoint(reading.title.evidence)
+    # Only the other activity is filtered by guest, and the IDs of hundreds on each row would swell the file.
+    named = row if len(row.guests) <= MOST_UNGROUPED else replace(row, guests=[])
     return {
         "data-key": _key_of(reading, row),
-        **activity_attributes(row, outside),
+        **activity_attributes(named, outside),
         "data-fix": _flag(is_set=_is_marked_as_fix(reading, row)),
         "data-alarm": _flag(is_set=is_alarm),
     }
@@ -129,7 +134,8 @@ def downtime_attributes(entry: DowntimeEntry) -> Attributes:
     spans = [(period[0].start_us, period[-1].end_us) for period in entry.totals[0].periods]
     return {
         "data-key": f"down{entry.number}",
-        "data-about": _join(total.first.subject for total in entry.totals),
+        # The times of a row of several subjects are not those of any one.
+        "data-about": as_one_line(entry.first.subject) if len(entry.totals) == 1 else None,
         **_write_period(entry.first.start.us if entry.first.start else None, end_us, spans),
         "data-ongoing": _flag(is_set=entry.is_ongoing),
         "data-estimate": _flag(is_set=entry.first.start_bound != "exact"),

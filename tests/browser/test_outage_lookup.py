@@ -1,4 +1,4 @@
-"""The fold "Not the outage on your ticket?": the outages of a subject, their briefs, and the command."""
+"""The fold "Not the outage on your ticket?": the outages of a subject, their pages, and the command."""
 
 import shlex
 
@@ -28,7 +28,7 @@ def options_in_command(lookup):
     return dict(zip(options[::2], options[1::2], strict=True))
 
 
-def test_a_subject_shows_its_outages_and_opens_their_briefs(open_report):
+def test_a_subject_shows_its_outages_and_opens_their_pages(open_report):
     document = make_document(shared_case(demo_bundle()))
     page = open_report(document)
     lookup = open_lookup(page)
@@ -42,7 +42,7 @@ def test_a_subject_shows_its_outages_and_opens_their_briefs(open_report):
     options = options_in_command(lookup)
     assert options["--outage"] == "node:gamma"
     assert parse_moment(options["--at"]).iso()[:19] == max(row.start for row in rows)[:19]
-    lookup.get_by_role("button", name="Brief").first.press("Enter")
+    lookup.get_by_role("link", name="Details").first.press("Enter")
     assert "gamma" in page.locator("h1:visible").inner_text()
 
 

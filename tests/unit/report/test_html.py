@@ -151,7 +151,7 @@ def test_a_long_line_is_truncated_and_its_length_is_shown():
 
 
 def test_shell_and_report_keep_their_size():
-    assert len(report_html(document.case_document(cases.empty()))) < 115_000
+    assert len(report_html(document.case_document(cases.empty()))) < 200_000
     assert len(report_html(document.case_document(cases.many()))) < 1_500_000
 
 

@@ -50,7 +50,7 @@ def test_the_status_of_an_incomplete_analysis_is_marked(is_damaged):
     whole = document.case_document(replace(cases.fenced(), not_read=(skipped,)))
     for text in (markdown_summary(whole), terminal_summary(whole)):
         assert ("could not be read" in " ".join(text.split())) == is_damaged
-    assert ('<a href="#sources">See Sources.' in report_html(whole)) == is_damaged
+    assert ('href="#sources">See Sources.' in report_html(whole)) == is_damaged
 
 
 @pytest.mark.parametrize("payload", cases.PAYLOADS)

@@ -104,10 +104,9 @@ function outlastsOutage(item) {
  * @param {HTMLElement} item @param {Edits} edits
  */
 function isNowImpact(item, { added, periods, shown }) {
-  if (!item.matches(".downtime tr")) return false;
-  const subjects = item.dataset.about;
+  if (!item.matches(".downtime tr[data-about]")) return false;
   return Object.entries(added).some(([key, { kind, about }]) => {
-    const isSameSubject = kind === "impact" && about === subjects && shown[key] !== false;
+    const isSameSubject = kind === "impact" && about === item.dataset.about && shown[key] !== false;
     return isSameSubject && key in periods && isDuring(item, periods[key]);
   });
 }
