@@ -111,7 +111,8 @@ def _list_failures(report: ReportContent, rows: Sequence[OutageRow]) -> Iterator
         incident = report.summaries.get(key or "")
         if incident and _is_downtime(incident):
             nodes = [row.subject.removeprefix("node:") for row in own if row.kind == "node"]
-            yield DowntimeEntry(sum_most_noticeable(own), _name_reason(report, incident), incident.incident, nodes)
+            totals = sum_most_noticeable(own)
+            yield DowntimeEntry(totals, _name_reason(report, incident, totals), incident.incident, nodes)
 
 
 def _is_out_of_service(row: OutageRow) -> bool:
@@ -129,10 +130,14 @@ def _is_downtime(incident: schema.IncidentSummary) -> bool:
     return not incident.long_standing and incident.outcome.status != OutcomeStatus.FAILED_REQUEST
 
 
-def _name_reason(report: ReportContent, incident: schema.IncidentSummary) -> str:
-    """Return the cause, or what failed if that is all that is known."""
+def _name_reason(report: ReportContent, incident: schema.IncidentSummary, totals: Sequence[SubjectTotal]) -> str:
+    """Return the cause, or what failed if that is all that is known. Guests that were out with something else get both."""
     stated = report.describe_statement(incident.incident, "cause")
-    return stated or (incident.cause.brief or incident.title).removesuffix(".")
+    is_about_others = all(head.headline.about != "guests" for head in report.look_up([incident.head]))
+    # Alone, a cause such as "the boot had not started it" would seem to be about the guests.
+    needs_failure = is_about_others and incident.cause.brief and any(total.first.kind == "guest" for total in totals)
+    with_failure = incident.without_time if needs_failure else ""
+    return stated or (with_failure or incident.cause.brief or incident.title).removesuffix(".")
 
 
 def _list_stops(rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:

@@ -121,3 +121,15 @@ def test_a_lock_is_no_downtime():
     case = month()
     lock = replace(case.outages[-1], subject="lock:vm:300", effect="locked", incident=None)
     assert subjects(table_of(replace(case, outages=(*case.outages, lock))).shown) == ["VM 105"]
+
+
+def test_guests_that_went_down_with_a_node_have_its_failure_before_its_cause():
+    entries = tell_report(make_document(recording_case("fenced-after-ifdown"))).downtime
+    [reason] = [entry.reason for entry in entries if entry.nodes and "lost the cluster network" in entry.reason]
+    assert reason.startswith("humle was reset by its watchdog")
+
+
+def test_the_reason_of_a_guest_that_failed_itself_is_only_its_cause():
+    report = tell_report(make_document(recording_case("iso-deleted")))
+    [reason] = [entry.reason for entry in report.downtime if entry.incident == report.lead_id]
+    assert reason.startswith("The ISO image ")
