@@ -206,8 +206,8 @@ demo/demo-cluster.tgz: tests/support/simulations/cluster_simulation.py tests/sup
 
 # Update the README's image from the demo. Also save each golden report in light and dark mode, 1280 and 390 px wide.
 screenshots: system $(DEV) $(PROGRAM)
-	$(BIN)/python tests/browser/screenshots.py --demo docs/report.png
-	$(BIN)/python tests/browser/screenshots.py screenshots
+	PYTHONPATH=tests $(BIN)/python tests/browser/screenshots.py --demo docs/report.png
+	PYTHONPATH=tests $(BIN)/python tests/browser/screenshots.py screenshots
 
 clean:
 	rm -rf $(VENV) dist build demo/out
