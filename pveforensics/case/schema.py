@@ -1022,6 +1022,7 @@ class NextFailure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     unknown: int = 0
     total: int = 0
     scenario: str = ""
+    offline: tuple[str, ...] = ()
 
 
 class Redaction(msgspec.Struct, frozen=True, kw_only=True, gc=False):

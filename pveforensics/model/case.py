@@ -106,6 +106,7 @@ class NextFailure(Struct, frozen=True):
     unknown: int = 0
     total: int = 0
     scenario: str = ""
+    offline: tuple[str, ...] = ()
 
 
 class IncidentPage(Struct, frozen=True):

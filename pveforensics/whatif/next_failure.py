@@ -43,6 +43,7 @@ def predict_next_failure(state: ClusterState, accepted: Sequence[Finding] = ()) 
         unknown=unknown,
         total=len(played),
         scenario=scenario,
+        offline=offline,
     )
 
 
