@@ -7,14 +7,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import (
-    failure_time,
-    has_left_data,
-    is_power_off,
-    last_lines_of,
-    lines_of,
-    runs_twice,
-)
+from pveforensics.incidents.failures import has_left_data, is_power_off, last_lines_of, lines_of, runs_twice
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -165,7 +158,10 @@ def list_stated_effects(incident: AssessedIncident) -> list[Sequence[Finding]]:
     """Return what did more harm than the main failure, and what kept its node from returning."""
     later = incident.later_fault
     is_news = later is not None and later.headline.because and later not in incident.graver_effects
-    groups = (incident.graver_effects, [later] if later and is_news else [])
+    # A failed start that is over would seem to hold for each of several outages. The list has it with its time.
+    graver = incident.graver_effects
+    are_past_starts = all(each.impact.effect == "down" and each not in incident.ongoing for each in graver)
+    groups = (() if incident.has_relapsed and are_past_starts else graver, [later] if later and is_news else [])
     return [group for group in groups if group and not doubt_about(group[0])]
 
 
@@ -173,11 +169,8 @@ def _state_effects(logs: LogContext, incident: AssessedIncident, main: Sentence)
     for failures in list_stated_effects(incident):
         worst = failures[0]
         is_state = worst.course is not Course.EVENT and worst in incident.ongoing
-        # Without a time, it would seem to hold for each of several outages.
-        start = failure_time(worst) if incident.has_relapsed and not is_state else None
-        when, cause = at_time(start) if start else "", word_reason([worst])
-        clause = describe(failures, logs, is_state=is_state)
-        yield Sentence(clause, lines_of(failures), when, "" if cause == main.cause else cause)
+        clause, cause = describe(failures, logs, is_state=is_state), word_reason([worst])
+        yield Sentence(clause, lines_of(failures), cause="" if cause == main.cause else cause)
 
 
 def _sum_guests(incident: AssessedIncident, rows: _Rows) -> Sequence[SubjectTotal]:

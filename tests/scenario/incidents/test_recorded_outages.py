@@ -2,6 +2,7 @@
 
 import pytest
 from support.recordings.index import recording_path
+from support.shared_cases import recording_case
 
 from pveforensics.model import NodeEndQuery, Options
 from pveforensics.pipeline import analyze
@@ -80,3 +81,10 @@ def test_neither_the_cluster_join_nor_our_own_lines_are_errors(case):
 
 def test_a_failed_recovery_is_shown_on_the_lost_node_instead_of_the_ha_master(case):
     assert incident_at(case, "04:25").nodes == ("pve3",)
+
+
+def test_a_failed_start_in_the_first_of_two_outages_is_not_in_the_headline_of_both():
+    headline = recording_case("seven-outages").summary.headline
+    assert "twice" in headline
+    assert "could not start" not in headline
+    assert "has newer data on pve2" in headline
