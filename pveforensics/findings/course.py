@@ -15,6 +15,8 @@ from pveforensics.timebase import MINUTE, SECOND, Instant, longest_pause_us
 
 PROOF_LINES = 3
 _BACKGROUND_US = 10 * MINUTE
+_PASSING_STATES = ("slow", "full")
+"""Unlike other faults, these can end without a repair."""
 
 
 def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Ending]:
@@ -36,7 +38,8 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
     elif _is_still_repeating(rule, match, context):
         return None, Ending.OPEN
     # If the messages of an open outage stopped early, it is known to have lasted only until the last of them.
-    if end is None and rule.course is Course.OUTAGE and LAPSED_AT in match.fields and match.start is not None:
+    can_pass = rule.course is Course.OUTAGE or match.what in _PASSING_STATES
+    if end is None and can_pass and LAPSED_AT in match.fields and match.start is not None:
         return replace(match.start, us=int(match.fields[LAPSED_AT])), Ending.LAPSED
     if end is None:
         # Lines without timestamps can show a recovery by their order alone.

@@ -1,7 +1,7 @@
 # Ordinary situations in which the words of a rule were once false, and the words that are true in them.
 # An input is the rule's `example` of that name with the `lines` and `files` added, or else only those.
 # `says` must be in the title, summary or headline of the finding, and `page` in the statements or the table of the
-# report. No explanation has a kind in `lacks`, and the recovery has the time `recovered_at`.
+# report. No explanation has a kind in `lacks`, the status is named `status`, and the recovery is at `recovered_at`.
 # `reason` must be in the cause of the incident that the finding heads.
 - situation: the node left corosync, and logs in over its management network
   rule: vanished
@@ -275,12 +275,14 @@
   rule: slow-storage
   example: a transaction group hangs
   lines: *quiet
-  page: [at least once]
+  page: [had stalled storage I/O (ZFS storage) at]
+  status: Recovery not confirmed
 - situation: space is freed on a share without a line
   rule: share-full
   example: mkdir below /mnt/pve
   lines: *quiet
-  page: [has run out of space at least once]
+  page: [ran out of space on alpha at]
+  status: Recovery not confirmed
 - situation: a pool is imported manually without a line
   rule: pool-of-another-host
   example: after a move of the disks

@@ -51,5 +51,7 @@ def test_the_words_are_true_in_an_ordinary_situation(situation):
     assert [words for words in situation.get("page", ()) if words not in page] == [], page
     kinds = {sentence.kind for incident in case.summary.incidents for sentence in incident.explanation}
     assert kinds.isdisjoint(situation.get("lacks", ())), page
+    if "status" in situation:
+        assert story.outcome.name == situation["status"]
     if "recovered_at" in situation:
         assert story.outcome.end[11:19] == situation["recovered_at"]
