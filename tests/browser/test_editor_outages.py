@@ -204,3 +204,14 @@ def test_a_logged_stop_becomes_the_outage_with_its_times_and_the_other_stops_sta
     answer(page)
     assert start in shown(page, "h1")
     assert [guest in text for text in set(before) - set(rows.all_inner_texts())] == [True]
+
+
+@pytest.mark.parametrize(("report", "is_kept"), [(fenced, False), (healthy, True)])
+def test_a_stated_outage_drops_the_state_of_the_guests_of_a_recovered_one(edit, report, is_kept):
+    page = edit(report())
+    state = words_of(page.locator(".status [data-kind=state]").last)
+    press(page, re.compile("^State (the|another) outage"))
+    answer(page, What_was_out="*", Name="The shop", Start="3:33", End="3:35")
+    assert (state in shown(page, ".status")) == is_kept
+    assert ("At the end of the logs" in shown(page, ".status")) == is_kept
+    assert (state in notices(page)) != is_kept

@@ -14,6 +14,7 @@ import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
  * @typedef {object} Statements
  * @property {Period | null} ownOutage The period of an outage that replaces the one that was found.
  * @property {Set<string>} answers The values of `data-replaced-by` that no longer apply.
+ * @property {boolean} wasRecovered Whether the outage that the analysis found is over.
  * @property {boolean} deniesAlarm
  * @property {boolean} endsRepair
  * @property {boolean} contradictsStatus
@@ -22,7 +23,7 @@ import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
  */
 
 // These stay true whatever outage the page is about.
-const OF_ANY_OUTAGE = `[data-kind=state], [data-kind=unread], [data-kind=other_problem], [data-kind=other_outage],
+const OF_ANY_OUTAGE = `[data-kind=unread], [data-kind=other_problem], [data-kind=other_outage],
   [data-key=subject], [data-key=logs], [data-key=sources], .pane tr:not(.first) [data-key],
   [data-story] .downtime tr`;
 const OF_ALARM = `.lead > [data-key], [data-replaced-by], [data-no-outage] > [data-key=logs],
@@ -81,6 +82,7 @@ export function findStatements(story, edits) {
   return {
     ownOutage: isNewOutage ? edits.periods[OWN_ROW] : null,
     answers: findAnswers(story, edits),
+    wasRecovered: found === "recovered",
     deniesAlarm,
     // What is left to do after a logged recovery is still due.
     endsRepair: isOver(stated) && found !== "recovered" && (hasOutage(story) || deniesAlarm),
@@ -111,8 +113,10 @@ function isNowImpact(item, { added, periods, shown }) {
   });
 }
 
-/** @param {HTMLElement} item */
-function isOfOtherOutage(item) {
+/** @param {HTMLElement} item @param {Statements} stated */
+function isOfOtherOutage(item, stated) {
+  // "All 5 affected guests are running" would seem to be about the stated outage.
+  if (item.matches("[data-kind=state]")) return stated.wasRecovered;
   if (item.matches("[data-part]")) return !outlastsOutage(item) && !item.matches("[data-protects] > div > .dont");
   return !item.matches(OF_ANY_OUTAGE);
 }
@@ -152,7 +156,7 @@ export function isWithdrawn(item, edits, stated) {
   const { ownOutage } = stated;
   if (ownOutage && item.matches(IMPACT_ROWS)) return !("stated" in item.dataset);
   if (isAdministrators(item, edits)) return false;
-  return (ownOutage !== null && isOfOtherOutage(item))
+  return (ownOutage !== null && isOfOtherOutage(item, stated))
     || isNowImpact(item, edits)
     || (stated.deniesAlarm && item.matches(OF_ALARM))
     || (stated.endsRepair && isEndedAdvice(item))
