@@ -37,10 +37,8 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         return None, Ending.OPEN  # Command output shows a state at one time, and never its end.
     elif _is_still_repeating(rule, match, context):
         return None, Ending.OPEN
-    # If the messages of an open outage stopped early, it is known to have lasted only until the last of them.
-    can_pass = rule.course is Course.OUTAGE or match.what in _PASSING_STATES
-    if end is None and can_pass and LAPSED_AT in match.fields and match.start is not None:
-        return replace(match.start, us=int(match.fields[LAPSED_AT])), Ending.LAPSED
+    if end is None and (last_message := _find_lapse(rule, match)):
+        return last_message, Ending.LAPSED
     if end is None:
         # Lines without timestamps can show a recovery by their order alone.
         is_undated_recovery = match.start is None and match.fields.get("closed_by") in (ClosedBy.UP, ClosedBy.GAINED)
@@ -50,6 +48,14 @@ def find_ending(rule: Rule, context: RuleContext) -> tuple[Instant | None, Endin
         closed_by = match.fields.get("closed_by", "")
         return end, ending_of_state(match.subject, match.what, closed_by, has_length=match.start != match.end)
     return end, Ending.RECOVERY if is_ended_by_later_step else Ending.LAST_MESSAGE
+
+
+def _find_lapse(rule: Rule, match: FactMatch) -> Instant | None:
+    """Return the last message of an open problem whose messages stopped early. It is known to have lasted until then."""
+    can_pass = rule.course is Course.OUTAGE or match.what in _PASSING_STATES
+    if can_pass and LAPSED_AT in match.fields and match.start is not None:
+        return replace(match.start, us=int(match.fields[LAPSED_AT]))
+    return None
 
 
 def _is_still_repeating(rule: Rule, series: FactMatch, context: RuleContext) -> bool:

@@ -84,7 +84,7 @@ def test_a_job_that_still_fails_after_a_reboot_is_not_expected():
     ],
 )
 def test_the_evidence_has_the_lines_that_prove_the_headline(name, proofs):
-    texts = [line.text for line in brief_of(name).lines]
+    texts = [each.line.text for each in brief_of(name).lines]
     assert len(texts) == len(proofs)
     assert [proof for proof in proofs if not any(proof in text for text in texts)] == []
 

@@ -153,7 +153,7 @@ def test_the_brief_of_a_fence_has_its_mechanism_its_proof_and_no_repetition(fenc
     assert " ".join(each.text for each in (*brief.lead, *brief.sequence, *brief.events)).count("lost its link") == 1
     assert any("quorum" in event.text for event in brief.events)
     assert len(brief.follow_ups) <= 3
-    cause, _, recovery = (line.text for line in brief.lines)
+    cause, _, recovery = (each.line.text for each in brief.lines)
     assert "Link is Down" in cause
     assert "primary component" in recovery
 
