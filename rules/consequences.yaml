@@ -1446,12 +1446,13 @@
   undated: true
   because: a replication run that stops between two disks leaves only one of them updated
 
+# A job without a common snapshot keeps logging that error, so a failure after days without it has another cause.
 - causes: replication_divergence
   effects: replication_failure
   cause_rules: no-common
   effect_rules: job-failed
   shared: guest
-  within: 7d
+  within: 1d
   logged_late: 30s
   because: incremental replication needs a snapshot that source and target have in common
 
