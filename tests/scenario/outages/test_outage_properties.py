@@ -34,8 +34,8 @@ REPAIRED_DRILLS = [
 """These have their journals as text, from which lines can be removed."""
 FAILURES = [name for name, episode in EPISODES.items() if episode.status == "recovered"]
 KNOWN_LOSSES = {
-    # Only the rules tell the causes of two stalls apart, which are a minute from each other.
-    "ceph-full-after-outage.tar.xz": ["the start"],
+    # Only the rules show that the stall harms guests, so the longer outage of an OSD before it leads.
+    "ceph-full-after-outage.tar.xz": ["the status", "the start", "the subject"],
     # Without a causal link, the failure of /etc/pve leads, and not the full disk before it.
     "root-full-of-backups.tar.xz": ["the start"],
     # Only a rule sees that the guests were not attached to the repaired bridge.
