@@ -46,8 +46,10 @@ def the_end_of_a_log_shows_no_state(report, story):
 
 def no_error_shows_a_fix_or_a_recovery(report, story):
     """A task releases its lock even if it fails, so its error can show the end of that lock."""
-    has_lock = any(subject.startswith("lock:") for row in story.impact for subject in row.subjects)
-    for claim in (*_select_cited(story, "fix"), *(() if has_lock else _select_recovery(story))):
+    locks = (row for row in story.impact if any(subject.startswith("lock:") for subject in row.subjects))
+    ends_with_lock = any(period.end == story.outcome.end for row in locks for period in row.periods)
+    recoveries = [] if ends_with_lock else _select_recovery(story)
+    for claim in (*_select_cited(story, "fix"), *recoveries):
         if _FAILED_TASK.search(_first_line(report, claim).text):
             yield _first_line(report, claim).text
 
