@@ -1,11 +1,12 @@
-"""The network works, but corosync lacks a vote, the right key or the current configuration. No node has HA."""
+"""The network works, but corosync crashes, or lacks a vote, its key or the current configuration. No node has HA."""
 
 from drill.episode import Episode
-from drill.needs import BARE_PAIR, CLUSTER, NO_HA, PLAIN_GUEST, SEVERAL_NODES
+from drill.needs import BARE_PAIR, CLUSTER, NO_HA, ON_ZFS, PLAIN_GUEST, SEVERAL_NODES
 
 from .registry import scenario
 from .steps import subjects_of_node
 
+_GUEST_ON_ZFS = PLAIN_GUEST.also(ON_ZFS)
 _KEY = "/etc/corosync/authkey"
 _LOCAL_CONFIG = "/etc/corosync/corosync.conf"
 _SHARED_CONFIG = "/etc/pve/corosync.conf"
@@ -137,3 +138,29 @@ def corosync_config_unparsable(episode: Episode) -> None:
     units = "corosync corosync-qdevice" if episode.site.qdevice else "corosync"
     episode.admin.run(node, f"systemctl reset-failed {units}")
     episode.admin.restart(node, units)
+
+
+@scenario(BARE_PAIR, NO_HA, _GUEST_ON_ZFS)
+def corosync_crashes_in_pair(episode: Episode) -> None:
+    """Corosync crashes on one of two nodes, and systemd does not restart it."""
+    guest = episode.pick(_GUEST_ON_ZFS)
+    peer, node = guest.home, episode.pick_node(guest.home)
+    episode.label(
+        f"Both nodes lost quorum, because corosync crashed with SIGABRT on {node} and there is no third vote. The "
+        f"guests kept running, but a snapshot of {guest} on {peer} failed.",
+        f"{node} has been shown as offline since about TIME, and we cannot change anything on {peer} either",
+        [r"corosync.*(crash|abort|ABRT|killed|died|dumped core)"],
+        [f"quorum:{node}", f"quorum:{peer}"],
+    )
+    episode.begin_fault(node, "corosync crashes")
+    crash = "kill -ABRT $(systemctl show --property MainPID --value corosync | grep -vx 0)"
+    episode.hardware.happen(node, "corosync gets SIGABRT", crash)
+    episode.wait_for(f"quorum:{peer}", "down")
+    episode.continue_innocently()
+    snapshot = episode.admin.run(peer, f"{guest.tool} snapshot {guest.id} preupdate", guest.subject)
+    episode.logbook.require(not snapshot.ok, f"{guest} got a snapshot without quorum")
+    episode.endure(peer, seconds=(25, 45))
+    episode.begin_repair(
+        lambda: episode.admin.restart(peer, "corosync"), lambda: episode.admin.restart(peer, "pve-cluster")
+    )
+    episode.admin.restart(node, "corosync")

@@ -11,6 +11,7 @@ from drill.needs import (
     PLAIN_VM,
     SEVERAL_NODES,
     SNIPPETS,
+    WITH_CLIENTS,
     WITHOUT_REPLICA,
 )
 from drill.site import SiteGuest
@@ -20,6 +21,7 @@ from .steps import SPARE_ID, kill_task, reboot_into_fault, start_slow_backup
 
 _VM_ON_ZFS = PLAIN_VM.also(ON_ZFS).also(WITHOUT_REPLICA)
 _LONE_CONTAINER = PLAIN_CONTAINER.also(WITHOUT_REPLICA)
+_SERVED_CONTAINER = _LONE_CONTAINER.also(WITH_CLIENTS)
 
 
 @scenario(PLAIN_CONTAINER, BACKUP_SHARE)
@@ -247,4 +249,35 @@ def slow_container_migration_killed(episode: Episode) -> None:
     episode.endure()
     episode.begin_repair(lambda: episode.guests.start(guest), lambda: episode.admin.restart(node, "pvedaemon"))
     episode.admin.run(node, f"pct unlock {guest.id}", guest.subject)
+    episode.guests.start(guest)
+
+
+@scenario(_SERVED_CONTAINER, without=("reboot",))
+def pending_shutdown_blocks_stop(episode: Episode) -> None:
+    """A container hangs halfway through its shutdown, whose task holds the lock file for as long as it waits."""
+    guest = episode.pick(_SERVED_CONTAINER)
+    node = guest.home
+    episode.label(
+        f"{guest} served no requests, because it hung in a shutdown after its services had stopped. The shutdown task "
+        "had a timeout of two hours and held the lock file of the container, so attempts to stop it timed out.",
+        f"{guest.name} has not been responding since about TIME, and we cannot even stop it",
+        [r"shut.?down.*(hung|hang|stuck|held|hold|pending|did not (finish|end|complete))", r"lock.*shut.?down"],
+        [guest.subject],
+    )
+    init = int(episode.hardware.peek(node, f"lxc-info -n {guest.id} -pH").text)
+    episode.begin_fault(node, f"an admin shuts {guest} down with a long timeout, and its shutdown hangs")
+    episode.hardware.happen(node, f"the init process of {guest} hangs", f"kill -STOP {init}", guest.subject)
+    shutdown = f"POST {guest.url_on(node)}/status/shutdown"
+    episode.admin.request(node, shutdown, {"timeout": 7200}, guest.subject, awaits_task=False)
+    stop_services = f"kill -9 $(pgrep --ns {init} --nslist pid | grep -vx {init})"
+    episode.hardware.happen(node, f"the services in {guest} stop", stop_services, guest.subject)
+    episode.continue_innocently()
+    episode.logbook.require(not episode.guests.command(guest, "stop").ok, f"{guest} stopped in spite of the lock")
+    episode.endure(seconds=(25, 45))
+    episode.begin_repair(
+        lambda: episode.guests.command(guest, "stop"),
+        lambda: episode.admin.run(node, f"pct unlock {guest.id}", guest.subject),
+    )
+    episode.admin.run(node, f"pct stop {guest.id} --overrule-shutdown 1", guest.subject)
+    episode.wait_for(guest.subject, "down", 60)
     episode.guests.start(guest)

@@ -1,4 +1,4 @@
-"""A single node loses its power or is shut down."""
+"""A single node loses its power, freezes or is shut down."""
 
 from drill.conditions import OF_A_REPAIR
 from drill.episode import Episode
@@ -6,6 +6,9 @@ from drill.needs import BACKUP_SHARE, GUEST, NAS_VM, ON_NAS, ONE_NODE, PLAIN_CON
 
 from .registry import scenario
 from .steps import listed, start_slow_backup, wait_for_autostart
+
+_FREEZE = "/dev/.hw/bin/freeze"
+"""The lab's program that stops all processes and the network of a node until its power is cut."""
 
 
 @scenario(ONE_NODE, NAS_VM, account="https://github.com/community-scripts/ProxmoxVED/issues/861", without=OF_A_REPAIR)
@@ -122,3 +125,26 @@ def host_shut_down_instead_of_guest(episode: Episode) -> None:
     episode.pause(60, 90)
     episode.begin_repair()
     episode.hardware.power_on(node)
+
+
+@scenario(ONE_NODE, GUEST, without=("reboot",))
+def frozen_server_power_cycled(episode: Episode) -> None:
+    """A server freezes without a message, and somebody holds its power button."""
+    node = episode.pick_node()
+    episode.label(
+        f"{node} and all its guests were down, because the node froze without logging anything, until somebody "
+        "power-cycled it. The guests started again at boot.",
+        "everything stopped responding around TIME, and we had to restart the server with the power button",
+        [r"fr(oze|eez)|\bhung\b|lockup", r"without (a |any )?(clean )?shut", r"unclean|abrupt|crash"],
+        [f"node:{node}", *(guest.subject for guest in episode.site.guests)],
+    )
+    episode.begin_fault(node, "the server freezes")
+    # The console has to close first, or it would freeze too.
+    episode.hardware.happen(node, "the server freezes", f"setsid -f sh -c 'sleep 1; {_FREEZE}' > /dev/null 2>&1")
+    episode.logbook.require(episode.wait_until(episode.has_expected_effects), f"{node} did not freeze")
+    episode.pause(90, 130)
+    episode.begin_repair()
+    episode.hardware.cut_power(node)
+    episode.pause(8, 15)
+    episode.hardware.power_on(node)
+    wait_for_autostart(episode, node)

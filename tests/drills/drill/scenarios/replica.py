@@ -6,7 +6,7 @@ from drill.site import SiteGuest
 from drill.waiting import wait_between_jobs
 
 from .registry import scenario
-from .steps import endure_failing_job, retry_replication
+from .steps import endure_failing_job, retry_replication, wait_for_autostart
 
 _OLD_COPY_WORDS = (
     r"(stale|old|outdated|earlier).*(replica|copy)",
@@ -257,5 +257,45 @@ def weekly_replica_started_manually(episode: Episode) -> None:
     episode.hardware.power_on(node)
     episode.wait_for(f"quorum:{node}")
     set_schedule("*/2")
+    retry_replication(episode)
+    episode.pause(60)
+
+
+@scenario(CLUSTER, NO_HA, _REPLICATED_GUEST, without=("reboot", "relapse"))
+def failback_to_outdated_disk(episode: Episode) -> None:
+    """After a manual failover, the configuration is moved back the same way, although nothing was replicated back."""
+    guest = episode.pick(_REPLICATED_GUEST)
+    node, target = guest.home, str(guest.replica)
+    episode.label(
+        f"{node} lost power, and an admin started {guest} from its replica on {target} and disabled its replication "
+        f"job. When {node} was back, the admin moved the configuration back manually, so the guest started from its "
+        f"outdated disk, and all writes made on {target} were lost.",
+        f"{guest.name} was down around TIME, and what was entered after it came back is missing",
+        _OLD_COPY_WORDS,
+        [guest.subject, f"node:{node}"],
+    )
+
+    def move_and_start(source: str, destination: str) -> None:
+        episode.admin.run(destination, f"mv {guest.config_on(source)} {guest.config_on(destination)}", guest.subject)
+        started = episode.admin.run(destination, f"{guest.tool} start {guest.id}", guest.subject)
+        episode.logbook.require(started.ok, f"{guest} did not start on {destination}")
+        episode.wait_for(guest.subject)
+
+    wait_between_jobs()
+    episode.begin_fault(node, f"the power fails, and {guest} is later moved back to its outdated disk")
+    episode.hardware.cut_power(node)
+    episode.endure(target)
+    episode.begin_repair()
+    move_and_start(node, target)
+    with episode.logbook.as_role("fault"):
+        episode.admin.run(target, f"pvesr disable {guest.job}", guest.replication)
+    episode.pause(90, 120)
+    episode.hardware.power_on(node)
+    episode.wait_for(f"quorum:{node}", limit_s=180)
+    wait_for_autostart(episode, node)
+    with episode.logbook.as_role("fault"):
+        episode.admin.run(target, f"{guest.tool} shutdown {guest.id}", guest.subject)
+        move_and_start(target, node)
+    episode.admin.run(node, f"pvesr enable {guest.job}", guest.replication)
     retry_replication(episode)
     episode.pause(60)
