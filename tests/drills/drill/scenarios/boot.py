@@ -193,3 +193,24 @@ def hostname_on_loopback(episode: Episode) -> None:
     _boot_without_pmxcfs(episode, node)
     episode.admin.run(node, rf"sed -i 's/^127.0.1.1\b/{address}/' /etc/hosts", on_console=True)
     _reboot_on_console(episode, node)
+
+
+@scenario(ONE_NODE, GUEST, without=("relapse",))
+def autostart_service_left_disabled(episode: Episode) -> None:
+    """pve-guests is disabled to keep the guests down during work on the hardware, and is not enabled again."""
+    node, guests = episode.pick_node(), episode.site.guests
+    episode.label(
+        f"{listed(guests)} did not start after a planned reboot of {node}, because an admin had disabled "
+        "pve-guests.service, which starts the guests at boot.",
+        f"{guests[0].name} and all other guests did not come back after the reboot around TIME",
+        [r"pve-guests.*(disabled|not (be )?(enabled|start|run))", r"disabled?.*pve-guests", r"auto-?start.*disabled"],
+        [guest.subject for guest in guests],
+    )
+    episode.begin_fault(node, "an admin disables pve-guests for a maintenance that is then postponed")
+    episode.admin.run(node, "systemctl disable pve-guests")
+    reboot_into_fault(episode, node)
+    episode.endure(seconds=(80, 110))
+    episode.logbook.require(len(episode.symptoms()) == len(guests), "a guest started in spite of the fault")
+    episode.begin_repair(lambda: episode.admin.restart(node, "pvestatd"))
+    episode.admin.run(node, "systemctl enable pve-guests")
+    episode.admin.run(node, "pvenode startall")

@@ -94,3 +94,27 @@ def nas_export_denied(episode: Episode) -> None:
     episode.pause(20)
     for dependent in dependents:
         episode.guests.start(dependent)
+
+
+@scenario(NAS_VM)
+def nas_image_share_full(episode: Episode) -> None:
+    """Snapshots on the NAS use up the space of the share that has the disks of VMs."""
+    guest = episode.pick(NAS_VM)
+    share = episode.site.storage_of(guest)
+    dependents = [other for other in NAS_VM.guests(episode.site) if other.storage == share.name]
+    episode.label(
+        f"QEMU paused {listed(dependents)} with an I/O error, because the NFS storage {share.name} was full.",
+        f"{guest.name} froze around TIME",
+        [r"\bfull\b", r"space"],
+        [guest.subject, *episode.on_each_node(f"storage:{share.name}@")],
+    )
+    episode.begin_fault(None, "snapshots on the NAS fill the share")
+    episode.hardware.set_nas("full", share)
+    episode.endure()
+    episode.begin_repair(
+        lambda: episode.guests.command(guest, "resume"), lambda: episode.admin.restart(guest.home, "pvestatd")
+    )
+    episode.hardware.set_nas("ok", share)
+    episode.pause(10, 20)
+    for dependent in dependents:
+        episode.guests.command(dependent, "resume")
