@@ -30,6 +30,8 @@ from . import (
     replica,
     running,
     service,
+    upgrades,
+    uplink,
     web,
 )
 from .registry import SCENARIOS
@@ -65,5 +67,7 @@ __all__ = [
     "replica",
     "running",
     "service",
+    "upgrades",
+    "uplink",
     "web",
 ]

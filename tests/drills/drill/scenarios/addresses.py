@@ -119,3 +119,34 @@ def stale_arp_entry(episode: Episode) -> None:
         lambda: episode.admin.restart(peer, "corosync"), lambda: episode.admin.restart(node, "pve-cluster")
     )
     episode.admin.run(node, f"ip neigh del {entry}")
+
+
+@scenario(ONE_NODE, GUEST)
+def bridge_autostart_removed(episode: Episode) -> None:
+    """An edit drops the line that brings the bridge up at boot."""
+    node, config = episode.pick_node(), "/etc/network/interfaces"
+    bridge = lan_bridge(episode, node)
+    guests = [guest.subject for guest in episode.site.guests]
+    episode.label(
+        f"{node} was unreachable after a reboot and its guests did not start, because an edit of {config} had removed "
+        f"the line auto {bridge}, so the bridge was not created.",
+        f"{node} did not come back from a reboot around TIME",
+        [rf"auto {bridge}|{bridge}.*\bauto(start)?\b|\bautostart\b.*{bridge}", config],
+        [f"node:{node}", *guests],
+    )
+    episode.begin_fault(node, "an admin deletes one line too many while tidying the network configuration")
+    episode.admin.run(node, f"sed -i '/^auto {bridge}$/d' {config}")
+    episode.continue_innocently()
+    with episode.logbook.planned(*set(subjects_of_node(episode, node)).difference(guests)):
+        episode.admin.shut_down(node, "reboot")
+    episode.logbook.require(episode.wait_for(f"node:{node}", "unreachable", 180), f"{node} had a network")
+    episode.endure(node, on_console=True, seconds=(10, 25))
+    episode.begin_repair(
+        lambda: episode.admin.restart(node, "pveproxy", on_console=True),
+        lambda: episode.admin.run(node, "ifreload -a", on_console=True),
+    )
+    episode.admin.run(node, f"sed -i '/^iface {bridge} inet /i auto {bridge}' {config}", on_console=True)
+    episode.admin.run(node, "ifreload -a", on_console=True)
+    for subject in (f"node:{node}", *(storage.subject_on(node) for storage in episode.site.shares)):
+        episode.wait_for(subject, limit_s=40)
+    episode.admin.manage(node, f"node:{node}", "pvenode startall", f"POST /nodes/{node}/startall")

@@ -3,6 +3,7 @@
 from collections.abc import Callable
 from ipaddress import ip_network
 
+from drill.api_client import ApiClient
 from drill.episode import Episode
 from drill.needs import GUEST, WITH_REPLICA
 from drill.site import SiteGuest
@@ -114,3 +115,30 @@ def shell_banner_breaks_replication(episode: Episode) -> None:
         lambda: episode.guests.replicate(guest), lambda: episode.admin.restart(guest.home, "pvescheduler")
     )
     episode.admin.run(target, "sed -i '/^echo Production host/d' /root/.bashrc")
+
+
+@scenario(_REPLICATED_GUEST, without=("reboot", "forgotten"))
+def root_password_expires(episode: Episode) -> None:
+    """A password policy makes root's old password expire, so PAM also refuses logins with a key."""
+    guest, target = _pick_job(episode)
+    episode.label(
+        f"The replication of {guest} to {target} failed, because an admin had limited the age of root's password on "
+        f"{target} to 90 days. The password was older, so SSH demanded a new one before it ran any command.",
+        f"the replication of {guest.name} failed from about TIME",
+        [r"password.*(expir|aged|change required)", r"expired.*password", r"\bchage\b"],
+        [guest.replication],
+    )
+    backdate = r'sed -i -E "s/^(root:[^:]*):[0-9]*:/\1:$(($(date +%s) / 86400 - 400)):/" /etc/shadow'
+    episode.hardware.peek(target, backdate)
+    wait_between_jobs()
+    episode.begin_fault(target, "an admin applies a password policy to root")
+    episode.admin.run(target, "chage --maxdays 90 root")
+    # The probe does not log in.
+    if not ApiClient(episode.lab).log_in(target, "root@pam").ok:
+        episode.logbook.infer(f"web:{target}", "failing", episode.logbook.actions[-1].at)
+    episode.endure(guest.home, seconds=(20, 40))
+    episode.begin_repair(
+        lambda: episode.guests.replicate(guest), lambda: episode.admin.restart(target, "ssh", on_console=True)
+    )
+    episode.admin.run(target, "chage --maxdays 99999 root", on_console=True)
+    episode.logbook.end_inferred(f"web:{target}")
