@@ -130,16 +130,18 @@ def test_a_scenario_runs_only_on_a_base_that_meets_its_needs(scenario, older_out
     assert len(find_obstacles(assignment, SITE)) == count
 
 
-@pytest.mark.parametrize("name", ["customers-1", "customers-2", "customers-3"])
-def test_a_round_has_a_day_of_history_and_one_fault_in_each_episode(name):
+@pytest.mark.parametrize(
+    ("name", "unrepaired"), [("customers-1", 10), ("customers-2", 10), ("customers-3", 10), ("customers-4", 12)]
+)
+def test_a_round_has_a_day_of_history_and_one_fault_in_each_episode(name, unrepaired):
     assignments = read_batch(HERE / f"batches/{name}.toml")
     assert all(each.history_h >= 24 and not each.conditions and not each.is_busy for each in assignments)
     groups = Counter(each.entry.group for each in assignments)
     assert groups.pop("healthy") == 5
     assert len(groups) == 9
     assert min(groups.values()) >= 3
-    assert sum(each.entry.plain for each in assignments) == 30
-    assert sum(each.entry.unrepaired for each in assignments) == 10
+    assert sum(each.entry.plain for each in assignments) == len(assignments) * 3 / 4
+    assert sum(each.entry.unrepaired for each in assignments) == unrepaired
 
 
 def test_a_history_needs_a_lab_that_can_age():

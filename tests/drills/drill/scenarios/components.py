@@ -6,12 +6,10 @@ from drill.episode import Episode
 from drill.needs import ONE_NODE, PLAIN_VM
 
 from .interfaces import lan_port
+from .kernel_log import CRITICAL, ERROR, INFO, WARNING, logging_command
 from .registry import scenario
 from .steps import cut_off_guests_with, wait_for_autostart
 
-_KMSG = "/dev/.hw/bin/kmsg"
-"""The lab's program that turns a priority and a line into a kernel message."""
-_CRITICAL, _ERROR, _WARNING, _INFO = 2, 3, 4, 6
 _NIC = "igb 0000:03:00.0"
 _DIMM = "CPU_SrcID#0_Ha#0_Chan#1_DIMM#0"
 _TX_HANG = (
@@ -24,11 +22,6 @@ _TX_HANG = (
 )
 
 
-def _kernel_lines(priority: int, *lines: str) -> str:
-    """Return the shell command that logs lines as the kernel."""
-    return "; ".join(shlex.join([_KMSG, str(priority), line]) for line in lines)
-
-
 def _memory_error(severity: str, page: int) -> str:
     """Return the shell command that logs a corrected (CE) or uncorrected (UE) error."""
     location = f"channel:1 slot:0 page:{page:#x} offset:0x2c0 grain:32"
@@ -36,7 +29,7 @@ def _memory_error(severity: str, page: int) -> str:
     details = "area:DRAM err_code:0001:0091 socket:0 ha:0 channel_mask:2 rank:0"
     report = f"EDAC MC0: 1 {severity} memory read error on {_DIMM} ({location}{syndrome} - {details})"
     notice = "mce: [Hardware Error]: Machine check events logged"
-    return f"{_kernel_lines(_INFO, notice)}; {_kernel_lines(_WARNING, report)}"
+    return logging_command((INFO, notice), (WARNING, report))
 
 
 @scenario(PLAIN_VM)
@@ -56,11 +49,10 @@ def memory_error_kills_vm(episode: Episode) -> None:
     for _ in range(3):
         episode.hardware.happen(node, "a memory error is corrected", _memory_error("CE", page))
         episode.pause(5, 15)
-    handling = _kernel_lines(
-        _ERROR,
-        f"mce: Uncorrected hardware memory error in user-access at {page:x}2c0",
-        f"Memory failure: {page:#x}: Sending SIGBUS to kvm:{process} due to hardware memory corruption",
-        f"Memory failure: {page:#x}: recovery action for dirty LRU page: Recovered",
+    handling = logging_command(
+        (ERROR, f"mce: Uncorrected hardware memory error in user-access at {page:x}2c0"),
+        (ERROR, f"Memory failure: {page:#x}: Sending SIGBUS to kvm:{process} due to hardware memory corruption"),
+        (ERROR, f"Memory failure: {page:#x}: recovery action for dirty LRU page: Recovered"),
     )
     failure = f"{_memory_error('UE', page)}; {handling}; kill -9 {process}"
     episode.hardware.happen(node, f"an uncorrectable memory error kills the process of {guest}", failure, guest.subject)
@@ -84,10 +76,9 @@ def nic_transmit_unit_hangs(episode: Episode) -> None:
     cut_off_guests_with(episode, node)
     timeout = f"{_NIC} {port}: NETDEV WATCHDOG: CPU: 1: transmit queue 0 timed out 5376 ms"
     messages = (
-        _kernel_lines(_ERROR, *_TX_HANG),
+        logging_command(*((ERROR, line) for line in _TX_HANG)),
         "sleep 4",
-        _kernel_lines(_CRITICAL, timeout),
-        _kernel_lines(_ERROR, f"{_NIC} {port}: Reset adapter"),
+        logging_command((CRITICAL, timeout), (ERROR, f"{_NIC} {port}: Reset adapter")),
     )
     repeated = shlex.quote(f"while :; do {'; '.join(messages)}; sleep 16; done")
     episode.begin_fault(node, "the transmit unit of the NIC hangs")

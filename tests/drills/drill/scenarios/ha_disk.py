@@ -238,6 +238,10 @@ def second_disk_skips_replication(episode: Episode) -> None:
     _endure_ha_error(episode, guest, episode.pick_node(node))
     episode.guests.request_ha_state(guest, "disabled")
     episode.pause(20)
+    # HA may have tried the third node last, which has no replica.
+    if (last_tried := episode.guests.node_of(guest)) != target:
+        episode.admin.run(target, f"mv {guest.config_on(last_tried)} {guest.config_on(target)}", guest.subject)
+        episode.pause(15)
     episode.admin.run(target, f"sed -i /^scsi1:/d {guest.config_on(target)}", guest.subject)
     episode.guests.request_ha_state(guest, "started")
     episode.wait_for(guest.subject)
