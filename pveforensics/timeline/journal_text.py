@@ -2,15 +2,14 @@
 
 import datetime as dt
 import functools
-import itertools
 import re
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager, nullcontext
 from typing import BinaryIO
 
 from pveforensics.bundle.inputs import open_bundles
-from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
+from pveforensics.common.grouping import in_batches
 from pveforensics.common.masking import collect_secrets
 from pveforensics.common.raw_lines import shown_line
 from pveforensics.errors import InputError, UsageError
@@ -60,7 +59,7 @@ def open_timeline(
     check_pattern(request.grep)
     with closing(EntrySpool(folder)) as spool:
         with collect_secrets() as secrets:
-            with open_bundles(paths, Limits(), by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
+            with open_bundles(paths, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
                 intake = read_sources(bundle, pack.signatures, progress, spool.open, workers=options.jobs)
             spool.finish()
             names = _configured_names(intake)
@@ -72,7 +71,7 @@ def open_timeline(
         if redactor:
             redactor.services.update(spool.services, names)
         entries = merge_entries(logs_by_node[node], calendar)
-        batches = _in_batches(_rows(entries, dated.chosen, known, dated.zone_of(node)))
+        batches = in_batches(_rows(entries, dated.chosen, known, dated.zone_of(node)), _BATCH_ROWS)
         with redact_rows(batches, redactor, folder) if redactor else nullcontext(batches) as shown:
             yield dated.stream(None, shown)
 
@@ -151,11 +150,6 @@ def _timestamp(us: int, zone: dt.tzinfo) -> str:
 def _second_in_zone(seconds: int, zone: dt.tzinfo) -> tuple[str, str]:
     local = dt.datetime.fromtimestamp(seconds, zone)
     return f"{local:%Y-%m-%dT%H:%M:%S}", f"{local:%z}"
-
-
-def _in_batches(rows: Iterator[TimelineRow]) -> Iterator[list[TimelineRow]]:
-    while batch := list(itertools.islice(rows, _BATCH_ROWS)):
-        yield batch
 
 
 def text_lines(batches: RowBatches, _style: object = None) -> Iterator[bytes]:

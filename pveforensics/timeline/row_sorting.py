@@ -3,10 +3,10 @@
 import itertools
 import sqlite3
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Any
 
 import numpy as np
 
+from pveforensics.common.grouping import in_batches
 from pveforensics.common.structure_masking import secrets_in
 from pveforensics.errors import UsageError
 from pveforensics.model import Event
@@ -67,13 +67,13 @@ class LineDatabase:
             self._date_files(calendar, chosen)
             # An unmarked copy of a secret can precede the line that marks it.
             messages = self._database.execute("SELECT message FROM lines JOIN files USING (file)")
-            secrets = (secret for block in _blocks(messages) for secret in secrets_in(block))
+            secrets = (secret for block in in_batches(messages, _BLOCK_ROWS) for secret in secrets_in(block))
             known = KnownSecrets(secrets, itertools.chain(self._programs, services_of(events)))
             lines = self._database.execute(_IN_TIME_ORDER)
         except sqlite3.OperationalError as error:
             raise _out_of_space(error) from error
         rows = self._rows(lines, calendar, events, chosen)
-        return (shown_rows(block, known, chosen) for block in _blocks(rows))
+        return (shown_rows(block, known, chosen) for block in in_batches(rows, _BLOCK_ROWS))
 
     def close(self) -> None:
         """Close the database, which frees its disk space."""
@@ -98,7 +98,7 @@ class LineDatabase:
         self._database.executemany("INSERT INTO files VALUES (?, ?)", positions)
 
     def _dating_columns(self, file: "DatabaseSink") -> Iterator[list[Indexes]]:
-        for block in _blocks(self._database.execute(_LINES_OF_FILE, (file.number,))):
+        for block in in_batches(self._database.execute(_LINES_OF_FILE, (file.number,)), _BLOCK_ROWS):
             yield list(np.array(block, np.int64).T)
 
     def _rows(
@@ -140,11 +140,6 @@ class DatabaseSink(NumberedFile):
         """Add complete lines, numbered from `first`. `data` has no final newline."""
         lines = (line[:LONGEST_LINE] for line in decode_lines(data))
         self._database.add(self.number, self.parse(enumerate(lines, first)))
-
-
-def _blocks(items: Iterator[Any]) -> Iterator[list[Any]]:
-    while block := list(itertools.islice(items, _BLOCK_ROWS)):
-        yield block
 
 
 def _out_of_space(error: sqlite3.OperationalError) -> UsageError:

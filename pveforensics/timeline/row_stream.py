@@ -7,7 +7,6 @@ from contextlib import closing, contextmanager, nullcontext
 from typing import BinaryIO
 
 from pveforensics.bundle.inputs import open_bundles
-from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
 from pveforensics.errors import UsageError
 from pveforensics.model import Event, Options
@@ -41,7 +40,7 @@ def open_timeline(
     make_selection(request, None, request.nodes)  # This rejects an invalid request before the slow part.
     check_pattern(request.grep)
     with closing(LineDatabase()) as database:
-        with open_bundles(paths, Limits(), by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
+        with open_bundles(paths, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
             sinks = database.open if request.every_line else None
             intake = read_sources(bundle, pack.signatures, progress, sinks, workers=options.jobs)
         dated = DatedBundle(intake, pack, request, options, redactor)

@@ -9,7 +9,6 @@ from typing import BinaryIO
 import pyarrow as pa
 
 from pveforensics.bundle.inputs import open_bundles
-from pveforensics.bundle.limits import Limits
 from pveforensics.bundle.progress import ShowBytes
 from pveforensics.model import Event, Options
 from pveforensics.redaction.redactor import Redactor
@@ -41,7 +40,6 @@ def open_timeline(
     options: Options = Options(),
     *,
     folder: str | None = None,
-    limits: Limits = Limits(),
     progress: Callable[[str], None] = lambda _: None,
     redactor: Redactor | None = None,
     show_bytes: ShowBytes | None = None,
@@ -55,7 +53,7 @@ def open_timeline(
     check_pattern(request.grep)
     with closing(BatchSpool(WRITTEN_LINES, folder)) as spool, closing(BatchSpool(SORTED_KEYS, folder)) as keys:
         collector = LineCollector(spool)
-        with open_bundles(paths, limits, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
+        with open_bundles(paths, by_thread=options.jobs > 1, show_bytes=show_bytes) as bundle:
             sinks = collector.open if request.every_line else None
             intake = read_sources(bundle, pack.signatures, progress, sinks, workers=options.jobs)
         collector.finish()

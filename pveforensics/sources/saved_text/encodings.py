@@ -1,9 +1,9 @@
 """Determines the encoding of a log, whose month names show its code page, and encodes restored text."""
 
-import itertools
 import re
 from collections.abc import Iterable, Iterator
 
+from pveforensics.common.grouping import in_batches
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import CODE_PAGE, encoding_of
 from pveforensics.sources.logs.formats.months import month_number
@@ -41,6 +41,5 @@ def encode_text(text: str) -> bytes:
 
 def encode_lines(lines: Iterable[str]) -> Iterator[bytes]:
     """Yield restored lines in encoded chunks, each line with its newline."""
-    source = iter(lines)
-    while chunk := list(itertools.islice(source, _LINES_PER_CHUNK)):
+    for chunk in in_batches(lines, _LINES_PER_CHUNK):
         yield encode_text("\n".join([*chunk, ""]))
