@@ -10,6 +10,7 @@ from typing import TypeVar
 from msgspec.structs import replace
 
 from pveforensics.bundle.layouts import ROOTS
+from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.model import Member
 from pveforensics.sources.clusters import find_cluster
@@ -698,7 +699,7 @@ def _local_name(document: Document) -> str:
         for _, name, local in _membership_rows(document)
         if local and name and not is_address(name)
     }
-    return next(iter(names)) if len(names) == 1 else ""
+    return only_name(names)
 
 
 def _local_member(document: Document, aliases: Mapping[str, str], members: Mapping[str, Member]) -> str:
@@ -708,7 +709,7 @@ def _local_member(document: Document, aliases: Mapping[str, str], members: Mappi
         return ""
     by_id = {member.nodeid: name for name, member in members.items() if member.nodeid}
     found = {aliases.get(name.lower(), "") or by_id.get(nodeid, "") for nodeid, name in local}
-    return next(iter(found)) if len(found) == 1 else ""
+    return only_name(found)
 
 
 def _membership_rows(document: Document) -> Iterable[tuple[int, str, bool]]:

@@ -1,12 +1,12 @@
 """The last line of each covered span, which proves that the node was running at that time."""
 
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 
 from msgspec.structs import replace
 
 from pveforensics.clocks.dating.event_drafts import EventDraft
 from pveforensics.clocks.dating.file_clock import FileClock
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model import Coverage, Evidence
 from pveforensics.sources.readings import CoveredStretch, ScannedLog
 from pveforensics.timebase import Instant
@@ -29,10 +29,7 @@ def last_lines_in_window(
     """
     if until is None:
         return tuple(coverage)
-    lines: dict[tuple[str, str], list[Evidence]] = defaultdict(list)
-    for draft in drafts:
-        for line in draft.evidence:
-            lines[line.node, line.path].append(line)
+    lines = group_by_key(((line.node, line.path), line) for draft in drafts for line in draft.evidence)
     return tuple(
         replace(span, last_line=_latest_between(lines[span.node, span.path], span.start, until))
         if span.start.us <= until.us < span.end.us

@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from pveforensics.index.by_node import for_every_node
+from pveforensics.index.by_node import for_every_node, group_neighbours
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Interval
 
@@ -24,22 +24,16 @@ class _RecordSection(NamedTuple):
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `node:<n>` failed_part for the worst uncorrected section of each record, and for its corrected ones."""
-    for record in _records(view.events_of(node, _SECTION, "hardware.error_part")):
+    for record in group_neighbours(view.events_of(node, _SECTION, "hardware.error_part"), _is_same_record):
         sections = _sections(record)
         yield from _worst_part(node, [section for section in sections if section.severity not in _HARMLESS])
         yield from _worst_part(node, [section for section in sections if section.severity in _HARMLESS])
 
 
-def _records(lines: Sequence[Event]) -> Iterator[list[Event]]:
-    """Yield the lines that were logged together. The records of a previous boot all come at once, and count as one."""
-    record: list[Event] = []
-    for line in lines:
-        began = record[0].at if record else None
-        if began and (line.at is None or line.at.seconds_since(began) > _RECORD_TAKES_S):
-            yield record
-            record = []
-        record.append(line)
-    yield record
+def _is_same_record(record: list[Event], line: Event) -> bool:
+    """Return whether lines were logged together. The records of a previous boot all come at once, and count as one."""
+    began = record[0].at
+    return began is None or (line.at is not None and line.at.seconds_since(began) <= _RECORD_TAKES_S)
 
 
 def _sections(record: Sequence[Event]) -> list[_RecordSection]:

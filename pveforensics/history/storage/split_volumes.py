@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from msgspec.structs import replace
 
-from pveforensics.history.episodes import Episode, NodeEpisodes
-from pveforensics.index.by_node import for_every_node
+from pveforensics.history.episodes import NodeEpisodes
+from pveforensics.index.by_node import for_every_node, group_neighbours
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval, join_names
@@ -17,14 +17,8 @@ _STATE = "split_volumes"
 @for_every_node
 def track(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield `node:<n>` split_volumes for the split-brains of each hour. It is over only when all of them are resolved."""
-    together: list[Interval] = []
-    for split in sorted(_splits(view, node), key=_start_us):
-        if together and _start_us(split) - _start_us(together[0]) > HOUR:
-            yield _join(together)
-            together = []
-        together.append(split)
-    if together:
-        yield _join(together)
+    splits = sorted(_splits(view, node), key=_start_us)
+    return map(_join, group_neighbours(splits, lambda group, split: _start_us(split) - _start_us(group[0]) <= HOUR))
 
 
 def _splits(view: TimelineIndex, node: str) -> list[Interval]:
@@ -36,11 +30,8 @@ def _splits(view: TimelineIndex, node: str) -> list[Interval]:
             episodes.add(event.at, event, f"node:{node}", _STATE, {"disk": event.fields["disk"]}, *volume)
         else:
             episodes.recover((f"node:{node}", _STATE, *volume), event)
-    return [*episodes.over, *map(_until_last_report, episodes.going_on.values())]
-
-
-def _until_last_report(split: Episode) -> Interval:
-    return split.as_interval(split.last, ClosedBy.LAST_MESSAGE)
+    unresolved = (split.as_interval(split.last, ClosedBy.LAST_MESSAGE) for split in episodes.going_on.values())
+    return [*episodes.over, *unresolved]
 
 
 def _join(splits: Sequence[Interval]) -> Interval:
