@@ -171,8 +171,7 @@ def time_of_unit_status(view: TimelineIndex, node: str, row: Mapping[str, str]) 
 
 def _are_hung_tasks_muted(view: TimelineIndex, node: str, last: Instant) -> bool:
     """Return whether the kernel had used up its reports of hung tasks by its next check. Older kernels do not say so."""
-    boot = view.boot_at(node, last)
-    span = boot.start.us if boot and boot.start else 0, last.us + HUNG_TASK_CHECK_US
+    span = view.booted_us(node, last), last.us + HUNG_TASK_CHECK_US
     reports = view.events_between(node, *span, "hung_task")[-_HUNG_TASK_REPORTS:]
     is_announced = bool(view.events_between(node, *span, "kernel.hung_task_limit"))
     return is_announced or sum(event.count for _, event in reports) >= _HUNG_TASK_REPORTS

@@ -398,6 +398,11 @@ class TimelineIndex(Struct, frozen=True):  # Cached results may refer back to th
         begun = (boot for boot in boots.around(moment) if boot.start is None or boot.start.us <= moment.us)
         return next((boot for boot in begun if boot.end is None or moment.us <= boot.end.us), None)
 
+    def booted_us(self, node: str, moment: Instant) -> int:
+        """Return when the node's boot that includes the time began, or 0 if that is unknown."""
+        boot = self.boot_at(node, moment)
+        return boot.start.us if boot and boot.start else 0
+
     def dumps(self, *kinds: str) -> Iterator[Snapshot]:
         """Yield the command outputs and configuration files (dumps) of these kinds from all nodes."""
         return self.remember("dumps", lambda: DumpsByKind(self.timeline.snapshots)).of_kinds(kinds)

@@ -53,8 +53,7 @@ def _as_notification(view: TimelineIndex, at: Instant, event: Event) -> Notifica
     if delay := _DELAY.search(event.text):
         return replace(notification, age_s=float(delay[1]))
     pid = pid_of_line(event.text)
-    boot = view.boot_at(event.node, at)
-    since_us = max(at.us - DAY, boot.start.us if boot and boot.start else 0)
+    since_us = max(at.us - DAY, view.booted_us(event.node, at))
     for task in _tasks_by_pid(view, event.node).get(pid, ()):
         if task.start and since_us <= task.start.us <= at.us:
             return replace(notification, program=task.type, job_start=task.start if task.type == "vzdump" else None)

@@ -41,8 +41,7 @@ def interpret_signal(view: TimelineIndex, command: Action) -> list[Action]:
 
 def _on_process(view: TimelineIndex, signal: Action, target: str) -> Iterator[Action]:
     """Yield the signal as an action on whatever had a PID or a process name at its time, the most certain first."""
-    boot = view.boot_at(signal.node, signal.at)
-    since_us = boot.start.us if boot and boot.start else 0
+    since_us = view.booted_us(signal.node, signal.at)
     if signal.verb is Verb.STOP:
         yield from _on_task(view, signal, target, since_us)
     for _, start in reversed(view.events_between(signal.node, since_us, signal.at.us, "task.vm_started")):

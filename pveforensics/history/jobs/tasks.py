@@ -374,8 +374,7 @@ def _backups_cut_off(view: TimelineIndex, node: str) -> Iterator[TaskMention]:
 
 def _start_by_bulk_action(view: TimelineIndex, node: str, vmid: str, failed_at: Instant) -> Event | None:
     """Return the task with which the current bulk action started a guest. A guest that it refused at once has none."""
-    boot = view.boot_at(node, failed_at)
-    first_us = max(failed_at.us - LONGEST_TASK_US, boot.start.us if boot and boot.start else 0)
+    first_us = max(failed_at.us - LONGEST_TASK_US, view.booted_us(node, failed_at))
     for _, begun in reversed(view.events_between(node, first_us, failed_at.us, "task.start")):
         task_type = begun.fields.get("type", "")
         if task_type == "startall":

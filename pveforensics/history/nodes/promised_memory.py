@@ -83,7 +83,6 @@ def _memory_of_node(view: TimelineIndex, node: str, at: Instant) -> int:
 def _was_running(view: TimelineIndex, guest: Guest, node: str, at: Instant) -> bool:
     if samples := view.timeline.metric_store.samples(MetricSubject("guest", guest.vmid), at.plus(-_SAMPLED_S), at):
         return samples[-1].is_running
-    boot = view.boot_at(node, at)
-    tasks = requests_between(view, guest.sid, boot.start.us if boot and boot.start else 0, at.us)
+    tasks = requests_between(view, guest.sid, view.booted_us(node, at), at.us)
     changes = [task for task in tasks if task.has_started_guest or task.type in STOPPING_TASKS]
     return bool(changes) and changes[-1].has_started_guest

@@ -226,7 +226,5 @@ def _return_of_thin_pool(view: TimelineIndex, fault: Interval) -> SignOfUse | No
 
 def _last_switch_of_pool(view: TimelineIndex, node: str, before: Instant) -> Event | None:
     """Return the kernel's last change to the mode of a thin pool in the same boot."""
-    boot = view.boot_at(node, before)
-    booted_us = boot.start.us if boot and boot.start else 0
-    earlier = view.events_between(node, booted_us, before.us, "storage.thin_full")
+    earlier = view.events_between(node, view.booted_us(node, before), before.us, "storage.thin_full")
     return next((event for _, event in reversed(earlier) if event.fields.get("mode")), None)

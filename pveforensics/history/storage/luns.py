@@ -31,8 +31,7 @@ def _detections_before(view: TimelineIndex, error: Event) -> Sequence[Event]:
     kinds = (_HOST, "storage.disk_attached")
     if error.at is None:
         return [event for event in view.events_of(error.node, *kinds) if event.at is None]
-    boot = view.boot_at(error.node, error.at)
-    since_us = boot.start.us if boot and boot.start else 0
+    since_us = view.booted_us(error.node, error.at)
     return [event for _, event in view.events_between(error.node, since_us, error.at.us, *kinds)]
 
 

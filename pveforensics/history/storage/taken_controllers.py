@@ -51,8 +51,7 @@ def _is_failure_of_local_data(state: Interval) -> bool:
 
 
 def _taken_by(view: TimelineIndex, start: GuestRequest, failures: TimeSequence[Interval]) -> Iterator[Interval]:
-    boot = view.boot_at(start.node, start.at)
-    booted_us = boot.start.us if boot and boot.start else 0
+    booted_us = view.booted_us(start.node, start.at)
     detections = [event for _, event in view.events_between(start.node, booted_us, start.at.us, *DETECTIONS)]
     controllers = {event.fields["pci"]: event for event in detections if event.kind in _CONTROLLERS}
     for address, detection in controllers.items():
