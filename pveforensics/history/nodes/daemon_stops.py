@@ -92,13 +92,10 @@ def killed_daemon(event: Event) -> str:
     return event.program if fields.get("signal") or fields.get("reason2") else ""
 
 
+@remembered
 def own_lines(view: TimelineIndex, node: str, unit: str) -> TimeSequence[Event]:
     """Return what the processes of a daemon logged."""
-    program = SERVICES[unit].process or unit
-    return view.remember(
-        ("lines of daemon", node, unit),
-        lambda: TimeSequence(view.events_of_program(node, program), lambda event: event.at),
-    )
+    return TimeSequence(view.events_of_program(node, SERVICES[unit].process or unit), lambda event: event.at)
 
 
 def _stops_of_unit(view: TimelineIndex, unit: str, lines: Sequence[DatedEvent]) -> Iterator[DaemonStop]:

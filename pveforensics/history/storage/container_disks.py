@@ -6,7 +6,6 @@ from msgspec.structs import replace
 
 from pveforensics.history.episodes import end_of_logs_us
 from pveforensics.history.guests.guest_requests import requests_between
-from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.storage.disk_plateaus import Plateau, find_plateaus, usage_of
 from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.row_times import newest_time
@@ -174,7 +173,8 @@ def _until_relief(view: TimelineIndex, state: Interval, plateau: Plateau, reliev
     """End a state with the first sample that shows free space, or with the resize that made it."""
     first, last = plateau.samples[0], plateau.samples[-1]
     is_larger = relieved.values[Quantity.DISK_TOTAL] > last.values[Quantity.DISK_TOTAL]
-    resizes = _resizes(requests_between(view, state.guest, last.start.us - _UNWRITTEN_S * SECOND, relieved.at.us))
+    tasks = requests_between(view, state.guest, last.start.us - _UNWRITTEN_S * SECOND, relieved.at.us)
+    resizes = [task for task in tasks if task.type == "resize" and task.has_succeeded]
     if is_larger and resizes:
         resize = resizes[-1]
         state = replace(state, evidence=(*state.evidence, *resize.evidence[:1]))
@@ -182,10 +182,6 @@ def _until_relief(view: TimelineIndex, state: Interval, plateau: Plateau, reliev
     state = replace(state, evidence=(*state.evidence, cite_sample(relieved, Quantity.DISK_USED)))
     end = relieved.at.meant_as(Meaning.DETECTED)
     return _ended(state, first, end, ClosedBy.BACK, "enlarged" if is_larger else "freed")
-
-
-def _resizes(tasks: Sequence[GuestRequest]) -> list[GuestRequest]:
-    return [task for task in tasks if task.type == "resize" and task.has_succeeded]
 
 
 def _ended(state: Interval, first: MetricSample, end: Instant, closed_by: ClosedBy, how: str) -> Interval:

@@ -33,7 +33,7 @@ def describe_full_pools(view: TimelineIndex, intervals: Sequence[Interval]) -> I
     for position, fault in enumerate(intervals):
         if fault.state != "offline" or fault.fields.get("how") != "full" or fault.start is None:
             continue
-        storage = _subject_of(fault)
+        storage = MetricSubject("storage", fault.fields["storage"], fault.node)
         capacity = _overcommitment_of_pool(view, storage, fault.start)
         fields = capacity.as_fields() if capacity else {}
         if fault.fields.get("kind") == "lvmthin":
@@ -50,10 +50,6 @@ def _name_pool(view: TimelineIndex, fault: Interval) -> str:
     storages = setup_of(view).storages_on(fault.node, fault.start)
     pools = (each.thin_pool for each in storages if each.id == fault.fields["storage"])
     return logged if "/" in logged else next(pools, "")
-
-
-def _subject_of(fault: Interval) -> MetricSubject:
-    return MetricSubject("storage", fault.fields["storage"], fault.node)
 
 
 def _overcommitment_of_pool(view: TimelineIndex, storage: MetricSubject, at: Instant) -> PromisedCapacity | None:
