@@ -6,7 +6,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import time_of_hex
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
 from pveforensics.sources.task_types import is_task_success
@@ -29,7 +29,7 @@ def finished_tasks(view: TimelineIndex, *types: str) -> Mapping[str, Sequence[Fi
     tasks = {}
     for node, fields, end, lines in _mentions(view, types):
         if end is not None and is_task_success(fields.get("status", "")):
-            start = min(_time_of_hex(view, node, fields.get("starttime")) or end, end)
+            start = min(time_of_hex(view, node, fields.get("starttime")) or end, end)
             tid = fields.get("tid", "")
             tasks[tid, node, start.us] = FinishedTask(tid, node, start, end, lines)
     return dict(group_by_key((task.tid, task) for task in sorted(tasks.values(), key=lambda task: task.end.us)))
@@ -43,14 +43,10 @@ def _mentions(
         for row in dump.rows:
             if row.get("type") in types:
                 node = view.resolve(row.get("node") or dump.node)
-                yield node, row, _time_of_hex(view, node, row.get("end")), lines_of_rows(dump, row)
+                yield node, row, time_of_hex(view, node, row.get("end")), lines_of_rows(dump, row)
     for task_type in types:
         for at, event in view.events_of_all_with("type", task_type, "task.end"):
             yield event.node, event.fields, at, event.evidence[:1]
-
-
-def _time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant | None:
-    return row_time(view, node, str(int(digits, 16))) if digits else None
 
 
 @remembered
@@ -59,4 +55,4 @@ def start_of_task_index(view: TimelineIndex, node: str) -> Instant | None:
     lists = (dump for dump in view.snapshots_of(node, "task_list") if dump.rows and "is_cut" not in dump.fields)
     ends = {dump.evidence[0].path.rpartition("/tasks/")[2]: dump.rows[0].get("end") for dump in lists if dump.evidence}
     first_end = ends.get("index") and (ends.get("index.1") or ends["index"])
-    return row_time(view, node, str(int(first_end, 16))) if first_end else None
+    return time_of_hex(view, node, first_end)

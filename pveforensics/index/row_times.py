@@ -34,6 +34,11 @@ def row_time(view: TimelineIndex, node: str, text: str, boot_id: str = "") -> In
     return None if own is None else from_node_clock(view, node, own, boot_id)
 
 
+def time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant | None:
+    """Return a time of a task, which is written as a hexadecimal epoch, or None if it is missing."""
+    return row_time(view, node, str(int(digits, 16))) if digits else None
+
+
 def from_node_clock(view: TimelineIndex, node: str, own: Instant, boot_id: str = "") -> Instant:
     """Convert a time that the clock of a node showed to the common clock."""
     if node in view.timeline.misdated_boots:

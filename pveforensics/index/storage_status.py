@@ -20,14 +20,14 @@ def age_of_status(view: TimelineIndex, status: Snapshot) -> int:
     """Return how many seconds older than its output a status can be."""
     if not status.fields.get("is_cached") or status.at is None:
         return 0
-    sent = _times_of_metrics(view, status.node)
+    sent = times_of_metrics(view, status.node)
     # On a busy node, the last report of pvestatd is copied long before the status is asked for.
     gap_s = min((math.ceil(abs(status.at.seconds_since(at))) for at in sent), default=CACHE_EXPIRES_S)
     return POLL_S if gap_s <= POLL_S else min(gap_s + POLL_S, CACHE_EXPIRES_S)
 
 
 @remembered
-def _times_of_metrics(view: TimelineIndex, node: str) -> list[Instant]:
+def times_of_metrics(view: TimelineIndex, node: str) -> list[Instant]:
     """Return when a node last sent its metrics, according to each copy of /etc/pve/.rrd."""
     rows = (row for dump in view.dumps("metrics") for row in dump.rows if row["name"] == node)
     return list(filter(None, (row_time(view, node, row["time"]) for row in rows)))

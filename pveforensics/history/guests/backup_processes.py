@@ -20,7 +20,7 @@ from pveforensics.setup.backup_scopes import scope_of_command
 from pveforensics.timebase import DAY, MINUTE, SECOND, Instant
 
 _STARTING_ONLY_FOR_BACKUPS = ("pvescheduler", "vzdump")
-_BACKUP_LINES = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
+BACKUP_LINES = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
 _SHUTDOWN_FOLLOWS_US = MINUTE
 _SAME_STEP_US = 15 * SECOND
 _CLEANUP_FOLLOWS_US = MINUTE
@@ -125,7 +125,7 @@ def _was_started(view: TimelineIndex, node: str, guest: str, at: Instant) -> boo
 
 def _logged_backups(view: TimelineIndex, node: str, vmid: str, processes: TimeSequence[_Dated]) -> Iterator[VmBackup]:
     """Yield each backup with the process that its own worker started."""
-    lines: list[_Dated | None] = [*view.events_with(node, "vmid", vmid, *_BACKUP_LINES), None]
+    lines: list[_Dated | None] = [*view.events_with(node, "vmid", vmid, *BACKUP_LINES), None]
     for line, following in pairwise(lines):
         if line is None or line[1].kind != "backup.guest_start":
             continue

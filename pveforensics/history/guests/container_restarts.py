@@ -10,7 +10,7 @@ from itertools import zip_longest
 
 from msgspec import Struct
 
-from pveforensics.history.guests.backup_processes import mode_of_backup
+from pveforensics.history.guests.backup_processes import BACKUP_LINES, mode_of_backup
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
@@ -23,7 +23,6 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant
 START_TAKES_US = 5 * MINUTE
 _EXIT_FOLLOWS_US = 15 * SECOND
 """The unit of a container that could not be set up has exited within this time."""
-_BACKUP_LINES = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
 
 
 class ContainerRestart(Struct, frozen=True):
@@ -120,7 +119,7 @@ def is_stop_of_unfinished_backup(view: TimelineIndex, node: str, guest: str, at:
 @remembered
 def _backup_lines(view: TimelineIndex, node: str, guest: str) -> TimeSequence[Event]:
     """Return the lines of the system log on the backups of a guest. Those of a task log all have the time of its start."""
-    lines = view.events_with(node, "vmid", guest.partition(":")[2], *_BACKUP_LINES)
+    lines = view.events_with(node, "vmid", guest.partition(":")[2], *BACKUP_LINES)
     return TimeSequence((line for at, line in lines if at.error_us < MINUTE), lambda line: line.at)
 
 

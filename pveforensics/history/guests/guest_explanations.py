@@ -9,7 +9,7 @@ from msgspec.structs import replace
 from pveforensics.history.actions.resources import actor_of
 from pveforensics.history.cluster.ha_daemons import guests_set_aside, still_disarmed
 from pveforensics.history.episodes import end_of_logs_us, is_due_to_shutdown, is_stopping
-from pveforensics.history.guests.backup_processes import backup_at, is_backup_without_stop
+from pveforensics.history.guests.backup_processes import BACKUP_LINES, backup_at, is_backup_without_stop
 from pveforensics.history.guests.container_restarts import restarts_of
 from pveforensics.history.guests.guest_changes import ORDER_HOLDS_US, SAME_END_US
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
@@ -25,14 +25,13 @@ from pveforensics.history.guests.missed_guests import (
 from pveforensics.history.guests.restores import find_backup_for_restore, is_id_reused, judge_restore
 from pveforensics.history.guests.starts import autostart_awaits_quorum, lines_of_autostart, was_excluded_from_boot
 from pveforensics.history.operations.decide import requester_of_worker
+from pveforensics.history.operations.parents import lines_of_guest
 from pveforensics.history.operations.record import Channel, GuestRequest, TaskOutcome
 from pveforensics.history.operations.stops import stop_request_at
-from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, pid_of_line
 from pveforensics.index.row_times import newest_time
-from pveforensics.index.sorted_times import TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import ClosedBy, Event, Evidence, Interval
+from pveforensics.model import ClosedBy, Evidence, Interval
 from pveforensics.model.actions import HA, SYSTEMD
 from pveforensics.model.incidents import LOSSY
 from pveforensics.setup.dated import setup_of
@@ -78,7 +77,8 @@ def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> 
     since = down.start
     if since is None or down.fields["state"] not in ("stopped", "ended") or down.is_unplanned:
         return down
-    down = _mark_reused_id(view, down)
+    if is_id_reused(view, down):
+        down = _with_fields(down, id_reused="yes")
     node = down.fields["node_before"]
     if backup := _stopping_backup(view, setup.guest, node, since):
         lines = distinct_lines(*down.evidence[:1], *backup, *down.evidence[1:])
@@ -167,17 +167,13 @@ def explain_late_start(view: TimelineIndex, down: Interval, setup: GuestSetup) -
     return _with_fields(replace(down, evidence=lines), left_out="yes")
 
 
-def _mark_reused_id(view: TimelineIndex, down: Interval) -> Interval:
-    return _with_fields(down, id_reused="yes") if is_id_reused(view, down) else down
-
-
 def _is_finished_backup(view: TimelineIndex, task: GuestRequest, at: Instant) -> bool:
     """Return whether a task is a backup that had succeeded. A long log may keep only the guest's own line on that."""
     if task.type != "vzdump":
         return False
     if task.end is not None:
         return task.has_succeeded and task.end < at
-    logged = _backup_events(view, task.guest, task.node).between(task.at.us, at.us)
+    logged = lines_of_guest(view, task.node, task.guest, *BACKUP_LINES).between(task.at.us, at.us)
     return any(event.kind == "backup.guest_end" for _, event in logged)
 
 
@@ -203,7 +199,8 @@ def _stopping_backup(view: TimelineIndex, guest: str, node: str, stopped: Instan
 def _running_backup(view: TimelineIndex, guest: str, node: str, at: Instant) -> tuple[Evidence, ...]:
     """Return the first line of a backup of the guest that was in progress at a time. That of a VM may just have ended."""
     lines: tuple[Evidence, ...] = ()
-    for logged_at, event in _backup_events(view, guest, node).between(at.us - ORDER_HOLDS_US["backup"], at.us):
+    of_backups = lines_of_guest(view, node, guest, *BACKUP_LINES)
+    for logged_at, event in of_backups.between(at.us - ORDER_HOLDS_US["backup"], at.us):
         if event.kind == "backup.guest_start":
             lines = event.evidence[:1]
         elif guest.startswith("ct:") or at.us - logged_at.us > SAME_END_US:
@@ -217,12 +214,6 @@ def _can_backup_end_process(view: TimelineIndex, guest: str, node: str, at: Inst
         return True
     report = last_report(view, guest, at)
     return guest.startswith("vm:") and not (report and report.is_running)
-
-
-@remembered
-def _backup_events(view: TimelineIndex, guest: str, node: str) -> TimeSequence[tuple[Instant, Event]]:
-    kinds = ("backup.guest_start", "backup.guest_end", "backup.guest_failed")
-    return TimeSequence(view.events_with(node, "vmid", guest.partition(":")[2], *kinds), lambda dated: dated[0])
 
 
 def _explain_exit(view: TimelineIndex, down: Interval, setup: GuestSetup, since: Instant) -> Interval:

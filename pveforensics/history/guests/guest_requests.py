@@ -30,6 +30,11 @@ def requests_between(view: TimelineIndex, guest: str, first_us: int, last_us: in
     return requests.between(first_us, last_us) if requests else []
 
 
+def next_start(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:
+    """Return the first attempt to start a guest at or after a time."""
+    return _starts_of(view, guest).first_from(since.us)
+
+
 def is_in_failed_start(view: TimelineIndex, guest: str, at: Instant) -> bool:
     """Return whether a start of a guest was under way that then failed. Its process does not show a running guest."""
     failed_at = _end_of_failed_start(view, guest, at)

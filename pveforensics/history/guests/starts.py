@@ -10,7 +10,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_listings import guests_listed_as_running
-from pveforensics.history.guests.guest_requests import guest_requests, requests_between
+from pveforensics.history.guests.guest_requests import guest_requests, next_start, requests_between
 from pveforensics.history.guests.moves import moves_of
 from pveforensics.history.jobs.tasks import all_tasks
 from pveforensics.history.operations.decide import all_operations
@@ -195,17 +195,12 @@ def find_unstarted(view: TimelineIndex, changes: Sequence[GuestChange], homes: M
         since = _fully_logged_since(view, node)
         if since is None or since.start is None or guest in seen_elsewhere:
             continue
-        until = _first_start(view, guest, since.start)
+        until = start.at if (start := next_start(view, guest, since.start)) else None
         first = first_changes.get(guest)
         if first is not None and (first.what is not GuestChangeKind.STARTED or until is None):
             continue
         if until is not None or guest not in running:
             yield Interval(f"guest:{guest}", "not_started", since.start, until, {"node": node}, since.evidence[:1])
-
-
-def _first_start(view: TimelineIndex, guest: str, since: Instant) -> Instant | None:
-    requests = requests_between(view, guest, since.us, FOREVER_US)
-    return next((request.at for request in requests if request.type in STARTING_TASKS), None)
 
 
 def _is_collected_whole(view: TimelineIndex, node: str, start: Instant, end: Instant) -> bool:

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_listings import listed_as_stopped
-from pveforensics.history.guests.guest_requests import requests_between
+from pveforensics.history.guests.guest_requests import next_start
 from pveforensics.history.guests.guest_witnesses import GuestReport, newest_report, witness_of_run
 from pveforensics.history.guests.starts import (
     autostarts_after,
@@ -16,13 +16,11 @@ from pveforensics.history.guests.starts import (
 from pveforensics.history.guests.tracked_guest import AUTOSTART_US
 from pveforensics.history.nodes import first_boots
 from pveforensics.history.nodes.states import NodeDeath
-from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Boot, BootManner
 from pveforensics.rulepack.errors import look_up_error
 from pveforensics.setup.dated import setup_of
-from pveforensics.sources.task_types import STARTING_TASKS
 from pveforensics.timebase import FOREVER_US, Instant, Meaning
 
 _NO_SIGNS_OF_PROCESS = (GuestChangeKind.ORDER, GuestChangeKind.SEEN)
@@ -59,16 +57,11 @@ def crashes_before_logs(view: TimelineIndex, known: Sequence[NodeDeath]) -> Iter
 
 def _has_older_defect(view: TimelineIndex, guest: str, since: Instant) -> bool:
     """Return whether the next start of a guest failed on something that neither a crash nor a boot can have caused."""
-    start = _next_start(view, guest, since)
+    start = next_start(view, guest, since)
     if start is None or start.has_succeeded:
         return False
     known = look_up_error(start.status)
     return bool(_MISSING_FILE.search(start.status)) or (known is not None and known.meaning.id in _ERRORS_OF_SETTINGS)
-
-
-def _next_start(view: TimelineIndex, guest: str, since: Instant) -> GuestRequest | None:
-    requests = requests_between(view, guest, since.us, FOREVER_US)
-    return next((request for request in requests if request.type in STARTING_TASKS), None)
 
 
 def _is_meant_to_return(view: TimelineIndex, guest: str, home: str, death: NodeDeath) -> bool:

@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.evidence import lines_of_rows
-from pveforensics.index.row_times import is_after_window, row_time
+from pveforensics.index.row_times import is_after_window, row_time, time_of_hex
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event, Evidence, Snapshot
 from pveforensics.sources.documents.dumps.tasks.backup_server_tasks import LIST, LOG
@@ -133,10 +133,6 @@ def _matched_job(found: re.Match[str] | None) -> str:
     return (found.lastgroup or "") if found else ""
 
 
-def _time_of_hex(view: TimelineIndex, node: str, epoch: str) -> Instant | None:
-    return row_time(view, node, str(int(epoch, 16)))
-
-
 def _store_of_id(job: str, worker_id: str) -> str:
     """Return the datastore in the ID of a task. That of a sync job begins with the remote and its datastore."""
     parts = worker_id.split(":")
@@ -152,7 +148,7 @@ def _task_of_upid(view: TimelineIndex, node: str, upid: Mapping[str, str]) -> Se
         store=_store_of_id(job, worker_id),
         name=worker_id if upid["type"].endswith("job") and job != PRUNE else "",
         guest=guest,
-        start=_time_of_hex(view, node, upid["starttime"]),
+        start=time_of_hex(view, node, upid["starttime"]),
         covers_datastore=upid["type"] == "verificationjob" or ":" not in worker_id,
     )
 
@@ -160,7 +156,7 @@ def _task_of_upid(view: TimelineIndex, node: str, upid: Mapping[str, str]) -> Se
 def _listed_task(view: TimelineIndex, listing: Snapshot, row: Mapping[str, str]) -> ServerTask:
     """Return the task of a row in a task list. A table has no end time, so the start dates its result."""
     task = _task_of_upid(view, listing.node, row)
-    end = _time_of_hex(view, listing.node, row["end"]) if row["end"] else task.start
+    end = time_of_hex(view, listing.node, row["end"]) if row["end"] else task.start
     error = "" if is_task_success(row["status"]) else row["status"].removeprefix("ERROR: ")
     _add_line(task, _event_of_row(listing, row, end, error))
     task.has_skipped = None

@@ -341,10 +341,10 @@ def _is_first_negotiation(view: TimelineIndex, node: str, loss: Event) -> bool:
 
 
 @remembered
-def _clean_boots_by_downtime(view: TimelineIndex) -> SpanIndex[Boot]:
-    """Return the boots that ended cleanly, by the time from their end to the next boot."""
-    clean = (boot for boot in view.boots if boot.manner == BootManner.CLEAN and boot.end is not None)
-    return SpanIndex(clean, lambda boot: open_span(boot.end, boot.next_start))
+def boots_by_absence(view: TimelineIndex) -> SpanIndex[Boot]:
+    """Return the boots that have ended, by the time from their end to the next boot."""
+    ended = (boot for boot in view.boots if boot.has_ended and boot.end is not None)
+    return SpanIndex(ended, lambda boot: open_span(boot.end, boot.next_start))
 
 
 def _ends_at_restarted_node(view: TimelineIndex, node: str, nic: str, lost: Instant) -> bool:
@@ -353,8 +353,8 @@ def _ends_at_restarted_node(view: TimelineIndex, node: str, nic: str, lost: Inst
     That is assumed if the link went down when that node did, and came up again with it.
     """
     carriers = carriers_of(view, node)
-    for boot in _clean_boots_by_downtime(view).touching(lost.us - CARDS_START_US, lost.us + 10 * SECOND):
-        if boot.node == node or boot.end is None:
+    for boot in boots_by_absence(view).touching(lost.us - CARDS_START_US, lost.us + 10 * SECOND):
+        if boot.node == node or boot.manner != BootManner.CLEAN or boot.end is None:
             continue
         first_us, last_us = boot.end.us - 10 * SECOND, boot.end.us + MINUTE
         peer_up_us = boot.next_start.us if boot.next_start is not None else FOREVER_US

@@ -13,7 +13,7 @@ from pveforensics.history.cluster.membership import nodes_never_back, return_aft
 from pveforensics.history.network.bonds import is_fault_of_bond
 from pveforensics.history.network.carriers import interface_of, is_return
 from pveforensics.history.network.final_isolation import final_isolation
-from pveforensics.history.network.network_cards import HANGS, UNBOUND, explain_lost_link
+from pveforensics.history.network.network_cards import HANGS, UNBOUND, boots_by_absence, explain_lost_link
 from pveforensics.history.nodes.boot_records import start_of_first_boot
 from pveforensics.index import links
 from pveforensics.index.by_node import first_lines, group_neighbours, remembered, sort_times_by_name
@@ -145,7 +145,7 @@ class HarmlessCauses(Struct, frozen=True):
         For a named node, these are its own boots. A placeholder such as `node3` may be any node whose corosync ID is
         unknown, so the boots of all those nodes count, except the ones that ended more than a minute before `at`.
         """
-        ended = _boots_by_absence(self.view).around(at, _LEAVE_US)
+        ended = boots_by_absence(self.view).around(at, _LEAVE_US)
         if not self._is_known_only_by_id(node):
             return [boot for boot in ended if boot.node == node]
         numbered = self.view.numbered
@@ -173,13 +173,6 @@ class HarmlessCauses(Struct, frozen=True):
         if any(leaves.any_between(at.us - 10 * SECOND, at.us + SECOND) for leaves in self.leaves.values()):
             return "planned_stop"
         return "startup" if self.starts.any_between(at.us - 30 * SECOND, at.us) else ""
-
-
-@remembered
-def _boots_by_absence(view: TimelineIndex) -> SpanIndex[Boot]:
-    """Return the boots that have ended, by the time from their end to the next boot."""
-    ended = (boot for boot in view.boots if boot.has_ended and boot.end is not None)
-    return SpanIndex(ended, lambda boot: open_span(boot.end, boot.next_start))
 
 
 @remembered

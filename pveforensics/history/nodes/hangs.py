@@ -13,8 +13,7 @@ from pveforensics.history.episodes import newest_of
 from pveforensics.history.storage.storages import guest_in_backup
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
-from pveforensics.index.row_times import row_time
-from pveforensics.index.storage_status import timed_out_paths
+from pveforensics.index.storage_status import timed_out_paths, times_of_metrics
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot, join_names
 from pveforensics.setup.dated import setup_of
@@ -216,8 +215,7 @@ def _choose_layer(timeouts: Sequence[_Row], stuck: Sequence[_Row], processes: Se
 
 def _is_pvestatd_silent(view: TimelineIndex, node: str, now: Instant | None) -> bool:
     """Return whether the newest metrics of a node are old at the time `now`."""
-    rows = [row for dump in view.dumps("metrics") for row in dump.rows if row["name"] == node]
-    last = max(filter(None, (row_time(view, node, row["time"]) for row in rows)), default=None)
+    last = max(times_of_metrics(view, node), default=None)
     return now is not None and last is not None and now.seconds_since(last) > _SILENT_S
 
 

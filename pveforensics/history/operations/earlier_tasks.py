@@ -15,10 +15,14 @@ class EarlierTasks:
     def __init__(self) -> None:
         self._by_worker: dict[tuple[str, str], GuestRequest] = {}
         self._by_guest: dict[str, dict[str, GuestRequest]] = defaultdict(dict)
-        self._power_tasks: dict[str, GuestRequest] = {}
-        self._bulk_actions: dict[str, GuestRequest] = {}
-        self._commanded: dict[str, GuestRequest] = {}
-        self._of_hooks: dict[str, GuestRequest] = {}
+        self.last_power_task: dict[str, GuestRequest] = {}
+        """By guest, the last task that can have started it or taken it down."""
+        self.last_bulk_action: dict[str, GuestRequest] = {}
+        """By node, its last bulk action."""
+        self.last_commanded: dict[str, GuestRequest] = {}
+        """By node, its last task that carried out a logged command."""
+        self.last_of_hook: dict[str, GuestRequest] = {}
+        """By guest, the last task that its hook script ran."""
         self._carried_out: set[tuple[int, str]] = set()
         self._by_span = _index_by_span()
         self._moves_by_guest: dict[str, SpanIndex[GuestRequest]] = defaultdict(_index_by_span)
@@ -30,13 +34,13 @@ class EarlierTasks:
         self._by_guest[task.guest][task.type] = task
         is_power_task = task.type in STARTING_TASKS or bool(task.definition.downtime)
         if is_power_task and task.outcome is not TaskOutcome.REFUSED:
-            self._power_tasks[task.guest] = task
+            self.last_power_task[task.guest] = task
         if not task.guest and task.definition.verb is None:
-            self._bulk_actions[task.node] = task
+            self.last_bulk_action[task.node] = task
         if task.command:
-            self._commanded[task.node] = task
+            self.last_commanded[task.node] = task
         if task.hook_of:
-            self._of_hooks[task.hook_of] = task
+            self.last_of_hook[task.hook_of] = task
         if request := task.command or task.parent:
             self._carried_out.add((id(request), task.type))
         if task.type in MOVING_TASKS:
@@ -51,22 +55,6 @@ class EarlierTasks:
         """Return the last task of a guest that has one of these types."""
         tasks = filter(None, map(self._by_guest[guest].get, types))
         return max(tasks, key=lambda task: task.at.us, default=None)
-
-    def last_power_task(self, guest: str) -> GuestRequest | None:
-        """Return the last task that can have started a guest or taken it down."""
-        return self._power_tasks.get(guest)
-
-    def last_bulk_action(self, node: str) -> GuestRequest | None:
-        """Return the last bulk action of a node."""
-        return self._bulk_actions.get(node)
-
-    def last_commanded(self, node: str) -> GuestRequest | None:
-        """Return the last task of a node that carried out a logged command."""
-        return self._commanded.get(node)
-
-    def last_of_hook(self, guest: str) -> GuestRequest | None:
-        """Return the last task that the hook script of a guest ran."""
-        return self._of_hooks.get(guest)
 
     def running_at(self, at: Instant) -> list[GuestRequest]:
         """Return the tasks of all nodes that are known to have been running at a time, the latest first."""

@@ -95,7 +95,7 @@ def _has_set_state(earlier: EarlierTasks, edit: Action, order: str) -> bool:
     can_set_state = not edit.command or "-state" in edit.command
     if edit.verb is not Verb.CHANGE or edit.detail != IN_HA or not can_set_state:
         return False
-    previous = earlier.last_power_task(edit.guest)
+    previous = earlier.last_power_task.get(edit.guest)
     return order != "hamigrate" and (previous is None or previous.at < edit.at)
 
 

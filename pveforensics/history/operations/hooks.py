@@ -55,7 +55,7 @@ def _can_have_run(view: TimelineIndex, earlier: EarlierTasks, host: GuestRequest
 
 def _follows_without_pause(earlier: EarlierTasks, host: GuestRequest, task: GuestRequest) -> bool:
     """Return whether a task began as soon as the first hook of another can have reached it."""
-    previous = earlier.last_of_hook(host.guest)
+    previous = earlier.last_of_hook.get(host.guest)
     free = max(host.at, previous.end) if previous and previous.end else host.at
     return task.at.us - free.us <= LAUNCH_US
 

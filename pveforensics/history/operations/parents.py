@@ -34,7 +34,7 @@ def _running_bulk_action(earlier: EarlierTasks, task: GuestRequest) -> GuestRequ
     # The daemons run the tasks of many requests at once, whereas a tool has only one.
     if task.channel is Channel.HA or (task.channel is Channel.API and task.caller):
         return None
-    bulk = earlier.last_bulk_action(task.node)
+    bulk = earlier.last_bulk_action.get(task.node)
     return bulk if bulk and bulk.was_running_at(task.at) else None
 
 
@@ -53,13 +53,13 @@ def find_parent_of_tool(view: TimelineIndex, earlier: EarlierTasks, task: GuestR
 
 def _reboot_of(view: TimelineIndex, earlier: EarlierTasks, start: GuestRequest) -> GuestRequest | None:
     """Return the reboot that qmeventd completed after its cleanup. A reboot that fails withdraws its restart."""
-    reboot = earlier.last_power_task(start.guest)
+    reboot = earlier.last_power_task.get(start.guest)
     if reboot is None or reboot.type != "qmreboot" or reboot.has_failed:
         return None
     if earlier.has_carried_out(reboot, start.type) or not is_same_boot(view, reboot, start):
         return None
     due_us = (reboot.end or reboot.at).us + LAUNCH_US
-    lines = _lines_of_guest(view, start.node, start.guest, "guest.cleanup", "guest.restarting")
+    lines = lines_of_guest(view, start.node, start.guest, "guest.cleanup", "guest.restarting")
     for at, line in lines.between(reboot.at.us, start.at.us + SECOND):
         if start.caller and pid_of_line(line.text) == start.caller:
             return reboot
@@ -91,10 +91,10 @@ def _current_backup(
     view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest
 ) -> tuple[Instant, GuestRequest] | None:
     """Return since when the guest of a task was being backed up, and by which task."""
-    start = _lines_of_guest(view, task.node, task.guest, "backup.guest_start").last_until(task.at.us + SECOND)
+    start = lines_of_guest(view, task.node, task.guest, "backup.guest_start").last_until(task.at.us + SECOND)
     if start and (job := earlier.with_worker(task.node, pid_of_line(start[1].text))):
         began = start[0]
-        results = _lines_of_guest(view, task.node, task.guest, "backup.guest_end", "backup.guest_failed")
+        results = lines_of_guest(view, task.node, task.guest, "backup.guest_end", "backup.guest_failed")
         result = results.first_from(began.us)
         # A backup that was killed has no result of its own, and undoes nothing.
         if result and result[0].us >= task.at.us and pid_of_line(result[1].text) == job.worker:
@@ -111,5 +111,6 @@ def _mode_of(view: TimelineIndex, backup: GuestRequest, began: Instant) -> str:
 
 
 @remembered
-def _lines_of_guest(view: TimelineIndex, node: str, guest: str, *kinds: str) -> TimeSequence[tuple[Instant, Event]]:
+def lines_of_guest(view: TimelineIndex, node: str, guest: str, *kinds: str) -> TimeSequence[tuple[Instant, Event]]:
+    """Return the events of these kinds that name a guest by its VMID."""
     return TimeSequence(view.events_with(node, "vmid", guest.partition(":")[2], *kinds), lambda dated: dated[0])

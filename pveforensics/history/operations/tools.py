@@ -43,10 +43,10 @@ def starts_task(command: Action, task: GuestRequest) -> bool:
 
 def _rest_of_scripts(view: TimelineIndex, earlier: EarlierTasks, task: GuestRequest) -> Iterator[Action]:
     """Yield the later commands of the one-line scripts that were still running. Only their beginning is logged."""
-    previous = earlier.last_commanded(task.node)
+    previous = earlier.last_commanded.get(task.node)
     if previous and previous.command and previous.end and task.at.us - previous.end.us <= LAUNCH_US:
         yield from _commands_after(view, previous.command)
-    previous = earlier.last_power_task(task.guest)
+    previous = earlier.last_power_task.get(task.guest)
     if previous is None or previous.command is None or not is_same_boot(view, previous, task):
         return
     # A script can fail at any other command, and a person in a shell then finishes its work.
