@@ -67,6 +67,10 @@ def _is_excerpt(scans: Sequence[GuestScan], events: Sequence[Event]) -> bool:
     return not any(event.kind in BOOT_KINDS for event in events) and not any(scan.log.whole for scan in scans)
 
 
+def _has_offsets(scans: Sequence[GuestScan]) -> bool:
+    return all(run.first.epoch_us is not None for scan in scans for run in scan.log.runs)
+
+
 def _date_in_likely_zone(
     scans: Sequence[GuestScan], node: str, timeline: Timeline, year: int | None
 ) -> tuple[Timeline, bool]:
@@ -76,7 +80,7 @@ def _date_in_likely_zone(
     """
     zone = timeline.clocks.get(node, NodeClock()).timezone
     end = max((span.end for span in timeline.coverage), default=None)
-    has_offsets = all(run.first.epoch_us is not None for scan in scans for run in scan.log.runs)
+    has_offsets = _has_offsets(scans)
     zones = ["UTC"] if has_offsets or not zone or load_zone(zone) is None else [zone, "UTC"]
     starts_us = _times_of_tasks_us(timeline, scans[0].guest)
     choices = [_date_in_zone(scans, name, end, year) for name in zones]

@@ -307,7 +307,7 @@ class _ErrorLedger:
     def enter(self, alarm: _Alarm, signature: Signature) -> None:
         """Give an error its place. A milder sign of trouble needs none, but also keeps its checks from passing."""
         event = alarm.event
-        is_error = signature.is_error or (signature.kind in _IMPENDING_RESET and self._is_otherwise_healthy)
+        is_error = self._is_error(signature)
         if not (is_error or signature.rules) or self._explained.is_benign(event):
             return
         why_routine = self._why_routine(alarm)
@@ -325,6 +325,9 @@ class _ErrorLedger:
             self._enter_side_effect(alarm, finding)
         else:
             self.unexplained.append(alarm)
+
+    def _is_error(self, signature: Signature) -> bool:
+        return signature.is_error or (signature.kind in _IMPENDING_RESET and self._is_otherwise_healthy)
 
     def _enter_side_effect(self, alarm: _Alarm, finding: Finding) -> None:
         why = f"It was logged during “{finding.title}”. This service also logs the side effects of other problems."

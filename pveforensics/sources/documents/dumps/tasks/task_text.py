@@ -231,7 +231,7 @@ def read_task_text(lines: Sequence[str], name: str, error: str) -> TaskText:
     named = _TASK_IN_FILE_NAME.search(name)
     kind, announced_vmid, target = _find_purpose(texts)
     kind = kind or _type_by_error_or_name(error, named)
-    went_well = any(_FINISHED_SUCCESSFULLY.search(text) for text in texts if "successfully" in text)
+    went_well = _states_success(texts)
     error_lines = [] if went_well else [number for number, line in numbered if _ERROR.match(line)]
     last_error = max(error_lines, default=0)
     # A log without a closing line has also failed if it breaks off at an error message.
@@ -252,6 +252,10 @@ def read_task_text(lines: Sequence[str], name: str, error: str) -> TaskText:
         line=last_error or last_number,
         proof=_line_of_reason(numbered, reason),
     )
+
+
+def _states_success(lines: Sequence[str]) -> bool:
+    return any(_FINISHED_SUCCESSFULLY.search(line) for line in lines if "successfully" in line)
 
 
 def _head_and_tail(lines: Sequence[str]) -> list[tuple[int, str]]:
