@@ -80,13 +80,6 @@ class ClusterIdentity(msgspec.Struct, frozen=True, gc=False):
         )
         return msgspec.structs.replace(self, nodes=tuple(nodes))
 
-    def lookup_keys(self) -> list[str]:
-        """Return keys for an index. Two identities can only be of the same cluster if they have a key in common."""
-        keys = [f"machine:{machine_id}" for machine_id in sorted(self.machine_ids)]
-        if self.members:
-            keys.append("configuration:" + self.configuration_key.decode())
-        return keys
-
 
 class ClusterMatch(msgspec.Struct, frozen=True, gc=False):
     """Whether two reports are of one cluster. `sure` is 0 unless they are, and `why` gives the reason in both cases."""

@@ -50,7 +50,7 @@ def assign_clusters(cases: Mapping[str, ClusterIdentity]) -> dict[str, ClusterMe
     # A bundle of a single node cannot show that its machine id is cloned, but another bundle can.
     cloned = {machine_id for identity in cases.values() for machine_id in identity.cloned_ids}
     identities = {case_id: identity.without_ids(cloned) for case_id, identity in cases.items()}
-    distinct = [identity for identity in dict.fromkeys(identities.values()) if identity.lookup_keys()]
+    distinct = [each for each in dict.fromkeys(identities.values()) if each.machine_ids or each.members]
     memberships = _group_identities(distinct)
     return {
         case_id: memberships.get(identity) or ClusterMembership(content_id("c", case_id), UNIDENTIFIED)

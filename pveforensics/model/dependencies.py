@@ -5,7 +5,7 @@ A query without a time describes the collection. An answer of None means that th
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from enum import StrEnum
 from functools import cached_property
 
@@ -316,15 +316,13 @@ class Dependencies:
             return False
         return set(self.needs_of(one, at)).isdisjoint(self.needs_of(other, at))
 
-    def users_of(
-        self, resource: Resource, at: Instant | None = None, also_failed: Collection[Resource] = ()
-    ) -> list[Resource]:
+    def users_of(self, resource: Resource, at: Instant | None = None) -> list[Resource]:
         """Return everything that is known to be affected if a resource fails, the nearest first.
 
-        A user with a redundant resource is affected only if that is among those that `also_failed`.
+        A user with redundant resources is affected only if too few of them are left.
         """
-        failed = {resource, *also_failed}
-        pending = [resource, *also_failed]
+        failed = {resource}
+        pending = [resource]
         for current in pending:
             for requirement in self._requirements_by_resource.get(current, ()):
                 if requirement.user in failed or requirement not in self._state_at(requirement.user, at).requirements:
@@ -332,7 +330,7 @@ class Dependencies:
                 if sum(each not in failed for each in requirement.any_of) < requirement.needed:
                     failed.add(requirement.user)
                     pending.append(requirement.user)
-        return pending[1 + len(also_failed) :]
+        return pending[1:]
 
     def is_needed(self, resource: Resource) -> bool:
         """Return whether anything is known to use a resource, if only as one of several redundant ones."""

@@ -92,11 +92,6 @@ def local_time(moment: Instant, clock: WallClock = WallClock()) -> datetime.date
         return utc
 
 
-def time_words(moment: Instant, clock: WallClock = WallClock(), *, seconds: bool = False) -> str:
-    """Return `02:16` or `02:16:05`."""
-    return local_time(moment, clock).time().isoformat("seconds" if seconds else "minutes")
-
-
 def date_words(moment: Instant, clock: WallClock = WallClock(), *, year: bool = False) -> str:
     """Return `14 Mar` or `14 Mar 2026`."""
     local = local_time(moment, clock)

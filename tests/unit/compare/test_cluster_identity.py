@@ -34,4 +34,4 @@ def test_same_cluster(first, second, sure, why):
     for match in (same_cluster(first, second), same_cluster(second, first)):
         assert (match.same, match.sure) == (sure > 0, sure)
         assert why in match.why
-    assert not sure or set(first.lookup_keys()) & set(second.lookup_keys())
+    assert not sure or first.machine_ids & second.machine_ids or first.configuration_key == second.configuration_key

@@ -232,10 +232,14 @@ def test_a_guest_is_affected_only_once_the_redundancy_is_used_up(group, fatal_co
     rows = "".join(f"\t{name}  ONLINE  0  0  0\n" for name in ("rpool", group, "sda", "sdb", "sdc"))
     status = f"  pool: rpool\n state: ONLINE\nconfig:\n\tNAME  STATE  READ WRITE CKSUM\n{rows}\tcache\n\tsdd  ONLINE  0  0  0\n"
     dependencies = model("scsi0: local-zfs:vm-100-disk-0", {"alpha/zpool-status.txt": status})
-    first, *others = (on_alpha(f"disk:sd{letter}") for letter in "abc"[:fatal_count])
+    disks = tuple(on_alpha(f"disk:sd{letter}") for letter in "abc")
     guest = dependencies.guest("vm:100")
-    assert guest in dependencies.users_of(first, also_failed=others)
-    assert guest not in dependencies.users_of(first, also_failed=[*others[1:], on_alpha("disk:sdd")])
+    requirements = [each for part in dependencies.needs_of(guest) for each in dependencies.state_of(part).requirements]
+    [redundant] = (each for each in requirements if each.any_of == disks)
+    assert redundant.needed == len(disks) - fatal_count + 1
+    assert guest in dependencies.users_of(redundant.user)
+    assert guest not in dependencies.users_of(disks[0])
+    assert guest not in dependencies.users_of(on_alpha("disk:sdd"))
 
 
 def test_nothing_is_known_before_the_last_change():
