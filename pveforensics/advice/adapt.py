@@ -64,9 +64,7 @@ def give_advice(
     steps: list[AdvisedStep] = []
     for finding in findings:
         remedies = list(adviser.applicable(finding))
-        cautioned = tuple(map(adviser.with_unavailable_nodes, remedies))
-        # Most findings keep their remedies, and copies of thousands of them would take several megabytes.
-        advised.append(finding if cautioned == finding.remedies else replace(finding, remedies=cautioned))
+        advised.append(finding.with_remedies(map(adviser.with_unavailable_nodes, remedies)))
         for remedy in () if finding.accepted else remedies:
             if (possible := adviser.on_available_nodes(remedy)) is not None:
                 haste = remedy.haste or adviser.usual_haste(finding, remedy)

@@ -3,8 +3,6 @@
 import re
 from collections.abc import Sequence
 
-from msgspec.structs import replace
-
 from pveforensics.model import Finding, Remedy
 
 _NODE_WORDS = re.compile(
@@ -21,7 +19,7 @@ def drop_node_steps(findings: Sequence[Finding], servers: frozenset[str]) -> tup
 
 
 def _for_server(finding: Finding) -> Finding:
-    return replace(finding, remedies=tuple(remedy for remedy in finding.remedies if not _needs_node(remedy)))
+    return finding.with_remedies(remedy for remedy in finding.remedies if not _needs_node(remedy))
 
 
 def _needs_node(remedy: Remedy) -> bool:

@@ -28,8 +28,7 @@ def set_aside_done_prevention(case: Case, context: StateContext) -> Case:
             if measure := _find_measure(context, finding, remedy):
                 measures.append(measure)
                 done.add((finding.id, remedy.text))
-        remedies = tuple(remedy for remedy in finding.remedies if (finding.id, remedy.text) not in done)
-        findings.append(finding if len(remedies) == len(finding.remedies) else replace(finding, remedies=remedies))
+        findings.append(finding.with_remedies(each for each in finding.remedies if (finding.id, each.text) not in done))
     steps = tuple(step for step in case.steps if any((key, step.remedy.text) not in done for key in step.findings))
     return replace(case, findings=tuple(findings), steps=steps, prevention_done=tuple(dict.fromkeys(measures)))
 

@@ -76,10 +76,7 @@ class ReadHazards:
 def guard_heavy_reads(case: Case, hazards: ReadHazards) -> Case:
     """Return the case with each remedy guarded that would read whole guests. A repair gets `guard-heavy-read`."""
     by_id = {finding.id: finding for finding in case.findings}
-    findings = []
-    for finding in case.findings:
-        remedies = tuple(hazards.guard(remedy, [finding]) for remedy in finding.remedies)
-        findings.append(finding if remedies == finding.remedies else replace(finding, remedies=remedies))
+    findings = [each.with_remedies(hazards.guard(remedy, [each]) for remedy in each.remedies) for each in case.findings]
     steps = (
         replace(step, remedy=hazards.guard(step.remedy, [by_id[key] for key in step.findings if key in by_id]))
         for step in case.steps

@@ -26,7 +26,7 @@ def drop_proxmox_steps(case: Case) -> Case:
     """Return the case of a Pacemaker cluster without the steps that need Proxmox VE, and any other case unchanged."""
     if not is_pacemaker_cluster(case):
         return case
-    findings = tuple(replace(each, remedies=tuple(filter(_is_general, each.remedies))) for each in case.findings)
+    findings = tuple(each.with_remedies(filter(_is_general, each.remedies)) for each in case.findings)
     return replace(case, findings=findings, steps=tuple(step for step in case.steps if _is_general(step.remedy)))
 
 

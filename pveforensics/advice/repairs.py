@@ -335,9 +335,9 @@ def _fitting_the_hosts(repairs: Sequence[Repair], case: Case) -> Iterator[Repair
 
 
 def _without_forbidden(case: Case, prohibitions: Prohibitions) -> Case:
-    findings = []
-    for finding in case.findings:
-        remedies = tuple(remedy for remedy in finding.remedies if not is_forbidden(remedy, prohibitions))
-        findings.append(finding if len(remedies) == len(finding.remedies) else replace(finding, remedies=remedies))
+    findings = (
+        finding.with_remedies(remedy for remedy in finding.remedies if not is_forbidden(remedy, prohibitions))
+        for finding in case.findings
+    )
     steps = tuple(step for step in case.steps if not is_forbidden(step.remedy, prohibitions))
     return replace(case, findings=tuple(findings), steps=steps)

@@ -27,7 +27,7 @@ def guard_repeated_backups(case: Case, context: StateContext) -> Case:
 
     at_risk = {finding.id for finding in case.findings if may_freeze(finding)}
     findings = tuple(
-        replace(finding, remedies=tuple(map(_guard, finding.remedies))) if finding.id in at_risk else finding
+        finding.with_remedies(map(_guard, finding.remedies)) if finding.id in at_risk else finding
         for finding in case.findings
     )
     steps = tuple(

@@ -22,7 +22,7 @@ def guard_restarts(case: Case, context: StateContext) -> Case:
     if not restarting:
         return case
     guarded = {
-        key: replace(finding, remedies=tuple(_guard(remedy, [finding], context) for remedy in finding.remedies))
+        key: finding.with_remedies(_guard(remedy, [finding], context) for remedy in finding.remedies)
         for key, finding in restarting.items()
     }
     steps = []

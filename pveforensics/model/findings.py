@@ -278,6 +278,12 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
         rule = self.published_rule or self.rule
         return content_id("f", rule, *subjects, moment.us if (moment := self.start or self.end) else "")
 
+    def with_remedies(self, remedies: Iterable[Remedy]) -> Self:
+        """Return the finding with these remedies."""
+        # Most findings keep their remedies, and copies of thousands of them would take several megabytes.
+        remedies = tuple(remedies)
+        return self if remedies == self.remedies else replace(self, remedies=remedies)
+
     def breaks(self, aspect: Aspect) -> bool:
         """Return whether this failure is over only once something works in that way again."""
         return any(Capability.parse(need).aspect is aspect for need in self.needs_working if need.startswith(aspect))
