@@ -11,14 +11,14 @@ from typing import Self
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import Span, SpanIndex, open_span, span_of_times
+from pveforensics.common.span_index import SpanIndex, open_span, span_of_times
 from pveforensics.history.guests.records import GuestRecord, guest_records
 from pveforensics.history.nodes.last_period import CURRENT_US, SAME_TIME_US
 from pveforensics.history.nodes.states import LOSS_NOTICED_US, WRITES_UNTIL_RESET_US
 from pveforensics.incidents.action_index import ActionIndex
 from pveforensics.incidents.causes.candidate_changes import ChangeIndex
 from pveforensics.incidents.cluster_size import ClusterSize, find_cluster_size
-from pveforensics.incidents.failures import is_failed_start, is_failure, lines_of
+from pveforensics.incidents.failures import is_failed_start, is_failure, lines_of, span_of_failure
 from pveforensics.incidents.impact.guest_reports import AttributedOutages
 from pveforensics.incidents.log_context import find_wall_clock
 from pveforensics.incidents.reported_outages import ReportedOutages
@@ -48,10 +48,6 @@ _TASK_RECORDS = ("task_log", "task_list", "grepped_tasks", "clusterlog")
 
 def _locations_of(finding: Finding) -> list[tuple[str, int]]:
     return [(line.path, line.line) for line in (*finding.proof, *finding.evidence)]
-
-
-def _span_of_failure(failure: Finding) -> Span:
-    return open_span(failure.start, failure.recovered_by or failure.end)
 
 
 class CaseIndex:
@@ -168,13 +164,13 @@ class CaseIndex:
 
     def failures_of_resource(self, resource: Resource) -> SpanIndex[Finding]:
         """Return the dated failures of a resource for lookups by time."""
-        return self._failures_by_resource.get(resource) or SpanIndex((), _span_of_failure)
+        return self._failures_by_resource.get(resource) or SpanIndex((), span_of_failure)
 
     @cached_property
     def _failures_by_resource(self) -> Mapping[Resource, SpanIndex[Finding]]:
         dated = (finding for finding in self.case.findings if finding.start and is_failure(finding))
         keyed = ((seen.resource, failure) for failure in dated for seen in failure.observations if seen.effect)
-        return {resource: SpanIndex(own, _span_of_failure) for resource, own in group_by_key(keyed).items()}
+        return {resource: SpanIndex(own, span_of_failure) for resource, own in group_by_key(keyed).items()}
 
     @cached_property
     def dated_findings(self) -> SpanIndex[Finding]:

@@ -4,6 +4,7 @@ import errno
 from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
+from pveforensics.common.span_index import Span, open_span
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.guests.lock_holders import lock_in_error
@@ -153,6 +154,11 @@ def confidence_word(confidence: float) -> str:
 def nodes_of(group: Sequence[Finding]) -> list[str]:
     """Return the named nodes of all findings in a group."""
     return list(dict.fromkeys(node for finding in group for node in finding.nodes if node != UNKNOWN_NODE))
+
+
+def span_of_failure(failure: Finding) -> Span:
+    """Return the time from the start of a failure until it is known to be over."""
+    return open_span(failure.start, failure.recovered_by or failure.end)
 
 
 def lines_of(findings: Iterable[Finding]) -> list[Evidence]:

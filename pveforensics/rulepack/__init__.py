@@ -17,11 +17,9 @@ from pveforensics.rulepack.clauses import (
     BenignRule,
     CausalPath,
     ErrorMeaning,
-    EventClause,
     Question,
     Rule,
     StateClause,
-    all_clauses,
 )
 from pveforensics.rulepack.error_structure import ErrorStructure
 from pveforensics.rulepack.older_fields import accept_split_values
@@ -29,7 +27,7 @@ from pveforensics.rulepack.parsed_form import ParsedForm, PathChange, change_ent
 from pveforensics.rulepack.procedures import Procedure
 from pveforensics.rulepack.shadowing import mark_shadowed
 from pveforensics.rulepack.signatures import Signature
-from pveforensics.rulepack.taken_names import TakenNames, find_taken_names
+from pveforensics.rulepack.taken_names import TakenNames, find_taken_names, kinds_read_by
 
 FOLDERS = ("events", "findings", "questions", "benign")
 """A pack must have at least one of these directories."""
@@ -174,7 +172,7 @@ def _search_for_named_kinds(entries: Sequence[Rule | Question | BenignRule], pac
 
     Long logs are not searched for a signature with that flag, so a user's rule would miss its events.
     """
-    named = {kind for each in all_clauses(tuple(entries)) if isinstance(each, EventClause) for kind in each.kinds}
+    named = kinds_read_by(entries)
     return tuple(replace(each, timeline=False) if each.kind in named else each for each in pack.signatures)
 
 

@@ -169,7 +169,8 @@ def find_taken_names(
     return TakenNames(str(builtin), tuple(names))
 
 
-def _kinds_read_by(entries: Sequence[Rule | Question | BenignRule]) -> set[str]:
+def kinds_read_by(entries: Sequence[Rule | Question | BenignRule]) -> set[str]:
+    """Return the event kinds that the clauses of some entries name."""
     return {kind for clause in all_clauses(tuple(entries)) if isinstance(clause, EventClause) for kind in clause.kinds}
 
 
@@ -183,7 +184,7 @@ def _find_taken_kinds(
     added = [signature for signature in signatures if not Path(signature.path).is_relative_to(builtin)]
     if not added:
         return []
-    read = _kinds_read_by([entry for entry in entries if not Path(entry.path).is_relative_to(builtin)])
+    read = kinds_read_by([entry for entry in entries if not Path(entry.path).is_relative_to(builtin)])
     shipped = [signature for signature in signatures if Path(signature.path).is_relative_to(builtin)]
     first_kinds = read_table(__file__, "first_kinds.toml")["kinds"].split()
     later_kinds = {signature.kind for signature in shipped}.difference(first_kinds)

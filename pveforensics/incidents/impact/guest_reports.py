@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.common.span_index import Span, SpanIndex, open_span
+from pveforensics.common.span_index import SpanIndex
 from pveforensics.history.guests.records import GuestRecord
-from pveforensics.incidents.failures import is_failure
+from pveforensics.incidents.failures import is_failure, span_of_failure
 from pveforensics.incidents.reported_outages import ReportedOutages
 from pveforensics.model import Finding
 from pveforensics.model.dependencies import ResourceKind
@@ -87,7 +87,7 @@ class AttributedOutages:
         guest, effects = capability.resource.name, effects_as_downtime(capability)
         stops = self._records[guest].downtimes if guest in self._records else ()
         recorded = {stop.start for stop in stops} if capability.aspect is Aspect.RUNNING else set()
-        naming = SpanIndex(filter(is_failure, self._naming.get(guest, ())), _span_of)
+        naming = SpanIndex(filter(is_failure, self._naming.get(guest, ())), span_of_failure)
         for outage in outages:
             first = _onset([failure for failure in outage.failures if failure.effect in effects])
             if first is None or first.effect is None or first.at in recorded:
@@ -113,10 +113,6 @@ def _onset(failures: Sequence[Observation]) -> Observation | None:
         case [bound, witness, *_] if bound.at.meaning.is_earliest and witness.at.meaning is Meaning.ITSELF:
             return witness
     return next(iter(failures), None)
-
-
-def _span_of(finding: Finding) -> Span:
-    return open_span(finding.start, finding.recovered_by or finding.end)
 
 
 def _time_order(report: AttributedOutage) -> int:
