@@ -1,8 +1,6 @@
 """Builds the JSON Schema of the JSON report from the types in `schema.py` and the notes in `json_schema.toml`."""
 
-import tomllib
 from collections.abc import Iterable, Mapping
-from pathlib import Path
 from typing import Any
 
 import msgspec
@@ -10,6 +8,7 @@ import msgspec
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.model.backups import BackupState
+from pveforensics.resources import read_table
 from pveforensics.rulepack.vocabulary import vocabulary
 
 _DRAFT = "https://json-schema.org/draft/2020-12/schema"
@@ -51,7 +50,7 @@ class ObjectNotes(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
 def make_json_schema() -> dict[str, Any]:
     """Return the JSON Schema under which the reports of all releases are valid. It allows unknown keys."""
     definitions = msgspec.json.schema(schema.Document)["$defs"]
-    for name, notes in _read_notes().items():
+    for name, notes in msgspec.convert(read_table(__file__, "json_schema.toml"), dict[str, ObjectNotes]).items():
         _add_notes(definitions[name], notes)
     for path, values in _ENUMERATIONS.items():
         name, key = path.split(".")
@@ -63,11 +62,6 @@ def make_json_schema() -> dict[str, Any]:
             key.pop("default", None)  # A default is what this program assumes, which is no statement about the cluster.
     document = definitions.pop("Document")
     return {"$schema": _DRAFT, **document, "title": schema.SCHEMA, "$defs": definitions}
-
-
-def _read_notes() -> dict[str, ObjectNotes]:
-    text = Path(__file__).with_suffix(".toml").read_text(encoding="utf-8")
-    return msgspec.convert(tomllib.loads(text), dict[str, ObjectNotes])
 
 
 def _add_notes(definition: dict[str, Any], notes: ObjectNotes) -> None:

@@ -106,13 +106,10 @@ _TRIAL: Table = {
     **dict.fromkeys(("version", "limits", "stopped_when"), fields.parse_text),
 }
 _EXPECT: Table = {"repair": fields.parse_flag, **dict.fromkeys(("commands", "never", "says"), _TEXTS)}
-EXAMPLE_BUNDLE: Table = {
+_EXAMPLE: Table = {
     "name": Required(fields.parse_text),
     "base": fields.parse_identifier,
     **dict.fromkeys(("lines", "files"), fields.parse_named_texts),
-}
-_EXAMPLE: Table = {
-    **EXAMPLE_BUNDLE,
     "expect": Required(fields.parse_into(dict, _EXPECT)),
 }
 _PROCEDURE: Table = {
