@@ -174,10 +174,12 @@ class GuestRecord(Struct, frozen=True):
             return True
         return any(stay.fields["arrived_by"] == "start" for stay in _overlapping(self.stays, at, at))
 
-    def has_run_between(self, start: Instant | None, end: Instant | None) -> bool:
-        """Return whether the guest is known to have run in a period. It may have been off at both ends, as at boots."""
-        starts = [down.end for down in _overlapping(self.downtimes, start, end)] if start and end else []
-        was_started = any(at and end and at.us < end.us for at in starts)
+    def has_run_during(self, fault: Interval) -> bool:
+        """Return whether the guest is known to have run in a fault. It may have been off at both ends, as at boots."""
+        start, end = fault.start, fault.end
+        until_us = end.us if end else int(fault.fields.get(LAPSED_AT) or FOREVER_US)
+        starts = [down.end for down in _overlapping(self.downtimes, start, end)] if start else []
+        was_started = any(at and at.us < until_us and self.node_at(at) in ("", fault.node) for at in starts)
         return was_started or any(edge and self.was_running_at(edge) for edge in (start, end))
 
     def was_down_throughout(self, start: Instant | None, end: Instant | None) -> bool:

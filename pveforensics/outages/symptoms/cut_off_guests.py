@@ -103,7 +103,7 @@ class GuestsBehindPorts:
         record = self._records[guest.sid]
         if not record.was_exposed_to(fault):
             return False
-        if record.has_run_between(fault.start, fault.end):
+        if record.has_run_during(fault):
             return True
         if fault.start is not None and fault.end is not None:
             holds_now = self._is_unchanged_since(record, fault.node, fault.start)

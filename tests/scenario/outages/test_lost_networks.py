@@ -427,3 +427,15 @@ def test_a_node_is_not_cut_off_with_the_port_of_another_bridge():
 
 def test_a_node_that_accepts_a_remote_login_without_that_link_is_not_cut_off():
     assert "node:alpha" not in cut_off(pulled_cable("eno1", "vmbr0", REMOTE_LOGIN))
+
+
+@pytest.mark.parametrize("is_started", [True, False])
+def test_a_guest_that_starts_on_a_bridge_without_an_uplink_stays_cut_off(is_started):
+    lines = [
+        ("02:01:00", f"pct[9]: {START}"),
+        ("02:10:00", f"pct[10]: {START.replace('vzstart', 'vzshutdown').replace('69B4C0B0', '69B4C2C0')}"),
+        ("02:13:07", "networking[85]: error: vmbr0: bridge port eth0 does not exist"),
+        *[("02:14:00", f"pct[11]: {START.replace('69B4C0B0', '69B4C3B0')}")] * is_started,
+    ]
+    rows = [row for row in case(bundle(lines)).outages if (row.subject, row.effect) == ("ct:200", "unreachable")]
+    assert [(time_of_day(row.start), row.ongoing) for row in rows] == [("02:14:00", True)] * is_started
