@@ -135,7 +135,7 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
     reported = index.reported
     of_group = reported.findings_of(group)
     for outage in group.outages:
-        reporters = reported.reporters_of(outage)
+        reporters = reported.reporters_of(outage) or _reports_of_flapping(index, outage)
         subject = _subject_of(outage.capability)
         if subject and (reporters or has_stopped_something(outage)):
             related = (*reporters, *of_group, *reported.mentions_of(outage))
@@ -151,6 +151,12 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             if down := outage.time_down:
                 row = _row_of_outage(index, down, subject, is_ongoing=down.is_open)
                 yield replace(row, incident=incident, during_repair=is_of_repair)
+
+
+def _reports_of_flapping(index: CaseIndex, outage: Outage) -> list[Finding]:
+    """Return the findings about an uplink that span a further loss of it. However short, that belongs in the count."""
+    around = index.dated_findings.around(outage.failures[0].at) if outage.capability.aspect is Aspect.REACHABLE else ()
+    return [finding for finding in around if finding.end and outage.capability in index.reported.named_by(finding)]
 
 
 def _split_at_end_of_hang(index: CaseIndex, outage: Outage, row: OutageRow) -> list[OutageRow]:

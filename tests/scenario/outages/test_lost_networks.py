@@ -439,3 +439,13 @@ def test_a_guest_that_starts_on_a_bridge_without_an_uplink_stays_cut_off(is_star
     ]
     rows = [row for row in case(bundle(lines)).outages if (row.subject, row.effect) == ("ct:200", "unreachable")]
     assert [(time_of_day(row.start), row.ongoing) for row in rows] == [("02:14:00", True)] * is_started
+
+
+def test_a_node_is_cut_off_as_often_as_its_guests_while_its_link_flaps():
+    link = "kernel: igb 0000:01:00.0 eno1: igb: eno1 NIC Link is"
+    flaps = [(f"02:{minute}:00", f"{link} Down") for minute in (17, 18)]
+    flaps += [(f"02:{minute}:07", f"{link} Up 1000 Mbps Full Duplex") for minute in (17, 18)]
+    rows = case(pulled_cable("eno1", "vmbr0", *flaps)).outages
+    of_node, of_guest = ([row for row in rows if row.subject == subject] for subject in ("node:alpha", "ct:200"))
+    assert [row.duration_s for row in of_node] == [180, 7, 7]
+    assert [(row.start, row.incident) for row in of_node] == [(row.start, row.incident) for row in of_guest]
