@@ -423,7 +423,9 @@ def _mark_close_bounds(rows: Sequence[OutageRow]) -> list[OutageRow]:
     """Return the rows with all marks. What was noticed at once also dates its own end, and the guests that needed it."""
     edges = (edge for row in rows if row.start_close for edge in (row.start, row.end))
     polls = {edge for edge in edges if edge and edge.meaning in _AS_LOGGED}
-    return [replace(row, start_close=_is_close(row.start, polls), end_close=_is_close(row.end, polls)) for row in rows]
+    returns = {row.end for row in rows if row.start_close and row.end_bound == "exact"}
+    starts = polls - (returns - {row.start for row in rows if row.start_close})  # A return dates no failure.
+    return [replace(row, start_close=_is_close(row.start, starts), end_close=_is_close(row.end, polls)) for row in rows]
 
 
 def _is_close(edge: Instant | None, polls: Collection[Instant]) -> bool:

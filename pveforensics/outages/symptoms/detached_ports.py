@@ -14,6 +14,7 @@ from pveforensics.history.guests.guest_changes import SAME_END_US
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import requests_between
 from pveforensics.history.guests.records import GuestRecord, guest_records
+from pveforensics.history.network.carriers import carriers_of
 from pveforensics.index.by_node import boot_end_after, first_lines, group_neighbours
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.sorted_times import TimeSequence
@@ -87,7 +88,14 @@ def _find_exits(view: TimelineIndex, configuration: Configuration, node: str) ->
             later = [message for message in messages.between(at.us, FOREVER_US) if message is not event]
             # The configuration says nothing about this time if the NIC was attached again later.
             if _first_forwarding(later) or _may_use(configuration.guest_of(vmid), nic, event.fields["bridge"]):
-                yield _Exit(at, event, guest, later)
+                yield _Exit(_cut_off_at(view, event, at), event, guest, later)
+
+
+def _cut_off_at(view: TimelineIndex, event: Event, at: Instant) -> Instant:
+    """Return when a port left, which is only the latest start if its bridge had already disabled an uplink."""
+    losses = (loss for loss in carriers_of(view, event.node).losses if loss.start.us + _SHORTEST_US < at.us)
+    was_cut = any(at.us <= own.until_us for own in losses if own.event.fields.get("bridge") == event.fields["bridge"])
+    return at.meant_as(Meaning.DETECTED) if was_cut else at
 
 
 def _was_stopped_or_moved(view: TimelineIndex, node: str, guest: str, at: Instant) -> bool:

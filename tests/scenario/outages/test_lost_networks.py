@@ -449,3 +449,19 @@ def test_a_node_is_cut_off_as_often_as_its_guests_while_its_link_flaps():
     of_node, of_guest = ([row for row in rows if row.subject == subject] for subject in ("node:alpha", "ct:200"))
     assert [row.duration_s for row in of_node] == [180, 7, 7]
     assert [(row.start, row.incident) for row in of_node] == [(row.start, row.incident) for row in of_guest]
+
+
+@pytest.mark.parametrize(("bridge", "bound"), [("vmbr0", "at_least"), ("vmbr1", "exact")])
+def test_a_guest_may_have_been_cut_off_before_its_port_left_a_bridge_without_an_uplink(bridge, bound):
+    lines = [
+        ("02:01:00", f"pct[9]: {START}"),
+        ("02:12:00", f"kernel: {bridge}: port 1(eno1) entered disabled state"),
+        ("02:12:20", "kernel: nfs: server 192.0.2.20 not responding, still trying"),
+        ("02:13:07", "kernel: vmbr0: port 2(veth200i0) entered disabled state"),
+        ("02:13:07", "kernel: vmbr0: port 1(enp7s0) entered disabled state"),
+        ("02:13:07", "kernel: nfs: server 192.0.2.20 OK"),
+        ("02:13:08", "kernel: vmbr0: port 1(enp7s0) entered forwarding state"),
+        ("02:16:00", "kernel: vmbr0: port 2(veth200i0) entered forwarding state"),
+    ]
+    (row,) = (row for row in case(bundle(lines)).outages if row.subject == "ct:200")
+    assert (row.bound, row.start_close) == (bound, False)
