@@ -70,6 +70,8 @@ class Change(Struct, HasSubject, frozen=True):
     """When a later change undid or replaced this one."""
     is_pending: bool = False
     """Whether the old value is still in effect, until the next start, reload or boot."""
+    is_unfinished: bool = False
+    """Whether the package manager only began it, as far as its log shows."""
     open_logins: tuple[str, ...] = ()
     """The users who were logged in to the node when the file was saved. That does not make them the author."""
     incident: str | None = None

@@ -268,7 +268,10 @@ def actions_of_changes(view: TimelineIndex, changes: Iterable[Change]) -> Iterat
         )
         action = replace(action, actor=change.actor or "", change=change, is_routine=change.topic == "routine")
         action = replace(action, operands=(name,) if kind is ResourceKind.DATASET else ())
-        yield _with_owner_of_firewall(view, _with_values(action, change), change)
+        if change.is_unfinished:
+            yield replace(action, phrase=EditPhrase("start", f"a change of package {name}", ""))
+        else:
+            yield _with_owner_of_firewall(view, _with_values(action, change), change)
 
 
 def _is_of_guest_firewall(change: Change) -> bool:

@@ -65,6 +65,7 @@ def _with_versions(change: Change, log: Snapshot, row: PackageRow) -> Change:
         _, new = _outcome(row)
         old = new if is_reinstalled else row["old"]
         change = replace(change, key="version", old=old, new=new, old_source=ValueSource.LOG)
+        change = replace(change, is_unfinished=not _is_done(row))
     elif change.subject == "package:kernel" and (kernel := KERNEL.fullmatch(row["package"])):
         change = replace(change, new=f"{kernel['version']}-pve")
     component = versions.COMPONENT_OF_PACKAGE.get(row["package"])
@@ -104,31 +105,33 @@ def _describe_run(rows: Sequence[PackageRow], *, has_ends: bool) -> Iterator[tup
     `has_ends` is true for apt's history, which logs the end of each run. A run without that end gets an additional
     change that says so.
     """
-    # apt lists the packages before it touches them, so a run without an end or with an error proves only the attempt.
-    is_cut = has_ends and not rows[0].get("end")
-    is_done = not is_cut and not rows[0].get("error")
     others: list[PackageRow] = []
     for row in rows:
         kernel = KERNEL.fullmatch(row["package"])
         if kernel is not None and row["action"] in ("install", "upgrade"):
-            yield row, f"kernel {kernel['version']}-pve {_was(is_done)} installed", "kernel", "package:kernel"
+            yield row, f"kernel {kernel['version']}-pve {_was([row])} installed", "kernel", "package:kernel"
         elif meaning_of("package", row["package"]) or row["package"] in _OF_SERVICES:
             topic = "cluster" if _CLUSTER_PACKAGE.match(row["package"]) else ""
             # A first installation replaces nothing that had been working.
             subject = "" if row["action"] == "install" else f"package:{row['package']}"
-            yield row, _describe_package(row, _was(is_done)), topic, subject
+            yield row, _describe_package(row, _was([row])), topic, subject
         else:
             others.append(row)
     if others:
-        yield others[0], _describe_others(others, is_rest=len(others) < len(rows), is_done=is_done), "bulk", ""
-    if is_cut:
+        yield others[0], _describe_others(others, is_rest=len(others) < len(rows)), "bulk", ""
+    if has_ends and not rows[0].get("end"):
         yield rows[0], "an apt run started, and its end is not logged", "", "apt:unfinished"
 
 
-def _was(is_done: bool, count: int = 1) -> str:
+def _is_done(row: PackageRow) -> bool:
+    """Return whether a change is known to have been made. apt and dpkg log a package before they touch it."""
+    return row.get("end") != "" and not row.get("error") and not row.get("unfinished")
+
+
+def _was(rows: Sequence[PackageRow]) -> str:
     """Return `was` or `were`, followed by `being` if the change is not known to have finished."""
-    verb = "was" if count == 1 else "were"
-    return verb if is_done else f"{verb} being"
+    verb = "was" if len(rows) == 1 else "were"
+    return verb if all(map(_is_done, rows)) else f"{verb} being"
 
 
 def _describe_package(row: PackageRow, was: str) -> str:
@@ -145,7 +148,7 @@ def _describe_package(row: PackageRow, was: str) -> str:
     return f"{package} {was} {'downgraded' if is_downgrade else 'upgraded'} from {old} to {new}"
 
 
-def _describe_others(rows: Sequence[PackageRow], *, is_rest: bool, is_done: bool) -> str:
+def _describe_others(rows: Sequence[PackageRow], *, is_rest: bool) -> str:
     """Return one clause for the packages that are not listed singly, such as `3 packages (including vim) were changed`.
 
     `is_rest` is true if the run also changed packages that are listed singly.
@@ -154,4 +157,4 @@ def _describe_others(rows: Sequence[PackageRow], *, is_rest: bool, is_done: bool
     example = f"{'including ' if len(rows) > 1 else ''}{rows[0]['package']}"
     command = rows[0].get("command", "")
     by = f" by `{command[:100]}`" if command else ""
-    return f"{packages} ({example}) {_was(is_done, len(rows))} changed{by}"
+    return f"{packages} ({example}) {_was(rows)} changed{by}"

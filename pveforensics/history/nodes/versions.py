@@ -141,7 +141,7 @@ def was_installed(log: Snapshot, row: Mapping[str, str]) -> bool:
         return False
     if log.kind == "apt_history":
         return bool(row["end"]) and not row["error"]
-    return row["package"] not in log.fields.get("cut", "").split()
+    return not row.get("unfinished") and row["package"] not in log.fields.get("cut", "").split()
 
 
 def find_machine_ids(view: TimelineIndex) -> dict[str, str]:

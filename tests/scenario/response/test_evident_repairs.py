@@ -106,3 +106,21 @@ def test_the_error_shows_what_was_done_to_a_path(recording, deed):
 
 def test_the_return_of_a_guest_has_its_name_once():
     assert leading_incident(recording_case("manual-recovery")).fix.count("VM 101") == 1
+
+
+@pytest.mark.parametrize(
+    ("last_status", "words"),
+    [
+        ("half-installed qemu-server:amd64 8.3.10", "was started"),
+        ("installed qemu-server:amd64 8.3.10", "was started"),
+        ("unpacked qemu-server:amd64 8.3.8", "was changed"),
+    ],
+    ids=["interrupted", "rolled back", "unpacked"],
+)
+def test_a_package_was_changed_only_if_dpkg_unpacked_it(last_status, words):
+    steps = ("upgrade qemu-server:amd64 8.3.10 8.3.8", "status half-installed qemu-server:amd64 8.3.10")
+    log = "".join(f"2026-03-14 02:06:45 {step}\n" for step in (*steps, f"status {last_status}"))
+    case = analyze({**refused_drive().files(), "alpha/var/log/dpkg.log": log})
+    (change,) = (change for change in case.history.changes if change.is_of_packages)
+    assert ("was being" in change.what) is (words == "was started")
+    assert listed_rows(case, "qemu-server", words)

@@ -118,11 +118,12 @@ def _apt_changes(page: DocumentPage) -> Iterator[tuple[dict[str, str], str, re.M
 def read_dpkg(page: DocumentPage) -> DocumentReading:
     """Return a row for each installed, upgraded or removed package.
 
-    It has `start` (local time), `action`, `package`, `old` and `new`. The field `cut` lists the unfinished packages,
-    and `last` is the time of the last line.
+    It has `start` (local time), `action`, `package`, `old` and `new`, and `unfinished` if dpkg did not get as far as
+    unpacking or removing it. The field `cut` lists the half-done packages, and `last` is the time of the last line.
     """
     output = CommandOutput(page)
     state: dict[str, str] = {}
+    latest: dict[str, dict[str, str]] = {}
     last = ""
     hints: tuple[TimeHint, ...] = ()
     for line in output.as_written():
@@ -134,12 +135,17 @@ def read_dpkg(page: DocumentPage) -> DocumentReading:
         if len(output.rows) > 2 * MOST_ROWS:
             del output.rows[:MOST_ROWS]  # These rows are beyond the limit and would only take memory.
         if action == "status" and len(parts) >= 2:
-            status, package = parts[:2]
-            state[package.partition(":")[0]] = status
+            status, package = parts[0], parts[1].partition(":")[0]
+            state[package] = status
+            row = latest.get(package, {})
+            row.pop("unfinished", None)
+            if status == "half-installed" or row.get("new", "") not in ("", *parts[2:3]):
+                row["unfinished"] = "yes"
         elif action in ("install", "upgrade", "remove") and len(parts) >= 3:
             package = parts[0].partition(":")[0]  # The architecture follows the colon.
             old, new = (word if word != "<none>" else "" for word in parts[1:3])
             output.add({"start": last, "action": action, "package": package, "old": old, "new": new})
+            latest[package] = output.rows[-1]
     cut = sorted(name for name, word in state.items() if word.startswith("half-"))
     fields = {"last": last}
     if cut:
