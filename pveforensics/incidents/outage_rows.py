@@ -135,7 +135,7 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
     reported = index.reported
     of_group = reported.findings_of(group)
     for outage in group.outages:
-        reporters = reported.reporters_of(outage)
+        reporters = reported.reporters_of(outage) or _reports_of_flapping(index, outage)
         subject = _subject_of(outage.capability)
         if subject and (reporters or has_stopped_something(outage)):
             related = (*reporters, *of_group, *reported.mentions_of(outage))
@@ -151,6 +151,12 @@ def _rows_of_group(index: CaseIndex, group: OutageGroup, owners: Mapping[str, st
             if down := outage.time_down:
                 row = _row_of_outage(index, down, subject, is_ongoing=down.is_open)
                 yield replace(row, incident=incident, during_repair=is_of_repair)
+
+
+def _reports_of_flapping(index: CaseIndex, outage: Outage) -> list[Finding]:
+    """Return the findings about an uplink that span a further loss of it. However short, that belongs in the count."""
+    around = index.dated_findings.around(outage.failures[0].at) if outage.capability.aspect is Aspect.REACHABLE else ()
+    return [finding for finding in around if finding.end and outage.capability in index.reported.named_by(finding)]
 
 
 def _split_at_end_of_hang(index: CaseIndex, outage: Outage, row: OutageRow) -> list[OutageRow]:
@@ -417,7 +423,9 @@ def _mark_close_bounds(rows: Sequence[OutageRow]) -> list[OutageRow]:
     """Return the rows with all marks. What was noticed at once also dates its own end, and the guests that needed it."""
     edges = (edge for row in rows if row.start_close for edge in (row.start, row.end))
     polls = {edge for edge in edges if edge and edge.meaning in _AS_LOGGED}
-    return [replace(row, start_close=_is_close(row.start, polls), end_close=_is_close(row.end, polls)) for row in rows]
+    returns = {row.end for row in rows if row.start_close and row.end_bound == "exact"}
+    starts = polls - (returns - {row.start for row in rows if row.start_close})  # A return dates no failure.
+    return [replace(row, start_close=_is_close(row.start, starts), end_close=_is_close(row.end, polls)) for row in rows]
 
 
 def _is_close(edge: Instant | None, polls: Collection[Instant]) -> bool:

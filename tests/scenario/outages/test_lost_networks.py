@@ -427,3 +427,41 @@ def test_a_node_is_not_cut_off_with_the_port_of_another_bridge():
 
 def test_a_node_that_accepts_a_remote_login_without_that_link_is_not_cut_off():
     assert "node:alpha" not in cut_off(pulled_cable("eno1", "vmbr0", REMOTE_LOGIN))
+
+
+@pytest.mark.parametrize("is_started", [True, False])
+def test_a_guest_that_starts_on_a_bridge_without_an_uplink_stays_cut_off(is_started):
+    lines = [
+        ("02:01:00", f"pct[9]: {START}"),
+        ("02:10:00", f"pct[10]: {START.replace('vzstart', 'vzshutdown').replace('69B4C0B0', '69B4C2C0')}"),
+        ("02:13:07", "networking[85]: error: vmbr0: bridge port eth0 does not exist"),
+        *[("02:14:00", f"pct[11]: {START.replace('69B4C0B0', '69B4C3B0')}")] * is_started,
+    ]
+    rows = [row for row in case(bundle(lines)).outages if (row.subject, row.effect) == ("ct:200", "unreachable")]
+    assert [(time_of_day(row.start), row.ongoing) for row in rows] == [("02:14:00", True)] * is_started
+
+
+def test_a_node_is_cut_off_as_often_as_its_guests_while_its_link_flaps():
+    link = "kernel: igb 0000:01:00.0 eno1: igb: eno1 NIC Link is"
+    flaps = [(f"02:{minute}:00", f"{link} Down") for minute in (17, 18)]
+    flaps += [(f"02:{minute}:07", f"{link} Up 1000 Mbps Full Duplex") for minute in (17, 18)]
+    rows = case(pulled_cable("eno1", "vmbr0", *flaps)).outages
+    of_node, of_guest = ([row for row in rows if row.subject == subject] for subject in ("node:alpha", "ct:200"))
+    assert [row.duration_s for row in of_node] == [180, 7, 7]
+    assert [(row.start, row.incident) for row in of_node] == [(row.start, row.incident) for row in of_guest]
+
+
+@pytest.mark.parametrize(("bridge", "bound"), [("vmbr0", "at_least"), ("vmbr1", "exact")])
+def test_a_guest_may_have_been_cut_off_before_its_port_left_a_bridge_without_an_uplink(bridge, bound):
+    lines = [
+        ("02:01:00", f"pct[9]: {START}"),
+        ("02:12:00", f"kernel: {bridge}: port 1(eno1) entered disabled state"),
+        ("02:12:20", "kernel: nfs: server 192.0.2.20 not responding, still trying"),
+        ("02:13:07", "kernel: vmbr0: port 2(veth200i0) entered disabled state"),
+        ("02:13:07", "kernel: vmbr0: port 1(enp7s0) entered disabled state"),
+        ("02:13:07", "kernel: nfs: server 192.0.2.20 OK"),
+        ("02:13:08", "kernel: vmbr0: port 1(enp7s0) entered forwarding state"),
+        ("02:16:00", "kernel: vmbr0: port 2(veth200i0) entered forwarding state"),
+    ]
+    (row,) = (row for row in case(bundle(lines)).outages if row.subject == "ct:200")
+    assert (row.bound, row.start_close) == (bound, False)
