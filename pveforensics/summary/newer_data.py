@@ -32,6 +32,10 @@ _BLOCKED_IN_DOUBT = (
     "Newer data of {guests} may still be on {nodes}. Replication last failed for lack of a common snapshot. "
     "A successful run destroys that data, and so does deleting or recreating the job."
 )
+_MOVED_BACK = (
+    "{guests} ran on {new_nodes} and then on {nodes} again. "
+    "Writes made on {new_nodes} may be missing, and any replication to {new_nodes} overwrites them."
+)
 
 
 def describe_hazard(findings: Sequence[Finding]) -> str:
@@ -60,7 +64,7 @@ def _describe_dropped_disks(findings: Sequence[Finding]) -> Iterator[str]:
 
 
 def _describe_starts(recoveries: Sequence[_Recovery]) -> Iterator[str]:
-    on_replicas = (recovery for recovery in recoveries if recovery["job_basis"] != "own_disks")
+    on_replicas = (each for each in recoveries if each["job_basis"] != "own_disks" and each["moved_back"] == "no")
     by_certainty = group_by_key(((each["job_basis"], bool(each["maybe_copied_at"])), each) for each in on_replicas)
     for (basis, may_be_copied), alike in by_certainty.items():
         guests = {recovery["guest"] for recovery in alike}
@@ -86,10 +90,12 @@ def _describe_fates(recoveries: Sequence[_Recovery]) -> Iterator[str]:
     for pattern, alike in group_by_key((_choose_pattern(recovery), recovery) for recovery in recoveries).items():
         guests = list_guests(recovery["guest"] for recovery in alike)
         nodes = list_nodes(recovery["node_before"] for recovery in alike)
-        yield pattern.format(guests=guests, nodes=nodes)
+        yield pattern.format(guests=guests, nodes=nodes, new_nodes=list_nodes(each["node_after"] for each in alike))
 
 
 def _choose_pattern(recovery: _Recovery) -> str:
+    if recovery["moved_back"] == "yes":
+        return _MOVED_BACK
     if recovery["blocked"] == "yes":
         return _BLOCKED_IN_DOUBT if recovery["newer_data"] in IN_DOUBT else _BLOCKED
     pattern = _FATES[recovery["newer_data"]]

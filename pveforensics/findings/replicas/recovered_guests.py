@@ -57,7 +57,9 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     The state is `ran_on_replica` instead if the guest is proven to have returned to its intact disks.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
-    for down, found in _recoveries(view, configuration, intervals):
+    recoveries = list(_recoveries(view, configuration, intervals))
+    last_nodes = {found.sid: found.after for _, found in recoveries}
+    for down, found in recoveries:
         subject = f"guest:{found.sid}@{found.after}"
         end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
         fields = _recovery_fields(view, configuration, found)
@@ -74,6 +76,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             continue
         newer_data, traces = _judge_newer_data(view, configuration, found, fields["overwritten"])
         fields |= newer_data
+        fields["moved_back"] = "yes" if found.back_at or last_nodes[found.sid] == found.before else "no"
         is_intact = fields["overwritten"] == "no"
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
         fields["outlook"] = _outlook(fields)

@@ -1,11 +1,14 @@
 """A migration takes the current data along, whichever logs are missing."""
 
 import random
+from pathlib import Path
 
 import pytest
+from support.shared_cases import shared_case
 from support.simulations.changing_cluster import FAULT, PEERS, ChangingCluster
 from support.simulations.random_histories import log_task
 
+EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-4"
 VMID = 100
 
 
@@ -139,6 +142,28 @@ def test_a_guest_that_returns_to_its_intact_disks_loses_only_its_time_away():
     away_s = move_back.down_from.seconds_since(failover.down_to)
     assert [row.data_age_s for row in case.impact] == [pytest.approx(away_s, abs=1)]
     assert case.summary.status == "recovered"
+
+
+def test_no_warning_places_newer_data_on_the_node_to_which_the_guest_has_returned():
+    case = shared_case(EPISODES / "24-failback-to-outdated-disk/cluster.tgz")
+    failover, move_back = (each.hazard for each in case.summary.incidents if each.hazard)
+    assert "any replication to node1 overwrites them" in failover
+    assert "newer data of VM 111 on node2" not in failover
+    assert "newer data of VM 111 on node1" in move_back
+
+
+def test_a_guest_that_ha_recovers_back_has_no_newer_data_to_lose_on_the_node_where_it_runs():
+    cluster = ChangingCluster()
+    cluster.add_guest(VMID, "gamma", "tank")
+    cluster.add_job(VMID, "gamma", "beta")
+    cluster.fence_gamma(VMID)
+    formed = cluster.lose((("alpha", "gamma"), ("beta",)), 1700, quorate=("alpha", "gamma"))
+    cluster.expire("beta", formed, 1696)
+    cluster.fence_seen("alpha", "beta", formed, 1700, guest="vm:100", target="gamma")
+    cluster.move_file(VMID, "gamma", 1825)
+    hazards = " ".join(each.hazard for each in cluster.analyze().summary.incidents)
+    assert "any replication to beta overwrites them" in hazards
+    assert "newer data of VM 100 on gamma" not in hazards
 
 
 def test_the_writes_on_the_replica_stay_protected_after_the_return():
