@@ -210,7 +210,8 @@ def _name_period(refusals: Sequence[_BlockedTask]) -> str:
 def _why_held(refusals: Sequence[_BlockedTask], closed_by: ClosedBy) -> str:
     """Return `unfinished`, `failed` or `interrupted`. A lock that is still in the configuration has a finding of its own."""
     holder = refusals[0].holder
-    if all(refusal.task.fields.get("ordinary") for refusal in refusals):
+    has_hung = holder.type in _SHUTDOWNS and not holder.has_succeeded
+    if not has_hung and all(refusal.task.fields.get("ordinary") for refusal in refusals):
         return ""
     if holder.type in _PARTICIPLES:
         return "unfinished"

@@ -66,6 +66,17 @@ examples:
         Mar 13 08:47:28 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001000:00002000:69B3CF10:qmshutdown:100:root@pam: OK
         Mar 13 08:51:38 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001100:00008000:69B3D010:qmstart:100:root@pam: can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
     expect: {fires: false}
+  - name: a stop is repeated after a shutdown that succeeds
+    lines:
+      alpha: |
+        Mar 13 08:20:00 alpha CRON[2101]: (root) CMD (true)
+        Mar 13 08:20:01 alpha systemd[1]: Started x.service.
+        Mar 13 08:20:02 alpha kernel: vmbr0: port 2(tap100i0) entered forwarding state
+        Mar 13 08:51:38 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001100:00008000:69B3D010:qmstop:100:root@pam: can't lock file '/var/lock/qemu-server/lock-100.conf' - got timeout
+        Mar 13 08:51:45 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001000:00002000:69B3CF10:qmshutdown:100:root@pam: OK
+        Mar 13 08:51:50 alpha pvedaemon[1501]: <root@pam> end task UPID:alpha:00001200:00008900:69B3D025:qmstop:100:root@pam: OK
+        Mar 13 09:30:00 alpha CRON[2102]: (root) CMD (true)
+    expect: {fires: false}
   - name: a start during a backup that succeeds
     lines:
       alpha: |

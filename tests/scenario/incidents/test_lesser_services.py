@@ -98,6 +98,11 @@ def test_a_boot_shows_that_a_guest_was_skipped_although_its_option_has_been_corr
     assert [finding.guests for finding in case.findings if finding.rule == "guest-missed-boot"] == [("ct:110",)]
 
 
+def test_a_shutdown_that_blocked_stops_and_never_finished_is_a_failure_although_a_later_stop_worked():
+    case = shared_case(EPISODES.with_name("customers-4") / "29-pending-shutdown-blocks-stop/cluster.tgz")
+    assert (leading_incident(case).kind, case.summary.status) == ("lock-held-by-task", "recovered")
+
+
 def test_the_web_interface_leads_the_daemons_that_were_stopped_with_it():
     case = shared_case(EPISODES / "20-maintenance-script-leaves-daemons-stopped/cluster.tgz")
     assert min(("pvestatd", "pvedaemon", "pveproxy"), key=case.summary.headline.index) == "pveproxy"
