@@ -270,7 +270,7 @@ states:
     resumed: {fields: guest actor why paused_by storage closed_by}
     left_stopped: {fields: guest actor managed operation hook_of bulk}
     started_again: {fields: guest actor requester managed why closed_by operation hook_of bulk unsaved restore}
-    missed: {fields: guest managed why actor prepared restore usual former actual waits_for delay_s closed_by}
+    missed: {fields: guest managed why actor prepared restore usual former actual waits_for delay_s corrected closed_by}
     hosted: {fields: node arrived_by came_from, seen_by: any}
     frozen: {fields: guest basis}
     listed: {fields: node status, seen_by: any}

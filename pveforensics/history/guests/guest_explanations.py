@@ -16,6 +16,7 @@ from pveforensics.history.guests.guest_listings import guests_listed_as_running
 from pveforensics.history.guests.guest_requests import is_stop_for_unlogged_reboot, requests_between
 from pveforensics.history.guests.guest_witnesses import last_report
 from pveforensics.history.guests.missed_guests import (
+    find_boot_without_autostart,
     find_delayed_start,
     find_missed_boot,
     find_renamed_boot,
@@ -447,6 +448,8 @@ def _as_missed(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interv
         return late
     if _why_started_again(view, down, setup) == "no_onboot":
         return find_missed_boot(view, down)
+    if starts_with_node and (skipped := find_boot_without_autostart(view, down)):
+        return skipped
     return (find_undone_deletion(view, down) if setup.should_run else None) or find_stalled_start(view, down)
 
 

@@ -10,7 +10,7 @@ from pveforensics.history.guests.restores import (
     judge_restore,
     list_replacements,
 )
-from pveforensics.history.guests.starts import starts_at_boot
+from pveforensics.history.guests.starts import has_logged_autostart, starts_at_boot
 from pveforensics.history.guests.startup_delays import find_startup_delay
 from pveforensics.history.operations.record import GuestRequest
 from pveforensics.index.by_node import remembered
@@ -37,7 +37,22 @@ def find_missed_boot(view: TimelineIndex, down: Interval) -> Interval | None:
     if boot is None or down.end is None:
         return None
     is_corrected = starts_at_boot(view, down.subject_name, node, down.end.plus(_CORRECTION_S))
-    return _missed_since(down, boot, (), why="no_onboot") if is_corrected else None
+    return _missed_since(down, boot, (), why="no_onboot", corrected="yes") if is_corrected else None
+
+
+def find_boot_without_autostart(view: TimelineIndex, down: Interval) -> Interval | None:
+    """Return the time since a boot that was completed without the task that starts the guests, and without its failure."""
+    node = down.fields["node_before"]
+    boot = view.boot_at(node, down.end) if down.end and down.fields.get("request") == "node_shutdown" else None
+    if boot is None or boot.start is None or down.start is None or down.end is None or boot.start < down.start:
+        return None
+    completed = view.events_between(node, boot.start.us, down.end.us - MINUTE, "boot_target_multiuser")
+    failures = view.events_with(node, "unit", "pve-guests.service", "service.failed", "service.dependency_failed")
+    if not completed or has_logged_autostart(view, boot) or any(boot.start < at < down.end for at, _ in failures):
+        return None
+    # The coverage of a log begins just after the kernel's banner.
+    is_logged = view.covered(node, boot.start.plus(1), down.end)
+    return _missed_since(down, boot.start, completed[0][1].evidence[:1], why="no_autostart") if is_logged else None
 
 
 def find_renamed_boot(view: TimelineIndex, down: Interval) -> Interval | None:

@@ -98,6 +98,13 @@ def test_a_boot_shows_that_a_guest_was_skipped_although_its_option_has_been_corr
     assert [finding.guests for finding in case.findings if finding.rule == "guest-missed-boot"] == [("ct:110",)]
 
 
+def test_guests_that_a_boot_never_tried_to_start_were_not_down_on_request():
+    case = shared_case(EPISODES.with_name("customers-4") / "23-autostart-service-left-disabled/cluster.tgz")
+    assert (leading_incident(case).kind, case.summary.status) == ("guest-missed-boot", "recovered")
+    assert [len(finding.guests) for finding in case.findings if finding.rule == "guest-missed-boot"] == [5]
+    assert "Start at boot" not in case.summary.headline
+
+
 def test_a_shutdown_that_blocked_stops_and_never_finished_is_a_failure_although_a_later_stop_worked():
     case = shared_case(EPISODES.with_name("customers-4") / "29-pending-shutdown-blocks-stop/cluster.tgz")
     assert (leading_incident(case).kind, case.summary.status) == ("lock-held-by-task", "recovered")
