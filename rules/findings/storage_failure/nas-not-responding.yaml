@@ -5,14 +5,14 @@ summary: "Storage[[ {store.fields.named_by}]] {store.fields.storage} ({store.fie
 course: outage
 headline:
   subject: "Storage[[ {store.fields.named_by}]] {store.fields.storage}"
-  says: "stopped responding"
-  since: "has been unresponsive"
-  now: "is unresponsive"
-  recovered: "responded again"
-  nodes_after: on
+  says: "was unreachable"
+  since: "has been unreachable"
+  now: "is unreachable"
+  recovered: "was reachable again"
+  nodes_after: from
   because: "[[the storage server, {store.fields.server}, went down with {store.fields.host}]][[the storage server likely runs in {store.fields.backed_up_server}, which was being backed up]]"
   consequence: "[[{store.fields.hung_backup}]]"
-  reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} stopped responding"
+  reason: "storage[[ {store.fields.named_by}]] {store.fields.storage} was unreachable"
 phrases:
   store.fields.hung_backup:
     "": "[[A backup of {store.fields.backing_up} was running when the failure was first logged.]]"

@@ -95,6 +95,11 @@ def test_a_server_is_not_called_a_storage(files, name):
     assert finding_of(case, "nas-not-responding").title.startswith(name)
 
 
+def test_a_node_that_gets_no_response_does_not_blame_the_server():
+    case = analyzed((280, SILENT), (400, BACK), files=TWO_SHARES)
+    assert case.summary.headline.startswith("Storage server 192.0.2.3 was unreachable from alpha")
+
+
 def test_a_list_of_members_does_not_show_that_large_packets_arrive():
     case = episode("13-small-mtu")
     assert [row.text for row in case.sequences[0].rows if "large packets again" in row.text] == []
