@@ -54,7 +54,9 @@ def _find_lapse(rule: Rule, match: FactMatch) -> Instant | None:
     """Return the last message of an open problem whose messages stopped early. It is known to have lasted until then."""
     can_pass = rule.course is Course.OUTAGE or match.what in _PASSING_STATES
     if can_pass and LAPSED_AT in match.fields and match.start is not None:
-        return replace(match.start, us=int(match.fields[LAPSED_AT]))
+        # A start that only a task log dates is minutes less exact than the last message.
+        last_line = match.evidence[-1].at if match.evidence and match.start.is_approximate else None
+        return replace(match.start, us=int(match.fields[LAPSED_AT]), error_us=(last_line or match.start).error_us)
     return None
 
 

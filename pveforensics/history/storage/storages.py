@@ -423,10 +423,12 @@ def _note_lapsed_shares(view: TimelineIndex, node: str, episodes: NodeEpisodes) 
 def _note_measured_storages(view: TimelineIndex, node: str, episodes: NodeEpisodes) -> None:
     """Mark the open outages that pvestatd reported as over, if it has since measured the usage of their storages."""
     for episode in episodes.going_on.values():
-        is_polled = episode.state == "offline" and all("pvestatd" in line.text for line in episode.evidence[:1])
-        if is_polled and episode.last is not None:
-            runs = view.timeline.metric_store.runs(MetricSubject("storage", episode.fields["storage"], node))
-            if runs and runs[-1].last.start > episode.last:
+        # A task can fail before the first poll does.
+        lines = episode.evidence if episode.fields["source"] == "daemon" else episode.evidence[:1]
+        if episode.state == "offline" and episode.last is not None and any(POLLER in line.text for line in lines):
+            store, storage = view.timeline.metric_store, MetricSubject("storage", episode.fields["storage"], node)
+            newest = (*(run.last for run in store.runs(storage)[-1:]), *store.latest(storage))
+            if any(sample.start > episode.last for sample in newest):
                 episode.note_lapse()
 
 

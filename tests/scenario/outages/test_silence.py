@@ -1,5 +1,7 @@
 """An error that falls silent is not thereby over, and a storage that returns does not repair what is on it."""
 
+from pathlib import Path
+
 import pytest
 from support.bundles.pve import job, tree, vm
 from support.bundles.storage_logs import (
@@ -13,6 +15,7 @@ from support.bundles.storage_logs import (
     THIN,
     UUID,
     analyzed,
+    epoch,
     graphs,
     has_advice,
     mount,
@@ -26,7 +29,8 @@ from support.bundles.storage_logs import (
     usage,
     writes,
 )
-from support.checks.case_facts import fields_of
+from support.checks.case_facts import fields_of, listed_row
+from support.shared_cases import shared_case
 
 from pveforensics.model.outages import Capability
 
@@ -234,3 +238,16 @@ def test_each_volume_that_may_have_errors_is_checked(uuids, warns):
     report = analyzed(READ_ONLY, *warning * warns, *starts)
     steps = " ".join(step.text for repair in report.repairs for step in repair.steps)
     assert [f"--device {key}" in steps for key in ("rootfs", "mp1")] == [warns, warns]
+
+
+def test_a_share_that_first_failed_a_task_is_back_once_it_reports_its_usage():
+    episode = Path(__file__).parents[2] / "drills/episodes/customers-4/50-nas-boots-after-node"
+    case = shared_case(episode / "cluster.tgz")
+    assert "nas and nas-backup" in listed_row(case, "came back online").text
+    assert "share-unavailable" not in procedures(case)
+
+
+@pytest.mark.parametrize(("measured", "status"), [(END - 10, "recovered"), (END - 40, "ongoing")])
+def test_only_a_usage_after_the_last_error_ends_an_outage_just_before_the_collection(measured, status):
+    files = {CFG: NFS, "alpha/etc/pve/.rrd": f"pve-storage-9.0/alpha/nas:{epoch(measured)}:4000000:1000000\n"}
+    assert analyzed(*polls(NOT_ONLINE, 5000, END - 20), files=files).summary.status == status
