@@ -333,8 +333,9 @@ class Outage(Struct, frozen=True, dict=True):
         silence_us = proof.at.us - self.last_sign_us if proof else FOREVER_US
         if proof and (proof.dates_recovery or silence_us <= SECOND):
             return proof.at
-        is_polled_since = proof is not None and proof.source is SeenIn.OUTPUT and self.capability.is_polled
-        if proof is None or is_polled_since or silence_us > LONGEST_RETRY_US:
+        is_late_use = proof is not None and proof.at.meaning is Meaning.OUTPUT and not proof.is_inferred
+        is_bound = is_late_use or (proof is not None and proof.source is SeenIn.OUTPUT)
+        if proof is None or (is_bound and self.capability.is_polled) or silence_us > LONGEST_RETRY_US:
             return Instant(self.last_sign_us, meaning=Meaning.LAST_LINE)
         is_logged_gain = self.capability.aspect is Aspect.QUORUM and proof.source is not SeenIn.OUTPUT
         return proof.at if is_logged_gain else proof.at.meant_as(Meaning.DETECTED)

@@ -35,8 +35,8 @@ def observe_storages(view: TimelineIndex, intervals: Sequence[Interval]) -> Iter
     for storage, outages in _offline_periods(intervals).items():
         yield from _without_graphs(view, storage, outages)
         yield from _last_sample_before_log(view, storage)
+        yield from _starts_from(view, storage, outages)
         for outage in outages:
-            yield from _starts_from(view, storage, outage)
             if outage.end and _has_lasted_until_boot_end(view, outage, outage.end):
                 yield from _after_boot(view, storage, outage.end, outages)
             elif last_error := _last_failed_poll(outage):
@@ -235,12 +235,16 @@ def _mounts_of_share(view: TimelineIndex, storage: Capability, boot: Instant) ->
             yield Observation(storage, at, None, event.evidence[:1])
 
 
-def _starts_from(view: TimelineIndex, storage: Capability, outage: Interval) -> Iterator[Observation]:
-    """Yield the next start of each guest that has a disk on a share whose errors have stopped."""
-    last_error = Instant(int(outage.fields[LAPSED_AT])) if LAPSED_AT in outage.fields else outage.end
-    if last_error and outage.fields["kind"] in _MOUNTED_BY_PROXMOX:
-        starts = starts_from_storage(view, storage.node, storage.name, last_error)
-        yield from (Observation(storage, start.at, None, start.evidence) for start in starts)
+def _starts_from(view: TimelineIndex, storage: Capability, outages: Sequence[Interval]) -> Iterator[Observation]:
+    """Yield the next start of each guest on a share whose errors have stopped. Like output, a late one dates nothing."""
+    faults = (outage for outage in outages if outage.fields["kind"] in _MOUNTED_BY_PROXMOX)
+    ends = [Instant(int(each.fields[LAPSED_AT])) if LAPSED_AT in each.fields else each.end for each in faults]
+    last_errors = SortedTimes.build(filter(None, ends))
+    for last_error in filter(None, ends):
+        for start in starts_from_storage(view, storage.node, storage.name, last_error):
+            is_prompt = last_errors.any_between(start.at.plus(-POLL_S).us, start.at.us)
+            at = start.at if is_prompt else start.at.meant_as(Meaning.OUTPUT)
+            yield Observation(storage, at, None, start.evidence)
 
 
 def _samples(view: TimelineIndex, storage: Capability, since: Instant) -> Iterator[Observation]:

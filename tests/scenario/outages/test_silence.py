@@ -9,6 +9,7 @@ from support.bundles.storage_logs import (
     CFG,
     END,
     NFS,
+    NODE,
     OTHER_UUID,
     SAN,
     SMB,
@@ -251,3 +252,10 @@ def test_a_share_that_first_failed_a_task_is_back_once_it_reports_its_usage():
 def test_only_a_usage_after_the_last_error_ends_an_outage_just_before_the_collection(measured, status):
     files = {CFG: NFS, "alpha/etc/pve/.rrd": f"pve-storage-9.0/alpha/nas:{epoch(measured)}:4000000:1000000\n"}
     assert analyzed(*polls(NOT_ONLINE, 5000, END - 20), files=files).summary.status == status
+
+
+@pytest.mark.parametrize(("started", "end"), [(1110, 1113), (1400, 1100)], ids=["prompt", "late"])
+def test_a_late_start_from_a_share_shows_that_it_is_back_but_not_since_when(started, end):
+    files = {CFG: NFS, f"{NODE}/qemu-server/100.conf": "memory: 512\nscsi0: nas:100/vm-100-disk-0.raw,size=8G\n"}
+    report = analyzed(*polls(NOT_ONLINE, 1000, 1100), *task(started, "qmstart", 100), files=files)
+    assert (periods(report, "storage:nas@alpha"), report.summary.status) == ([(1000, end)], "recovered")
