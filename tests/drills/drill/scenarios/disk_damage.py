@@ -120,6 +120,8 @@ def pool_suspended(episode: Episode) -> None:
     episode.hardware.happen(node, "somebody reseats the cable", logging_command(*links), subject)
     episode.pause(10, 20)
     episode.admin.run(node, f"zpool clear {pool}", subject)
+    resumption = f"WARNING: Pool '{pool}' was suspended and is being resumed. Failed I/O will be retried."
+    log_as_kernel(episode, node, (WARNING, resumption))
     episode.hardware.peek(node, f"echo ONLINE > {health}; kill -CONT {process}")
     storage_is_back()
 
