@@ -5,12 +5,13 @@ from collections import Counter
 from unittest import mock
 
 import pytest
-from hypothesis import example, given, settings
+from hypothesis import assume, example, given, settings
 from hypothesis import strategies as st
 from msgspec.structs import replace
 from support.variations import rounds
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
+from pveforensics.sources.logs.routine.habits import HABIT
 from pveforensics.sources.logs.routine.select_lines import select_routine_lines
 from pveforensics.sources.logs.scan import BACK_ENDS, make_matcher, page_scan, scan_log
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
@@ -243,6 +244,9 @@ def test_few_routine_lines_are_all_recalled(seed, page):
         for scan in (by_page(data, page=page, index=ROUTINE, store=True), by_line(data, index=ROUTINE, store=True))
     )
     storms = {signature.id for signature in ROUTINE.signatures if signature.storm}
+    # A line that recurs more often is counted instead of recalled.
+    repeats = Counter(each.signature for each in short if each.signature not in storms)
+    assume(max(repeats.values(), default=0) < HABIT)
     assert [each for each in long if each.signature not in storms] == [
         each for each in short if each.signature not in storms
     ]
