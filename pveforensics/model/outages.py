@@ -261,6 +261,12 @@ class Observation(Struct, frozen=True, gc=False):
         return self.at.us if self.until_us is None else self.until_us
 
 
+def _is_only_bound(proof: Observation) -> bool:
+    """Return whether a success is output, or a use that came too late to date the recovery."""
+    is_late_use = proof.at.meaning is Meaning.OUTPUT and not proof.is_inferred
+    return is_late_use or proof.source is SeenIn.OUTPUT
+
+
 class Outage(Struct, frozen=True, dict=True):
     """The failures of one capability in order of time, between the two signs of its working that bound them."""
 
@@ -333,9 +339,7 @@ class Outage(Struct, frozen=True, dict=True):
         silence_us = proof.at.us - self.last_sign_us if proof else FOREVER_US
         if proof and (proof.dates_recovery or silence_us <= SECOND):
             return proof.at
-        is_late_use = proof is not None and proof.at.meaning is Meaning.OUTPUT and not proof.is_inferred
-        is_bound = is_late_use or (proof is not None and proof.source is SeenIn.OUTPUT)
-        if proof is None or (is_bound and self.capability.is_polled) or silence_us > LONGEST_RETRY_US:
+        if proof is None or (_is_only_bound(proof) and self.capability.is_polled) or silence_us > LONGEST_RETRY_US:
             return Instant(self.last_sign_us, meaning=Meaning.LAST_LINE)
         is_logged_gain = self.capability.aspect is Aspect.QUORUM and proof.source is not SeenIn.OUTPUT
         return proof.at if is_logged_gain else proof.at.meant_as(Meaning.DETECTED)

@@ -6,7 +6,11 @@ from pveforensics.case.restore import restore_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.extent import has_recognized_lines
-from pveforensics.incidents.circumstances.quiet_logs import count_unexplained_ends, find_unexplained_restarts
+from pveforensics.incidents.circumstances.quiet_logs import (
+    count_unexplained_ends,
+    find_silent_network,
+    find_unexplained_restarts,
+)
 from pveforensics.incidents.circumstances.state_lines import lines_of_node_state
 from pveforensics.incidents.failures import lines_of, nodes_of
 from pveforensics.incidents.network_restarts import (
@@ -161,7 +165,7 @@ def _unconfirmed_uplink(index: CaseIndex) -> Opening | None:
 
 def _silent_network(index: CaseIndex) -> Opening | None:
     """Return the guests that received nothing. Without a ticket, that proves neither an outage nor health."""
-    silence = index.case.history.silent_network
+    silence = find_silent_network(index)
     if silence is None or silence.start is None:
         return None
     guests, network = list_guests(silence.fields["guests"].split()), silence.fields["network"]

@@ -76,7 +76,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             continue
         newer_data, traces = _judge_newer_data(view, configuration, found, fields["overwritten"])
         fields |= newer_data
-        fields["moved_back"] = "yes" if found.back_at or last_nodes[found.sid] == found.before else "no"
+        fields["moved_back"] = "yes" if _has_moved_back(found, last_nodes[found.sid]) else "no"
         is_intact = fields["overwritten"] == "no"
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
         fields["outlook"] = _outlook(fields)
@@ -89,6 +89,11 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
             fields["migrated_at"] = migrated_at.utc_words()
             lines += event.evidence[:1]
         yield Interval(subject, "restored", down.end, end, fields, lines)
+
+
+def _has_moved_back(found: RecoveredGuest, last_node: str) -> bool:
+    """Return whether somebody returned the guest to its old node, or its last recovery did."""
+    return found.back_at is not None or last_node == found.before
 
 
 def _judge_newer_data(

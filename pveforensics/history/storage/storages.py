@@ -36,7 +36,7 @@ from pveforensics.history.storage.storage_signs import (
 from pveforensics.index.by_node import for_every_node, remembered
 from pveforensics.index.command_outputs import is_unmounted, mount_table
 from pveforensics.index.evidence import distinct_lines
-from pveforensics.index.row_times import newest_time
+from pveforensics.index.row_times import is_after_window, newest_time
 from pveforensics.index.storage_status import POLL_S
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.metrics.samples import MetricSubject
@@ -428,7 +428,7 @@ def _note_measured_storages(view: TimelineIndex, node: str, episodes: NodeEpisod
         if episode.state == "offline" and episode.last is not None and any(POLLER in line.text for line in lines):
             store, storage = view.timeline.metric_store, MetricSubject("storage", episode.fields["storage"], node)
             newest = (*(run.last for run in store.runs(storage)[-1:]), *store.latest(storage))
-            if any(sample.start > episode.last for sample in newest):
+            if any(sample.start > episode.last and not is_after_window(view, sample.start) for sample in newest):
                 episode.note_lapse()
 
 

@@ -3,7 +3,13 @@
 from collections.abc import Iterable
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.model import Case, Change, Event, Finding
+from pveforensics.model import (
+    Case,
+    Change,
+    Event,
+    Finding,
+    Interval,
+)
 from pveforensics.timebase import DAY, MINUTE, longest_pause_us
 
 
@@ -27,6 +33,11 @@ def count_unexplained_ends(index: CaseIndex, nodes: Iterable[str]) -> int:
     """Return how often some nodes went down in an unknown manner. Only the newest of these ends have a finding."""
     ends = (end for node in nodes for end in index.intervals(f"node:{node}", "ended"))
     return sum(end.fields.get("manner") == "unknown" for end in ends)
+
+
+def find_silent_network(index: CaseIndex) -> Interval | None:
+    """Return when the guests of one network received nothing."""
+    return index.case.history.silent_network
 
 
 def find_unexplained_restarts(case: Case) -> list[Finding]:

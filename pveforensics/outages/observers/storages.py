@@ -243,7 +243,9 @@ def _starts_from(view: TimelineIndex, storage: Capability, outages: Sequence[Int
     for last_error in filter(None, ends):
         for start in starts_from_storage(view, storage.node, storage.name, last_error):
             is_prompt = last_errors.any_between(start.at.plus(-POLL_S).us, start.at.us)
-            at = start.at if is_prompt else start.at.meant_as(Meaning.OUTPUT)
+            # After a boot, the errors may have stopped only because the node did.
+            has_booted = view.boot_at(storage.node, start.at) != view.boot_at(storage.node, last_error)
+            at = start.at if is_prompt or has_booted else start.at.meant_as(Meaning.OUTPUT)
             yield Observation(storage, at, None, start.evidence)
 
 

@@ -35,7 +35,13 @@ def test_a_rule_that_drops_connections_is_not_said_to_reject_them():
 @pytest.mark.parametrize("newer_data", [NewerData.PRESUMED, NewerData.MAY_BE_GONE, NewerData.ROLLED_BACK])
 @pytest.mark.parametrize("blocked", ["yes", "no", "unknown"])
 def test_only_a_job_that_can_run_is_said_to_overwrite_data(newer_data, blocked):
-    recovery = {"guest": "ct:120", "node_before": "alpha", "maybe_copied_at": ""}
+    recovery = {
+        "guest": "ct:120",
+        "node_before": "alpha",
+        "node_after": "beta",
+        "maybe_copied_at": "",
+        "moved_back": "no",
+    }
     (text,) = _describe_fates([recovery | {"newer_data": newer_data, "blocked": blocked}])
     assert ("overwrites" in text, "destroys" in text) == (blocked != "yes", blocked == "yes")
 
