@@ -1480,7 +1480,7 @@ network.bridge-port-wrong:
   - vm:1101 down planned (2026-12-31T10:51:41, 2026-12-31T10:52:14)
   - node:banyan down planned (2026-12-31T10:51:51, 2026-12-31T10:52:07)
   - node:banyan unreachable (2026-12-31T10:52:08, 2026-12-31T10:54:12)
-  - storage:filer@banyan unreachable (by 2026-12-31T10:52:13, after 2026-12-31T10:54:12)
+  - storage:filer@banyan unreachable (by 2026-12-31T10:52:13, by 2026-12-31T10:56:12)
   - vm:1101 down (2026-12-31T10:52:14, 2026-12-31T10:56:12)
   - vm:1102 unreachable (2026-12-31T10:52:16, 2026-12-31T10:54:04)
   - vm:1103 unreachable (2026-12-31T10:52:20, 2026-12-31T10:54:01)
