@@ -11,7 +11,7 @@ from msgspec.structs import replace
 from support.variations import rounds
 
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.logs.routine.habits import HABIT
+from pveforensics.sources.logs.routine.habits import HABIT, drop_varying
 from pveforensics.sources.logs.routine.select_lines import select_routine_lines
 from pveforensics.sources.logs.scan import BACK_ENDS, make_matcher, page_scan, scan_log
 from pveforensics.sources.logs.scan.plain_matcher import PlainMatcher
@@ -245,7 +245,8 @@ def test_few_routine_lines_are_all_recalled(seed, page):
     )
     storms = {signature.id for signature in ROUTINE.signatures if signature.storm}
     # A line that recurs more often is counted instead of recalled.
-    repeats = Counter(each.signature for each in short if each.signature not in storms)
+    messages = ((each.host, each.text.partition(": ")[2]) for each in short if each.signature not in storms)
+    repeats = Counter((host, drop_varying(message.encode())) for host, message in messages)
     assume(max(repeats.values(), default=0) < HABIT)
     assert [each for each in long if each.signature not in storms] == [
         each for each in short if each.signature not in storms
