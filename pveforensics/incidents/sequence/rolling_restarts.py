@@ -1,4 +1,4 @@
-"""Joins the shutdowns and starts of guests that were restarted one by one. Two lists would read as one long stop."""
+"""Joins the stops and starts of guests that were restarted one by one. Two lists would read as one long stop."""
 
 from collections.abc import Sequence
 from itertools import pairwise
@@ -11,7 +11,7 @@ from pveforensics.model.response import ActionResult
 
 
 def join_rolling_restarts(steps: Sequence[JudgedAction], pause_us: int) -> list[JudgedAction]:
-    """Return the steps with one restart for each shutdown and start, where several such pairs follow one another.
+    """Return the steps with one restart for each stop and start, where several such pairs follow one another.
 
     `pause_us` is the longest pause within one step. A guest that stayed off for longer keeps both of its steps.
     """
@@ -25,17 +25,17 @@ def join_rolling_restarts(steps: Sequence[JudgedAction], pause_us: int) -> list[
 
 
 def _is_restart(first: JudgedAction, second: JudgedAction, pause_us: int) -> bool:
-    """Return whether somebody shut down a running guest, and ended its outage by starting it again at once."""
+    """Return whether somebody stopped a running guest, and ended its outage by starting it again at once."""
     stop, start = first.action, second.action
-    if (stop.verb, start.verb) != (Verb.SHUT_DOWN, Verb.START) or not stop.guest or stop.is_automatic:
+    if stop.verb not in (Verb.SHUT_DOWN, Verb.STOP) or start.verb is not Verb.START or stop.is_automatic:
         return False
-    is_same = (stop.guest, stop.node, stop.actor) == (start.guest, start.node, start.actor)
+    is_same = bool(stop.guest) and (stop.guest, stop.node, stop.actor) == (start.guest, start.node, start.actor)
     has_stopped = stop.has_succeeded is True and not stop.is_idle_stop and first.result is ActionResult.UNKNOWN
     is_prompt = start.at.us - stop.last_us <= pause_us
     return is_same and has_stopped and is_prompt and second.result is ActionResult.ENDED
 
 
-def _as_restart(shutdown: JudgedAction, start: JudgedAction) -> JudgedAction:
-    lines = (*shutdown.action.evidence[:1], *start.action.evidence)
-    restart = replace(start.action, verb=Verb.RESTART, at=shutdown.action.at, evidence=lines, command="")
+def _as_restart(stop: JudgedAction, start: JudgedAction) -> JudgedAction:
+    lines = (*stop.action.evidence[:1], *start.action.evidence)
+    restart = replace(start.action, verb=Verb.RESTART, at=stop.action.at, evidence=lines, command="")
     return replace(start, action=restart)
