@@ -10,7 +10,7 @@ from pveforensics.report.story.proofs import ProvenClaim, common_time_us, is_quo
 from pveforensics.timebase import FOREVER_US, MINUTE, SECOND
 
 _LABELS = {
-    ProvenClaim.CAUSE.value: "Evidence of how it began",
+    ProvenClaim.CAUSE.value: "Evidence of the incident",
     ProvenClaim.FAILURE.value: "Evidence of the failure",
     ProvenClaim.SIGN.value: "Indirect evidence of the failure",
 }
@@ -90,7 +90,7 @@ def _claims_of_headline(report: ReportContent, story: schema.Story) -> list[tupl
 
 
 def _select_timely(report: ReportContent, story: schema.Story, proof: schema.StoryProof) -> list[str]:
-    """Return the lines that fit their label. A cause can show only in its repair, which is not how it began."""
+    """Return the lines near the start. A cause can show only in its repair, which is no place to begin reading."""
     if proof.claim != ProvenClaim.CAUSE:
         return proof.evidence
     latest_us = (time_us(story.at) or FOREVER_US) + MINUTE

@@ -46,7 +46,7 @@ find:
   - {as: newest, state: guest.restored, where: {guest: "{back.fields.guest}"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
 diagnose:
-  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from its last minutes on {back.fields.node_before}"
+  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries written since the last sync before the failover"
     where: {back.fields.overwritten: possibly}
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node

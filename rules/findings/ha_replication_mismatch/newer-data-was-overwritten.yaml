@@ -31,7 +31,7 @@ find:
   - {as: unlisted, state: guest.restored, where: {guest: "{back.fields.guest}", volumes_listed: "no"}, on: same, between: [back.start, back.start], optional: true}
 jobs: "{back.fields.jobid}"
 diagnose:
-  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries from its last minutes on {back.fields.node_before}"
+  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries written since the last sync before the failover"
   - text: "Check whether a snapshot or backup still has the writes that the failover lost"
     on: "{back.fields.node_before}"
     command: "zfs list -t snapshot -o name,creation | grep -v @__replicate_"

@@ -44,11 +44,17 @@ def test_a_repair_that_went_wrong_is_not_how_the_outage_began():
     case = recording_case("repair-causes-fence")
     assert marked_rows(case, "trigger") == []
     assert listed_row(case, "systemctl stop pve-cluster corosync", "made the outage worse")
-    assert "pveproxy is hung" in line_of("repair-causes-fence", "Evidence of how it began")
+    assert "pveproxy is hung" in line_of("repair-causes-fence", "Evidence of the incident")
 
 
 def test_a_command_that_began_the_outage_is_its_trigger():
     assert marked_rows(recording_case("too-many-vcpus"), "trigger")
+
+
+def test_guests_that_were_stopped_and_started_one_by_one_were_not_all_stopped_at_once():
+    case = shared_case(EPISODES.with_name("customers-4") / "45-nic-renamed/cluster.tgz")
+    assert listed_row(case, "restarted", "VM 100", "CT 120")
+    assert not listed_rows(case, "stopped", "VM 100", "CT 120")
 
 
 def test_only_the_reboot_that_stopped_guests_says_so():

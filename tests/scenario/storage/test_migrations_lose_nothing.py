@@ -150,6 +150,9 @@ def test_no_warning_places_newer_data_on_the_node_to_which_the_guest_has_returne
     assert "any replication to node1 overwrites them" in failover
     assert "newer data of VM 111 on node2" not in failover
     assert "newer data of VM 111 on node1" in move_back
+    checks = [remedy.text for finding in case.findings for remedy in finding.remedies if "missing data" in remedy.text]
+    assert checks
+    assert not [text for text in checks if "node2" in text]
 
 
 def test_a_guest_that_ha_recovers_back_has_no_newer_data_to_lose_on_the_node_where_it_runs():

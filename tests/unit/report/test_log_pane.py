@@ -28,7 +28,7 @@ def test_a_row_has_local_time_node_program_message_and_note():
     html = page_of(log_cases.fenced_with_logs())
     (row,) = (row for row in rows_of(html) if "first" in row.partition(">")[0])
     cells = [re.sub("<.*?>", "", cell) for cell in re.findall("<td.*?</td>", row)]
-    assert cells == ["03:10:00", "alpha", "corosync", log_cases.LINK_DOWN, "Evidence of how it began. Host 2 is beta"]
+    assert cells == ["03:10:00", "alpha", "corosync", log_cases.LINK_DOWN, "Evidence of the incident. Host 2 is beta"]
     assert 'data-utc="02:10:00"' in row
     assert 'title="alpha/var/log/syslog, line 4711"' in row
 
