@@ -182,11 +182,11 @@ def test_a_caution_without_a_step_outlasts_the_outage_only_if_it_protects_data(f
 
 
 @pytest.mark.parametrize(("delay_s", "is_beginning"), [(0, True), (600, False)])
-def test_only_a_line_from_the_beginning_is_labeled_as_that(delay_s, is_beginning):
+def test_the_logs_open_at_a_line_of_the_cause_only_if_it_is_from_the_beginning(delay_s, is_beginning):
     report = StoryReport(make_document(shared_case(demo_bundle())))
     began = rfc3339(time_us(report.story.at) - delay_s * SECOND)
     focus = find_focus(report, replace(report.story, at=began), report.doc.log_excerpts)
-    assert ("Link is Down" in focus.line.text) == ("began" in focus.label) == is_beginning
+    assert ("Link is Down" in focus.line.text) == is_beginning
 
 
 def test_an_all_clear_has_the_repair_of_a_known_problem_only_as_a_follow_up():
