@@ -186,7 +186,7 @@ def test_the_logs_open_at_a_line_of_the_cause_only_if_it_is_from_the_beginning(d
     report = StoryReport(make_document(shared_case(demo_bundle())))
     began = rfc3339(time_us(report.story.at) - delay_s * SECOND)
     focus = find_focus(report, replace(report.story, at=began), report.doc.log_excerpts)
-    assert ("Link is Down" in focus.line.text) == is_beginning
+    assert ("Link is Down" in focus.line.text) == (focus.label == "Evidence of the incident") == is_beginning
 
 
 def test_an_all_clear_has_the_repair_of_a_known_problem_only_as_a_follow_up():
