@@ -3,13 +3,7 @@
 from collections.abc import Iterable
 
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.model import (
-    Case,
-    Change,
-    Event,
-    Finding,
-    Interval,
-)
+from pveforensics.model import Case, Change, Event, Finding, Interval
 from pveforensics.timebase import DAY, MINUTE, longest_pause_us
 
 
