@@ -12,6 +12,7 @@ from pveforensics.findings.time_order import end_us, start_us, time_order
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import prove_row
 from pveforensics.incidents.durations import bound_of, bound_of_span, bound_so_far
+from pveforensics.incidents.edges import bound_edges
 from pveforensics.incidents.failures import interrupts_web_interface
 from pveforensics.incidents.impact.guest_reports import effects_as_downtime
 from pveforensics.incidents.impact.overlaps import list_free_parts
@@ -99,6 +100,7 @@ def tabulate_outages(index: CaseIndex, views: Sequence[IncidentView], downtimes:
     known = (row for row in downtimes if row.effect != "unknown")
     rows += (replace(row, incident=row.incident or owners.get(row.facts.finding)) for row in known)
     rows = _mark_close_bounds([replace(row, proof=prove_row(index, row)) for row in rows])
+    rows = [bound_edges(index, row) for row in rows]
     rows.sort(key=lambda row: row.start.us if row.start else FOREVER_US)
     return OutageTable(rows, (row for row in downtimes if row.effect == "unknown"))
 

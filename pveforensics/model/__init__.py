@@ -108,6 +108,7 @@ from pveforensics.model.incidents import (
     NodeAtEnd,
     OutageRow,
     RequirementRow,
+    RowEdge,
     Status,
     SubjectTotal,
 )
@@ -235,6 +236,7 @@ __all__ = [
     "RepairStage",
     "RepairStep",
     "RequirementRow",
+    "RowEdge",
     "RuleMatch",
     "RuleTraits",
     "RuledOut",

@@ -352,6 +352,33 @@ NOT_RESTARTED = "not_restarted"
 """The condition of any other planned row without a later start, such as that of a guest which was removed."""
 
 
+_CLOSE_S = 60
+"""A poll or a watchdog notices a change within this time."""
+
+
+class RowEdge(Struct, frozen=True):
+    """The earliest and the latest time at which a row can have begun or ended. None is no limit on that side."""
+
+    earliest: Instant | None = None
+    latest: Instant | None = None
+
+    @classmethod
+    def around(cls, at: Instant | None, bound: str, *, is_close: bool) -> Self:
+        """Return the limits that a time has by its bound alone."""
+        if at is None or bound == "exact":
+            return cls(at, at)
+        if bound == "earliest":
+            return cls(at, at.plus(_CLOSE_S) if is_close else None)
+        if bound == "latest":
+            return cls(at.plus(-_CLOSE_S) if is_close else None, at)
+        return cls(at if at.meaning.is_earliest else at.plus(-_CLOSE_S), at.plus(_CLOSE_S))
+
+    def widened(self, seconds: float) -> "RowEdge":
+        """Return the edge that also allows a time this much later, or earlier if negative."""
+        earliest = self.earliest and self.earliest.plus(min(seconds, 0))
+        return RowEdge(earliest, self.latest and self.latest.plus(max(seconds, 0)))
+
+
 class OutageRow(Struct, frozen=True):
     """One period in which something was unavailable. Every time, duration and count of a report comes from these.
 
@@ -383,6 +410,9 @@ class OutageRow(Struct, frozen=True):
     start_close: bool = False
     end_close: bool = False
     """Whether a time that is only a bound is within a poll or a watchdog period of the true one."""
+    start_limits: RowEdge | None = None
+    end_limits: RowEdge | None = None
+    """The limits of an edge, where the logs show others than its bound implies."""
     presumed_running: bool = False
     """Whether a guest was certainly down, and it is only an inference that it had been running."""
     stopped_at: Instant | None = None
@@ -402,6 +432,20 @@ class OutageRow(Struct, frozen=True):
     def with_facts(self, **changes: Any) -> Self:
         """Return the row with these facts about its guest."""
         return replace(self, facts=replace(self.facts, **changes))
+
+    @property
+    def start_edge(self) -> RowEdge:
+        """When it can have begun."""
+        return self.start_limits or RowEdge.around(self.start, self.start_bound, is_close=self.start_close)
+
+    @property
+    def end_edge(self) -> RowEdge:
+        """When it can have ended. An ongoing row has lasted for its duration."""
+        if self.end_limits:
+            return self.end_limits
+        if self.ongoing and self.start:
+            return RowEdge(self.start.plus(self.duration_s or 0), None)
+        return RowEdge.around(self.end, self.end_bound, is_close=self.end_close)
 
     @property
     def start_us(self) -> int:

@@ -1,0 +1,67 @@
+"""Narrows or widens the edges of a finished row by what the logs of its nodes show around it."""
+
+from collections.abc import Iterator
+
+from msgspec.structs import replace
+
+from pveforensics.incidents.case_index import CaseIndex
+from pveforensics.model import Interval, OutageRow, RowEdge
+from pveforensics.timebase import Instant
+
+
+def bound_edges(index: CaseIndex, row: OutageRow) -> OutageRow:
+    """Return a row with the limits that a boot, a gap in the logs or a step of the clock gives to its edges."""
+    if row.start is None:
+        return row
+    row = _started_by_boot(index, row, row.start)
+    until = index.end if row.ongoing else row.end
+    if until is None:
+        return row
+    return _across_steps(index, _across_gaps(index, row, until), until)
+
+
+def _started_by_boot(index: CaseIndex, row: OutageRow, last_sign: Instant) -> OutageRow:
+    """What went down with a node after its last line was down by the next boot."""
+    node = row.subject.removeprefix("node:") if row.kind == "node" else row.facts.node_before
+    if row.effect != "down" or row.start_bound != "earliest" or row.start_close or not node:
+        return row
+    limits = filter(None, (index.returns_of(node).after(last_sign.us), row.end))
+    return replace(row, start_limits=RowEdge(last_sign, min(limits, default=None)))
+
+
+def _across_gaps(index: CaseIndex, row: OutageRow, until: Instant) -> OutageRow:
+    """Its subject can have returned at any time that the logs lack. A node is also watched by its peers."""
+    gaps = () if row.kind == "node" else _find_within(index, row, until, "node", "no_log")
+    unwatched_from = min((gap.start for gap in gaps if gap.start), default=None)
+    if unwatched_from is None:
+        return row
+    limits = RowEdge(unwatched_from, row.end_edge.latest)
+    end_bound = "latest" if limits.latest else row.end_bound
+    return _with_doubt(replace(row, end_limits=limits, end_bound=end_bound, end_close=False), "at_most")
+
+
+def _across_steps(index: CaseIndex, row: OutageRow, until: Instant) -> OutageRow:
+    """A step shows that the clock was wrong at the start. One at boot corrects only the time since that boot."""
+    for step in _find_within(index, row, until, "clock", "stepped"):
+        if step.fields["at_boot"] == "yes":
+            continue
+        if not step.fields["seconds"]:
+            return replace(row, start_limits=RowEdge(), duration_s=None)
+        seconds = float(step.fields["seconds"])
+        start_bound, bound = ("earliest", "at_most") if seconds > 0 else ("latest", "at_least")
+        row = _with_doubt(replace(row, start_limits=row.start_edge.widened(seconds)), bound)
+        row = replace(row, start_bound=start_bound, start_close=False)
+    return row
+
+
+def _find_within(index: CaseIndex, row: OutageRow, until: Instant, kind: str, state: str) -> Iterator[Interval]:
+    """Yield the states that began during a row on the nodes whose logs show that row."""
+    for node in dict.fromkeys(line.node for line in row.evidence):
+        yield from index.series(f"{kind}:{node}", state).starts.touching(row.start_us + 1, until.us - 1)
+
+
+def _with_doubt(row: OutageRow, bound: str) -> OutageRow:
+    """Return a row whose duration is only this bound. If it can be both longer and shorter, it has none."""
+    is_only_growing = row.ongoing and row.bound == "at_least" and row.start_bound != "latest"
+    is_contrary = row.bound in ("at_least", "at_most") and row.bound != bound and not is_only_growing
+    return replace(row, duration_s=None, bound="exact") if is_contrary else replace(row, bound=bound)
