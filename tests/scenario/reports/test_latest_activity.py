@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 from support.checks.case_facts import list_text, listed_row, listed_rows, missing_from, sequence_of
-from support.recordings.rewrite_trials import analyze_bundle
+from support.shared_cases import shared_case
 
 from pveforensics.authoring.run_examples import MemoryBundle
 from pveforensics.case.document import make_document
 from pveforensics.model import Options
-from pveforensics.pipeline import analyze, make_case
+from pveforensics.pipeline import make_case
 from pveforensics.report.html import report_html
 from pveforensics.rulepack import load_pack
 from pveforensics.sources.read import read_sources
@@ -55,14 +55,14 @@ def test_only_an_upgrade_just_before_a_reboot_is_in_its_list(time, is_listed):
 
 
 def test_a_migration_that_the_headline_lacks_is_listed():
-    case = analyze_bundle(EPISODES / "customers-1/10-maintenance-mode-and-back/cluster.tgz")
+    case = shared_case(EPISODES / "customers-1/10-maintenance-mode-and-back/cluster.tgz")
     assert case.summary.status == "no_failure"
     assert missing_from(list_text(case), "VM 124", "maintenance mode") == []
 
 
 @pytest.mark.parametrize("episode", ["customers-2/27-*", "customers-2/01-*"])
 def test_the_page_has_its_chart_and_the_line_of_each_row_in_a_period_of_the_logs(episode):
-    case = analyze([str(next(EPISODES.glob(episode)) / "cluster.tgz")], PACK)
+    case = shared_case(next(EPISODES.glob(episode)) / "cluster.tgz")
     excerpts = [excerpt for excerpt in case.log_excerpts if excerpt.incident == (case.summary.incident or "")]
     shown = {(line.path, line.line) for excerpt in excerpts for line in excerpt.lines}
     cited = {(row.evidence[0].path, row.evidence[0].line) for row in listed_rows(case) if row.evidence[0].at}

@@ -6,8 +6,6 @@ import pytest
 
 from pveforensics.case.document import case_document, document_json
 from pveforensics.migration.loading import parse_document
-from pveforensics.pipeline import analyze
-from pveforensics.rulepack import load_pack
 
 SUMMARY_KEYS = ("summary", "at_end", "impact", "story")
 NEW_FINDING_KEYS = ("course", "ending", "intermittent", "severity_reason", "impact", "proof")
@@ -15,8 +13,8 @@ OLD_HEADLINE_KEYS = ("subject", "says", "many", "reason", "weight", "detail", "k
 
 
 @pytest.fixture(scope="module")
-def current(scenarios):
-    return case_document(analyze([str(scenarios / "isolated-node-fenced" / "bundle")], load_pack((), examples=False)))
+def current(scenario_case):
+    return case_document(scenario_case("isolated-node-fenced"))
 
 
 def as_second_release(document):
