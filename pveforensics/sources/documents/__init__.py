@@ -22,7 +22,7 @@ from pveforensics.sources.documents.dumps.tasks.task_files import TASK_LOGS, is_
 from pveforensics.sources.documents.expected_kinds import is_job_log, kinds_of_command, kinds_of_path
 from pveforensics.sources.documents.long_histories import shift_lines
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader, make_page, within_page_limits
-from pveforensics.sources.documents.terminal_session import session_without_log, shown_files
+from pveforensics.sources.documents.terminal_session import page_without_log, shown_files
 from pveforensics.sources.readings import Document, DocumentReading
 
 SURE_ENOUGH = 0.5
@@ -195,8 +195,8 @@ def _recognizing_readers(
         return [(1.0, TASK_LOGS)]
     is_log = page.is_log()
     scores = [(_score(reader, page), reader) for reader in readers if reader.beside_logs or not is_log]
-    if is_log and (session := session_without_log(page)):
-        scores += [(_score(reader, session), reader) for reader in readers if reader.pasted and not reader.beside_logs]
+    if is_log and (rest := page_without_log(page)):
+        scores += [(_score(reader, rest), reader) for reader in readers if reader.pasted and not reader.beside_logs]
     return [pair for pair in scores if pair[0] >= SURE_ENOUGH]
 
 

@@ -137,8 +137,8 @@ class DocumentReader(NamedTuple):
     `score` returns its confidence in a page, from 0 to 1. `read` reads the page and should not raise an exception
     because of its content.
 
-    A page that is mostly a log is offered only to readers with `beside_logs`. `pasted` marks readers of command output,
-    which also get a log in which commands were typed.
+    A page that is mostly a log is offered whole only to readers with `beside_logs`. `pasted` marks readers of command
+    output, which are offered the lines between its messages.
     People paste several outputs into one file, so every such reader that recognizes a page reads it.
 
     The reader of a history has `keep_newest`, which selects the part to read from the pieces of a long file. Of any

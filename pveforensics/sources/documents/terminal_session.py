@@ -26,6 +26,8 @@ _SHOWN = (
 _PROSE = LazyPattern(r"#{2,6} |\*\*|[A-Z][\w']*,?(?: \S+){2}")
 """A heading or a sentence, which ends a file in a page of notes. No setting begins with a capitalized word."""
 _LINES_BETWEEN_BLOCKS = 3
+_CONTINUATION = " " * 16
+"""journalctl indents the further lines of a message by the width of its header, which is at least that of a timestamp."""
 _SETTING = LazyPattern(r"[a-z][\w.-]*(?::| \{)|[\s#\[}]")
 _GUEST_NAME = LazyPattern(
     r"(?:host)?name: (\S+)|\s*\d{3,9} +(?:(\S+) +(?:running|stopped) |(?:running|stopped) +(?:\S+ +)?(\S+)\s*$)"
@@ -76,12 +78,20 @@ def shown_files(page: DocumentPage) -> Iterator[tuple[DocumentPage, str]]:
             yield replace(page, path=page.path + path, data=data, lines=("",) * (index + 1) + lines), node
 
 
-def session_without_log(page: DocumentPage) -> DocumentPage | None:
-    """Return the page without its log lines, or None unless it shows a typed command with other output."""
-    lines = tuple("" if LOG_LINE.match(line) else line for line in page.lines)
-    if not any(prompt_command(line) and below.strip() for line, below in pairwise(lines) if line):
+def page_without_log(page: DocumentPage) -> DocumentPage | None:
+    """Return the page without its log messages, or None if nothing else is in it."""
+    lines = tuple(_blank_messages(page.lines))
+    if not any(map(str.strip, lines)):
         return None
     return replace(page, data="\n".join((*lines, "")).encode("utf-8", "surrogatepass"), lines=lines)
+
+
+def _blank_messages(lines: Sequence[str]) -> Iterator[str]:
+    """Yield the lines with each log message blanked. A message of several lines can quote the output of a command."""
+    is_message = False
+    for line in lines:
+        is_message = bool(LOG_LINE.match(line)) or (is_message and line.startswith(_CONTINUATION))
+        yield "" if is_message else line
 
 
 def _first_block(lines: tuple[str, ...]) -> tuple[str, ...]:
@@ -119,6 +129,8 @@ _ODD_DAY = LazyPattern(r"(?<!\d)(20\d\d)[./](\d\d)[./](\d\d)(?=[ T]\d\d:)")
 _CLOCK_TIME = LazyPattern(r"\d:\d\d")
 """Every date that counts has a time of day. This quick search spares most lines the slower ones."""
 _NO_SECONDS = LazyPattern(r"(?<![\d:])(\d\d:\d\d)(?![\d:])")
+_END_OF_RANGE = LazyPattern(r"(?<=[ (\[]\d\d:\d\d)-\d\d:\d\d(?![\d:])|(?<=\d:\d\d) ?-\d\d:\d\d:\d\d")
+"""The second time in `10:05-10:30`. A program prints a UTC offset only after seconds or a `T`, and without seconds."""
 _UNRELATED_DATE = LazyPattern(
     r"Linux version|#\d+ SMP|not ?(?:before|after)|valid|expires|\b(?:since|until|before|ago|installed|bought|built|created|updated|upgraded|released)\b",
     re.IGNORECASE,
@@ -140,7 +152,7 @@ def heed_words_above(scan: ScannedLog, head: bytes) -> ScannedLog:
     return replace(
         scan,
         hosts=hosts,
-        hints=(*scan.hints, *_newest_date_above(head)),
+        hints=(*scan.hints, *_newest_date_above(scan, head)),
         prompt_lines=() if scan.moved_lines else tuple(commands),
         whole=scan.whole and not has_only_errors,
         has_only_errors=has_only_errors,
@@ -155,8 +167,12 @@ def _typed_commands(head: bytes) -> dict[int, str]:
     return {number: prompt[1] for number, line in candidates if (prompt := prompt_command(line.rstrip()))}
 
 
-def _newest_date_above(head: bytes) -> list[TimeHint]:
-    """Return a hint for the newest date above the first log line, or an empty list if there is no date."""
+def _newest_date_above(scan: ScannedLog, head: bytes) -> list[TimeHint]:
+    """Return a hint for the newest date above the first log line, or an empty list if there is no date.
+
+    Anybody can have typed that date, so its offset counts only if the log lines have none.
+    """
+    has_own_offset = any(run.first.zone and run.first.epoch_us is not None for run in scan.runs)
     lines = head[:16384].decode("utf-8", "replace").splitlines()[:_MOST_LINES]
     above = takewhile(lambda line: not LOG_LINE.match(line), lines)
     dates = [
@@ -166,10 +182,12 @@ def _newest_date_above(head: bytes) -> list[TimeHint]:
     ]
     for stated, number, line in sorted(dates, key=lambda date: date[0].local, reverse=True):
         if not _UNRELATED_DATE.search(line):
-            return [TimeHint(number, "date above the log", local=stated.local, zone=stated.zone)]
+            zone = "" if has_own_offset and not stated.zone.isalpha() else stated.zone
+            return [TimeHint(number, "date above the log", local=stated.local, zone=zone)]
     return []
 
 
 def _as_commands_print(line: str) -> str:
     """Return the line with its date normalized, for example from `2026/03/14 02:14` to `2026-03-14 02:14:00`."""
-    return _NO_SECONDS.sub(r"\1:00", _ODD_DAY.sub(r"\1-\2-\3", line))
+    with_one_time = _END_OF_RANGE.sub("", line)
+    return _NO_SECONDS.sub(r"\1:00", _ODD_DAY.sub(r"\1-\2-\3", with_one_time))

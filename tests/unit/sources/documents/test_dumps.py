@@ -178,10 +178,10 @@ def test_the_absolute_timestamp_in_the_file_name_dates_the_local_one() -> None:
 
 def test_a_log_that_quotes_a_status_stays_a_log() -> None:
     log = "".join(f"Mar 14 02:13:{k:02} alpha corosync[1]:   [TOTEM ] Retransmit List: 1\n" for k in range(40))
-    assert (
-        score_document("alpha/syslog", (log + "Expected votes: 3\nQuorum information\nTotal votes: 1\n").encode())
-        == 0.0
-    )
+    status = ["Expected votes: 3\n", "Quorum information\n", "Total votes: 1\n"]
+    quoted = "".join(" " * 35 + line for line in status)
+    assert score_document("alpha/syslog", (log + quoted).encode()) == 0.0
+    assert score_document("alpha/syslog", (log + "".join(status)).encode()) > 0.0
 
 
 # --- links ---------------------------------------------------------------------------------------
