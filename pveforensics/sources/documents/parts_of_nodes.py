@@ -4,6 +4,7 @@ import json
 import re
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import pairwise
 
 from pveforensics.bundle.layouts import guess_node_from_path
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -28,6 +29,10 @@ _TITLE = LazyPattern(r"[A-Z][a-z]+")
 _PREFIX = re.compile(rf"(?!\d+-)({_HOST}): ?".encode())
 _QUOTED = re.compile(rb'\s*("(?:[^"\\]|\\["\\/bfnrt]|\\u[0-9a-f]{4})*"),?\s*$')
 _MAIL = LazyPattern(r"^(?:> )+")
+_COMMENT = re.compile(rb"(?:#|//) +\S+ +\S+ +\S")
+_TIME_OF_DAY = re.compile(rb"\d\d:\d\d")
+_VARYING = re.compile(rb"-?\d+|^(?:Mon|Tue|Wed|Thu|Fri|Sat|Sun|Jan|Feb|Mar|Apr|May|Ju[nl]|Aug|Sep|Oct|Nov|Dec)$")
+"""The parts of a first word in which the outputs of one command differ."""
 _LIST_BEGINS = (b'_lines": [', b'"msg": [')
 _LONGEST_HEADING = 200
 _MOST_LINES = 10_000_000
@@ -128,7 +133,7 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
     """
     forms: dict[str, dict[int, str]] = defaultdict(dict)
     prompts: dict[int, str] = {}
-    nonblank_count = 0
+    nonblank_count = comment_count = 0
     for index, raw in enumerate(lines):
         if not raw or raw.isspace():
             continue
@@ -139,9 +144,10 @@ def _collect_headings(lines: Sequence[bytes]) -> tuple[dict[str, dict[int, str]]
             prompts[index] = prompt
         elif found := _HEADING.match(line):
             form = f"{found['before']}\0{found['after']}"
-            if form in forms or nonblank_count <= _most_lines_above(found):
+            if form in forms or nonblank_count - comment_count <= _most_lines_above(found):
                 forms[form][index] = found["host"]
         nonblank_count += 1
+        comment_count += bool(_COMMENT.match(raw))
         if nonblank_count > _MAX_LINES_OF_PREFACE and not forms and not prompts:
             break
     return forms, prompts
@@ -156,15 +162,23 @@ def _most_lines_above(heading: re.Match[str]) -> int:
 def _are_sections_of_notes(begins: Mapping[int, str], form: str, lines: Sequence[bytes]) -> bool:
     """Return whether plain words below a preface, such as `symptom`, head texts that begin differently.
 
-    A loop runs the same command on each node, so its outputs begin alike.
+    The same command was run on each node, so each name has an output that begins like one of every other name.
     """
     lines_above = sum(bool(line.strip()) for line in lines[: min(begins)])
     is_named_as_host = any(map(str.isalpha, form)) or any(map(_NUMBER.search, begins.values()))
     if is_named_as_host or lines_above <= _MAX_LINES_ABOVE_HEADING:
         return False
-    texts_below = (b" ".join(lines[index + 1 : index + 4]) for index in begins)
-    first_words = {tuple(text.split()[:1]) for text in texts_below}
-    return len(first_words) > 1
+    openings: dict[str, set[bytes]] = defaultdict(set)
+    for index, following in pairwise((*begins, len(lines))):
+        openings[begins[index]] |= _first_words(lines[index + 1 : min(index + 4, following)])
+    return not set.intersection(*openings.values())
+
+
+def _first_words(below: Sequence[bytes]) -> set[bytes]:
+    """Return how the first line and the dated rows below a heading begin, whatever their dates and numbers are."""
+    filled = [line for line in below if line.strip()]
+    lines = (*filled[:1], *filter(_TIME_OF_DAY.search, filled))
+    return {_VARYING.sub(b"0", line.split()[0]) for line in lines}
 
 
 def _name_nodes(begins: Mapping[int, str], form: str = "", lines: Sequence[bytes] = ()) -> dict[int, str]:

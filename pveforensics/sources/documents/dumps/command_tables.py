@@ -104,7 +104,7 @@ def _boot(found: re.Match[str]) -> dict[str, str]:
     dates = {name: one.with_zone for name, one in zip(("first", "last"), stated, strict=False) if one is not None}
     zone = next((one.zone for one in reversed(stated) if one is not None and one.zone), "")
     boot_id = (found["id"] or "").replace("-", "")
-    return {"index": found["index"], "boot_id": boot_id, "first": "", "last": "", **dates, "zone": zone}
+    return {"index": found["index"] or "", "boot_id": boot_id, "first": "", "last": "", **dates, "zone": zone}
 
 
 def _bmc_record(found: re.Match[str]) -> dict[str, str]:

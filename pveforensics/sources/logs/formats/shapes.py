@@ -100,6 +100,8 @@ _NO_STAMP, _TIME = r"(?P<stamp>)", f"(?P<stamp>{stamps.TIME})"
 _TASK_STAMP = r"\d{4}-\d{2}-\d{2}T\d{2}:\d{2}:\d{2}(?:Z|[+-]\d{2}:\d{2})"
 _MOJO_TAGS = r"(?:\[(?P<pid>\d{1,10})\] )?\[(?:debug|info|warn|error|fatal)\]"
 """The PID and the level in the log file of znapzend."""
+_NO_BOOT_ROW = rf"(?!{stamps.FULL}[\s—–-]+{stamps.FULL}\s*$)"
+"""A line with only two times is a row of `journalctl --list-boots` without its first columns."""
 
 WEAK = (
     _weak("corosync-bare", "corosync.log", 0.9, _ANY + " +" + _COROSYNC_BARE, program="corosync"),
@@ -109,7 +111,7 @@ WEAK = (
     _weak("dmesg-iso", "dmesg", 0.8, f"(?P<stamp>{_DMESG_ISO}){_KERNEL}", program="kernel"),
     _weak("znapzend", "log", 0.6, rf"\[(?P<stamp>{stamps.ISO})\] (?P<host>)(?P<prog>){_MOJO_TAGS} (?P<msg>.*)"),
     _weak("backup-server-task", "log", 0.6, rf"(?P<stamp>{_TASK_STAMP}): (?P<host>)(?P<prog>)(?P<pid>)(?P<msg>.*)"),
-    _weak("message-only", "log", 0.5, _ANY + r"(?P<host>)(?P<prog>)(?P<pid>)(?: +|$)(?P<msg>.*)"),
+    _weak("message-only", "log", 0.5, _NO_BOOT_ROW + _ANY + r"(?P<host>)(?P<prog>)(?P<pid>)(?: +|$)(?P<msg>.*)"),
     _weak("time-only", "excerpt", 0.45, _TIME + _HEAD, None),
     _weak("time-only-hostless", "excerpt", 0.4, _TIME + _HEAD_HOSTLESS, None),
     _weak("corosync-unstamped", "corosync.log", 0.6, _NO_STAMP + _COROSYNC, None),
