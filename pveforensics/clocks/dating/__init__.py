@@ -361,7 +361,9 @@ def _node_clocks(
         if book.places:  # A log without dates says nothing about the year.
             sources[node][book.source.value] += max(scan.lines, 1)
     clocks = {}
-    for node in dict.fromkeys((*naming.nodes, *bases)):
+    # A node that only a prompt names needs its zone too, or its outputs with and without one would disagree.
+    with_zone = (node for node, zone in zoned.of_node.items() if not zone.assumed)
+    for node in dict.fromkeys((*naming.nodes, *bases, *with_zone)):
         zone = zoned.of_node.get(node, NodeZone())
         inferred = Counter({basis: lines for basis, lines in bases[node].items() if basis != STATED})
         default_basis = STATED if bases[node] else ""

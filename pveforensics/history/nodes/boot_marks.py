@@ -68,7 +68,8 @@ _UPTIME_PROOF_US = 30 * SECOND
 class _BootMark(Struct, frozen=True):
     """One marker of a boot in a file.
 
-    `source` is the path of the file. It begins with `_ROW_PREFIX` if the file is a list of boots, such as wtmp.
+    `source` is the path of the file. For a list of boots, such as wtmp, it begins with `_ROW_PREFIX` and also names the
+    list, because one pasted file can have several lists of the same boots.
     """
 
     source: str
@@ -344,9 +345,8 @@ def _find_marks(view: TimelineIndex, node: str, signs: list[Instant]) -> Iterato
             if at is not None:
                 yield _BootMark(evidence.path, at, event.kind, event.fields.get("boot_id") or event.boot, evidence)
     for row in _records_of_boots(view, node, signs):
-        yield from (
-            _BootMark(_ROW_PREFIX + line.path, row.at, "boot_record", row.boot_id, line) for line in row.evidence
-        )
+        for line in row.evidence:
+            yield _BootMark(f"{_ROW_PREFIX}{line.path}:{row.source}", row.at, "boot_record", row.boot_id, line)
 
 
 def _is_restart_of_logger(view: TimelineIndex, node: str, start: Event) -> bool:

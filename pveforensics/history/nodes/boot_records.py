@@ -11,6 +11,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import lines_of_rows, whole_number
 from pveforensics.index.row_times import row_time
+from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, Interval, Snapshot
 from pveforensics.sources.documents.dumps.boot_list import start_of_journal
@@ -65,7 +66,7 @@ class BootRecord(Struct, frozen=True):
     last: Instant | None = None
     boot_id: str = ""
     source: str = "wtmp"
-    """What recorded the end of a boot: `wtmp` or `tasks`."""
+    """The list that has the record: `wtmp`, `tasks` or `journal`."""
 
 
 @remembered
@@ -78,7 +79,10 @@ def recorded_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
         for previous, row in zip((None, *rows), rows, strict=False)
         if row.what == "reboot" and not _has_lost_first_entries(row, previous, logins)
     ]
-    return sorted([*listed, *logins], key=lambda record: record.at.us)
+    # `last` truncates its times to minutes, so a first journal entry within that minute is the better time.
+    first_entries = SortedTimes.build(row.at for row in listed)
+    unlisted = [login for login in logins if not first_entries.any_between(login.at.us + 1, login.at.us + MINUTE - 1)]
+    return sorted([*listed, *unlisted], key=lambda record: record.at.us)
 
 
 @remembered
@@ -93,7 +97,7 @@ def listed_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
                 continue
             what = "journal_start" if row["first"] == journal_start else "reboot"
             last = row_time(view, node, row.get("last", ""))
-            found.append(BootRecord(at, what, lines_of_rows(dump, row), last, row["boot_id"]))
+            found.append(BootRecord(at, what, lines_of_rows(dump, row), last, row["boot_id"], source="journal"))
     return sorted(found, key=lambda record: record.at.us)
 
 
