@@ -1,18 +1,28 @@
 """Finds the storages that a message means, which may name only their server, pool, volume group or type."""
 
 import re
-from collections.abc import Sequence
+from collections import defaultdict
+from collections.abc import Mapping, Sequence
 
-from pveforensics.history.storage.storage_signs import BACKUP_SERVER, WINDOWS_SHARE, StorageSign, pool_in_error
+from pveforensics.common.grouping import only_name
+from pveforensics.history.storage.storage_signs import (
+    BACKUP_SERVER,
+    WINDOWS_SHARE,
+    StorageSign,
+    name_of_thin_pool,
+    pool_in_error,
+)
 from pveforensics.index.by_node import remembered
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Event
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Storage, without_port
-from pveforensics.timebase import Instant
+from pveforensics.timebase import SECOND, Instant
 
 _TARGETS = ("iscsi", "iscsidirect")
+_SAME_FILLING_US = 70 * SECOND
+"""dmeventd reads each thin pool every 10 s, and the kernel logs a full one for the last time 60 s after it filled up."""
 
 
 def storages_of_sign(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> Sequence[str]:
@@ -33,6 +43,26 @@ def _storages_on_mount(view: TimelineIndex, node: str, name: str, at: Instant | 
         return []
     users = setup_of(view).users_of(Resource(ResourceKind.MOUNT, name, node), at).or_else(())
     return [user.name for user in users if user.kind is ResourceKind.STORAGE]
+
+
+def thin_pool_reported_with(view: TimelineIndex, node: str, number: str, at: Instant | None) -> str:
+    """Return the pool that dmeventd reported as full when the kernel said so of a device number, or the empty text."""
+    names = _names_of_full_devices(view, node).get((number, view.booted_us(node, at)), ()) if at else ()
+    return only_name(names)
+
+
+@remembered
+def _names_of_full_devices(view: TimelineIndex, node: str) -> Mapping[tuple[str, int], set[str]]:
+    """Return the possible names of each full device, by its number and boot. Each boot assigns the numbers again."""
+    names = defaultdict(set)
+    for at, warning in view.dated_events(node, "storage.thin_filling"):
+        if not warning.fields.get("percent", "").startswith("100"):
+            continue
+        switches = view.events_between(node, at.us - _SAME_FILLING_US, at.us + _SAME_FILLING_US, "storage.thin_full")
+        numbers = {switch.fields.get("dev", "") for _, switch in switches if switch.fields.get("mode") != "write"}
+        if number := only_name(numbers - {""}):
+            names[number, view.booted_us(node, at)].add(name_of_thin_pool(warning.fields["pool"]))
+    return names
 
 
 def path_of_mount(event: Event) -> str:

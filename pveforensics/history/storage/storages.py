@@ -17,7 +17,7 @@ from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.paused_guests import paused_guests
 from pveforensics.history.nodes.recorded_states import has_recorded_stale_handle, recorded_hangs
 from pveforensics.history.storage.disks import is_checksum_error, name_pool_member
-from pveforensics.history.storage.named_storages import storages_of_sign
+from pveforensics.history.storage.named_storages import storages_of_sign, thin_pool_reported_with
 from pveforensics.history.storage.sampled_storages import read_full_storages
 from pveforensics.history.storage.signs_of_use import first_use_of_pool
 from pveforensics.history.storage.silenced_polls import POLLER, without_false_silence
@@ -294,8 +294,9 @@ def _continues(trouble: Episode | None, at: Instant | None) -> bool:
 
 def _with_name_of_thin_pool(view: TimelineIndex, node: str, sign: StorageSign, at: Instant | None) -> StorageSign:
     """Return a sign with the name of the thin pool that the kernel logs only by its device number."""
-    is_number = sign.by == "thin" and ":" in sign.name
-    name = setup_of(view).thin_pool_numbered(node, sign.name, at) if is_number else ""
+    if sign.by != "thin" or ":" not in sign.name:
+        return sign
+    name = setup_of(view).thin_pool_numbered(node, sign.name, at) or thin_pool_reported_with(view, node, sign.name, at)
     return sign._replace(name=name) if name else sign
 
 
