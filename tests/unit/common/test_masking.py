@@ -35,6 +35,12 @@ def test_the_subject_of_a_state_is_not_a_login(subject):
     assert mask_secrets("connect storage:Backup02x@nas") == f"connect storage:{MASK}@nas"
 
 
+def test_a_subject_on_an_address_is_not_a_login():
+    assert mask_secrets("storage:tank-vm@192.0.2.14") == "storage:tank-vm@192.0.2.14"
+    for login in ("guest:{}@192.0.2.14", "storage:{}@192.0.2.14:/vm", "connect storage:{}@192.0.2.14"):
+        assert mask_secrets(login.format("tank-vm")) == login.format(MASK)
+
+
 @pytest.mark.parametrize("before", ["", "\t", HEAD])
 @pytest.mark.parametrize("text", CLEAN)
 def test_text_that_is_not_a_secret_is_kept(text, before):
