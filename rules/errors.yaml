@@ -356,6 +356,15 @@
     - text: "Shut down the guests that use the share, then unmount it. Proxmox VE mounts its own storages again, and any other share needs `mount`"
       acts: [restart guest]
 
+- id: mount-point-blocked
+  means: stale
+  match: 'create storage failed: mkdir (?P<path>/mnt/pve/[A-Za-z][\w.-]*): File exists'
+  because: "the mount point {error.fields.path} was unusable, likely because an old share was still mounted there"
+  sample: "create storage failed: mkdir /mnt/pve/nas: File exists"
+  fix:
+    - text: "Check on every node whether a share is still mounted at {error.fields.path}, because removing a storage does not unmount it. If no guest uses that share, unmount it and add the storage again"
+      command: "grep -F ' {error.fields.path} ' /proc/mounts"
+
 - id: iscsi-login
   means: login
   match: '(?i)login rejected: initiator (?:failed authorization|error \(02/0[12]\))|login failed (?:to authenticate|due to authorization failure)|log in to target\. Status: Auth'
@@ -1501,7 +1510,7 @@
   general: true
   sample: "job failed with err -5 - Input/output error"
   fix:
-    - text: "Check which disk or storage returns the I/O errors"
+    - text: "Check which disk or storage returns the I/O errors. If the path is on a share, also check the kernel log and the file system of its server"
       on: "{node}"
       command: "journalctl _TRANSPORT=kernel --no-pager | grep -iE 'error, dev |i/o error|zio pool=' | tail -n 20"
 

@@ -18,15 +18,18 @@
   kind: service_failed
   says: The pmxcfs process (pve-cluster service) exited unexpectedly or was killed, for example because it did not stop in time.
   program: [systemd]
-  match: 'pve-cluster\.service: (?:Main process exited, code=(?P<code>\w+), status=(?P<status>\S+)|State ''stop-sigterm'' timed out\. Killing\.)'
+  match: '(?P<unit>pve-cluster\.service): (?:Main process exited, code=(?P<code>\w+), status=(?P<status>\S+)|State ''(?P<state>stop-sigterm)'' timed out\. Killing\.)'
   versions: PVE 6-9
   source: 'systemd/systemd:src/core/service.c; proxmox/pve-cluster:debian/pve-cluster.service (TimeoutStopSec=10)'
   severity: warning
   samples:
     - line: 'Mar 14 02:20:00 alpha systemd[1]: pve-cluster.service: Main process exited, code=killed, status=9/KILL'
       fields:
+        unit: 'pve-cluster.service'
         code: 'killed'
         status: '9/KILL'
+    - line: 'Mar 14 02:20:00 alpha systemd[1]: pve-cluster.service: State ''stop-sigterm'' timed out. Killing.'
+      fields: {unit: 'pve-cluster.service', state: 'stop-sigterm'}
   not:
     - 'Mar 14 02:20:00 alpha systemd[1]: corosync.service: Main process exited, code=killed, status=9/KILL'
 - id: crm.unit_watchdog_mux

@@ -12,9 +12,10 @@ headline:
   recovered: "recovered"
   detail: "[[{svc.fields.reason}]]"
   because: "[[a user or script killed {killed.fields.unit}]][[the boot of {skipped.node} had not started it]]"
-  lead: "[[The host name had changed from “{svc.fields.former_name}” to “{svc.fields.new_name}”.]][[It was sent {killed.fields.signal} with `systemctl kill`.]]"
+  lead: "[[The host name had changed from “{svc.fields.former_name}” to “{svc.fields.new_name}”.]][[It was sent {killed.fields.signal} with `systemctl kill`.]][[It was being {stopping.fields.state}, and systemd killed it because it did not exit in time.]]"
   reason: "{svc.fields.unit}[[ on {elsewhere}]] failed"
 phrases:
+  stopping.fields.state: {stop-sigterm: stopped}
   svc.fields.ended: {crash: crashed, hang: timed out, unknown: was killed, silent: was not running}
   svc.fields.closed_by:
     started: "It was started again[[ at {svc.end}]]."
@@ -41,6 +42,7 @@ find:
       - {absence: {state: service.down, where: {unit: "{svc.fields.unit}", result: timeout}, on: same, between: [svc.start, svc.start]}, coverage: best_effort}
       - {absence: {state: service.blocked, where: {unit: "{svc.fields.unit}", how: stuck}, on: same, between: [svc.start - 61s, svc.start - 61s]}, coverage: best_effort}
   - {as: killed, event: service.kill_requested, where: {unit: "{svc.fields.unit}"}, on: same, between: [svc.start - 5s, svc.start + 1s], pick: first, optional: true}
+  - {as: stopping, event: [service.timeout, service_failed], where: {unit: "{svc.fields.unit}.service", state: stop-sigterm}, on: same, between: [svc.start - 5s, svc.start + 1s], optional: true}
   - {as: skipped, state: service.down, where: {unit: "{svc.fields.unit}", began: silent}, on: same, between: [svc.start, svc.start], optional: true}
 causes:
   - name: killed-on-request
