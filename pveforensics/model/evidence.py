@@ -1,7 +1,7 @@
 """What was read: files, their lines, and the events, intervals and snapshots that rest on them."""
 
 import enum
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 
 from msgspec import Struct
 
@@ -14,7 +14,7 @@ from pveforensics.model.basics import (
     content_id,
 )
 from pveforensics.model.subjects import HasSubject, LinkSubject
-from pveforensics.timebase import Instant
+from pveforensics.timebase import HOUR, MINUTE, Instant
 
 
 class BundleInfo(Struct, frozen=True):
@@ -325,6 +325,21 @@ class Coverage(Struct, frozen=True):
     has_only_errors: bool = False
     follows_network_restart: bool = False
     """True for the end of a log that a terminal session printed after a restart of the network had been typed."""
+
+
+def are_filtered(logs: Collection[Coverage]) -> bool:
+    """Return whether the logs of a node evidently omit most messages, as those of `journalctl -u` or `-p` do.
+
+    One program may be all that logs in a minute. cron logs every hour, and on an idle node nothing else may.
+    """
+    if not logs or any(log.whole for log in logs):
+        return False
+    if all(log.has_only_errors for log in logs):
+        return True
+    # The journal of a unit also has what systemd logs about it.
+    programs = {name.lower() for log in logs for name in log.programs} - {"systemd"}
+    span_us = max(log.end.us for log in logs) - min(log.start.us for log in logs)
+    return "cron" not in programs and span_us > (MINUTE if len(programs) == 1 else HOUR)
 
 
 def latest_line(spans: Iterable[Coverage]) -> Evidence | None:

@@ -7,6 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.log_collection import add_log_collection
 from pveforensics.case import schema
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.missing_logs import MissingLogs, find_missing_logs
 from pveforensics.incidents.impact.impact_level import UNKNOWN_EFFECT
@@ -51,6 +52,8 @@ def state_missing_logs(logs: LogContext, missing: MissingLogs) -> Iterator[Sente
         yield _state_boots(logs, missing)
     elif missing.members:
         yield Sentence(f"Without logs from {_name_members(missing)}, an outage cannot be ruled out")
+    elif missing.filtered:
+        yield Sentence(f"{_state_filtered(missing)}, so an outage cannot be ruled out")
     elif missing.has_unread:
         yield Sentence("Part of the bundle is unread, so an outage cannot be ruled out")
 
@@ -88,8 +91,11 @@ def _describe_missing_logs(logs: LogContext, missing: MissingLogs) -> Iterator[K
         gaps.append(f"The {begins.format(_name_booted(logs, missing))}{_date_boots(missing)}.")
     if missing.members:
         gaps.append(f"The bundle has no system log from {_name_members(missing)}.")
+    if missing.filtered:
+        gaps.append(f"{_state_filtered(missing)}.")
     if gaps:
-        where = "that node" if len(missing.boots) + missing.members == 1 else "each of these nodes"
+        node_count = len(missing.boots) + missing.members + len(missing.filtered)
+        where = "that node" if node_count == 1 else "each of these nodes"
         step = f"Save the full journal on {where}, and analyze it together with this bundle."
         yield KeyFact(MISSING_LOGS, " ".join(gaps), step, evidence=_lines_of_boots(missing))
 
@@ -104,6 +110,11 @@ def _lines_of_boots(missing: MissingLogs) -> tuple[Evidence, ...]:
 
 def _date_boots(missing: MissingLogs) -> str:
     return between_times(missing.boots[0].at, missing.boots[-1].at)
+
+
+def _state_filtered(missing: MissingLogs) -> str:
+    nodes = "the node" if list(missing.filtered) == [UNKNOWN_NODE] else list_nodes(missing.filtered)
+    return f"The logs of {nodes} are filtered"
 
 
 def _name_members(missing: MissingLogs) -> str:

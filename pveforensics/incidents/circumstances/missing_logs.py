@@ -6,6 +6,7 @@ from typing import NamedTuple
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, is_id_name
+from pveforensics.model.evidence import are_filtered
 from pveforensics.model.wording import sort_names
 from pveforensics.timebase import DAY, MINUTE, Instant
 
@@ -25,13 +26,14 @@ class MissingLogs(NamedTuple):
     """The `boots` before which nothing is logged, oldest first, and the number of members without any log.
 
     `names` are those of all these members, or empty if one of them is known only by its ID. `has_unread` tells that
-    logs may be among the files that could not be read.
+    logs may be among the files that could not be read. The logs of the `filtered` nodes could not show an outage.
     """
 
     boots: Sequence[FirstBoot] = ()
     members: int = 0
     names: Sequence[str] = ()
     has_unread: bool = False
+    filtered: Sequence[str] = ()
 
 
 def find_missing_logs(index: CaseIndex, failure: AssessedIncident | None) -> MissingLogs:
@@ -40,7 +42,9 @@ def find_missing_logs(index: CaseIndex, failure: AssessedIncident | None) -> Mis
     members, names = _find_members_without_log(index)
     if failure is None:
         recent = [boot for boot in boots if index.end and index.end.us - boot.at.us <= DAY]
-        return MissingLogs(recent, members, names, any(entry.may_hide_events for entry in index.case.not_read))
+        has_unread = any(entry.may_hide_events for entry in index.case.not_read)
+        filtered = sort_names(node.name for node in index.nodes.values() if are_filtered(node.logs))
+        return MissingLogs(recent, members, names, has_unread, filtered)
     failed = {node for problem in failure.view.problems if problem.is_node_end for node in problem.nodes}
     lost = sort_names(failed - index.log_ends.keys()) if members else []
     return MissingLogs(_select_boots(boots, failure, failed), len(lost), () if any(map(is_id_name, lost)) else lost)

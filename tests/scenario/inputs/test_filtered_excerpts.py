@@ -2,10 +2,11 @@
 
 import pytest
 from support.bundles.collected_state import PACK
-from support.checks.case_facts import leading_incident
+from support.checks.case_facts import leading_incident, topics
 
-from pveforensics.model import BootManner
+from pveforensics.model import BootManner, Status
 from pveforensics.pipeline import analyze
+from pveforensics.summary.missing_logs import MISSING_LOGS
 
 LOST = "06:20:14 pve-ha-crm[16]: status change slave => wait_for_quorum"
 WAITING = "06:20:14 pvesh[10]: waiting for quorum ..."
@@ -71,6 +72,40 @@ def test_a_gap_after_an_expired_watchdog_is_a_reset_unless_a_process_survives(tm
 def test_the_first_negotiation_of_a_link_is_no_loss(tmp_path, before, is_fault):
     case = case_of(tmp_path, stamped(*before, LINK_DOWN, LINK_UP, LATER))
     assert ("nic-trouble" in rules_of(case)) == is_fault
+
+
+LOGIN = "pvedaemon[18]: <root@pam> successful auth for user 'monitor@pve'"
+STARTED = "systemd[1]: Started pvedaemon.service - PVE API Daemon."
+WORKER = "pveproxy[19]: worker exit"
+HOURLY = "CRON[5]: (root) CMD (cd / && run-parts --report /etc/cron.hourly)"
+
+
+@pytest.mark.parametrize(
+    ("messages", "last_at", "is_filtered"),
+    [
+        ([LOGIN], "06:20:00", True),
+        ([STARTED, LOGIN], "06:20:00", True),
+        ([LOGIN, WORKER], "09:00:00", True),
+        ([LOGIN], "06:00:20", False),
+        ([HOURLY], "07:00:00", False),
+        ([LOGIN, WORKER], "06:20:00", False),
+        ([STARTED, LOGIN, WORKER, HOURLY], "07:01:00", False),
+    ],
+)
+def test_a_filtered_log_gets_no_all_clear(tmp_path, messages, last_at, is_filtered):
+    case = case_of(tmp_path, stamped(*(f"{at} {message}" for at in ("06:00:00", last_at) for message in messages)))
+    assert case.summary.status == (Status.UNKNOWN if is_filtered else Status.NO_FAILURE)
+    assert case.summary.unjudged == is_filtered
+    assert (MISSING_LOGS in topics(case)) == is_filtered
+
+
+def test_a_filtered_log_counts_only_where_its_node_has_no_complete_one(tmp_path):
+    times = ("06:00:00", "07:00:00")
+    filtered = stamped(*(f"{at} {LOGIN}" for at in times))
+    complete = stamped(*(f"{at} {message}" for at in times for message in (STARTED, LOGIN, WORKER, HOURLY)))
+    (tmp_path / "syslog").write_text(complete)
+    assert case_of(tmp_path, filtered).summary.status == Status.NO_FAILURE
+    assert case_of(tmp_path, filtered.replace(" elm ", " ash ")).summary.status == Status.UNKNOWN
 
 
 def test_command_output_is_read_beside_a_longer_log(tmp_path):

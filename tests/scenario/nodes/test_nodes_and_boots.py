@@ -206,7 +206,10 @@ REBOOT_IN_LOGIN_RECORDS = (
 def test_the_first_line_of_a_unit_long_after_a_boot_is_not_another_boot(report, logs, files):
     lines = [f"2026-03-14T0{hour}:00:00+00:00 birch backup-agent[61]: ready\n" for hour in (1, 3)]
     document = report(logs, {"agent.txt": f"-- Boot {'a' * 32} --\n".join(lines), **files})
-    assert document.summary.status == "no_failure"
+    # The log of the agent alone rules out no outage.
+    assert (document.summary.status, document.summary.unjudged) == (
+        ("no_failure", False) if logs else ("unknown", True)
+    )
     assert [finding.rule for finding in document.findings if finding.class_ == "evidence_gap"] == []
 
 
