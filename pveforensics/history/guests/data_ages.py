@@ -21,6 +21,7 @@ from pveforensics.model import Event, Evidence, Interval
 from pveforensics.setup.basis import Basis
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import Replica, ReplicationJob
+from pveforensics.sources.identity import UNKNOWN
 from pveforensics.timebase import FOREVER_US, Instant
 
 _NO_COMMON_BASE = ("repl-no-common-base", "repl-no-common-base-old")
@@ -207,19 +208,30 @@ def _prove_sync_while_down(view: TimelineIndex, found: RecoveredGuest, move: Mov
         or not _is_job_certain(view, found)
     ):
         return ()
-    node, job = found.before, found.job.id
-    states = view.events_with(node, "jobid", job, "replication.run_guest")
-    successes = view.events_with(node, "jobid", job, "replication.run_ok")
+    # Only the owner of a guest runs its job, so a log of that time is the old node's even if it has lost its directory.
+    for node in (found.before, UNKNOWN):
+        if run := _find_run_while_stopped(view, node, found.job.id, found.lost, move.at):
+            ended, success = run
+            # Only an unbroken log shows that the guest did not run there again.
+            return success.evidence[:1] if view.covered(found.before, ended, move.at) else ()
+    return ()
+
+
+def _find_run_while_stopped(
+    view: TimelineIndex, node: str, job: str, after: Instant, before: Instant
+) -> tuple[Instant, Event] | None:
+    """Return the successful end of a job's last run between two times, if the guest was not running then."""
+    states, successes = (
+        [(at, event) for at, event in view.events_with(node, "jobid", job, kind) if after < at < before]
+        for kind in ("replication.run_guest", "replication.run_ok")
+    )
     if not states or not successes:
-        return ()
+        return None
     started, state = states[-1]
-    ended, success = successes[-1]
-    if state.fields["running"] != "0" or not found.lost < started <= ended < move.at:
-        return ()
+    ended, _ = successes[-1]
     # The name of a snapshot has the time in UTC, whereas the log of a job has no time zone.
-    has_snapshot = any(found.lost < run < move.at for run in logged_runs(view, node, job))
-    # Only an unbroken log shows that the guest did not run there again.
-    return success.evidence[:1] if has_snapshot and view.covered(node, ended, move.at) else ()
+    has_snapshot = any(after < run < before for run in logged_runs(view, node, job))
+    return successes[-1] if has_snapshot and state.fields["running"] == "0" and started <= ended else None
 
 
 def _prove_transfer_after_boot(view: TimelineIndex, found: RecoveredGuest, down: Interval) -> tuple[Evidence, ...]:

@@ -14,7 +14,6 @@ from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
 from pveforensics.model.wording import list_nodes
 from pveforensics.report.clock import ReportClock, date_recovery, timestamp
 from pveforensics.report.completeness import (
-    describe_unplaced_files,
     has_only_reached_limits,
     may_lack_logs,
 )
@@ -172,8 +171,6 @@ def _tell_unread(view: Viewpoint) -> Iterator[schema.StoryStatement]:
         yield replace(_unread(text), is_internal=True)
     if archives := describe_broken_archives(report.doc.not_read):
         yield replace(_unread(archives), is_internal=True)
-    if unplaced := describe_unplaced_files(report.doc):
-        yield replace(_unread(unplaced), is_internal=True)
 
 
 def _unread(text: str) -> schema.StoryStatement:

@@ -6,7 +6,7 @@ from msgspec.structs import replace
 
 from pveforensics.advice.log_collection import SAVE_JOURNAL
 from pveforensics.case import schema
-from pveforensics.report.completeness import has_no_system_logs
+from pveforensics.report.completeness import describe_unplaced_files, has_no_system_logs
 from pveforensics.report.labels import TOPICS, label_of
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
@@ -24,7 +24,10 @@ def tell_scope(view: Viewpoint) -> Iterator[schema.StoryStatement]:
 
 
 def tell_missing_logs(view: Viewpoint) -> Iterator[schema.StoryStatement]:
-    """Yield the alert that asks for further logs."""
+    """Yield the alerts that ask for the nodes of loose files, and for further logs."""
+    if unplaced := describe_unplaced_files(view.report.doc):
+        alert = state(StoryPart.ALERT, StatementKind.GAP, StoryBasis.UNKNOWN, unplaced)
+        yield replace(alert, label="Files without a node", is_internal=True)
     for fact in view.report.summary.facts:
         if fact.topic == MISSING_LOGS:
             alert = replace(_state_fact(fact), part=StoryPart.ALERT.value, kind=StatementKind.GAP.value)

@@ -12,6 +12,8 @@ from pveforensics.case.document import make_document
 from pveforensics.model import Options
 from pveforensics.model.evidence import UNPLACED
 from pveforensics.pipeline import analyze
+from pveforensics.report.story.compose import add_stories
+from pveforensics.report.story.statements import StoryPart
 from pveforensics.rulepack import load_pack
 
 EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-1"
@@ -63,6 +65,17 @@ def test_the_files_of_an_archive_say_no_more_without_their_paths(name, tmp_path)
     assert loose.complete == whole.complete
     assert not [entry for entry in loose.not_read if "from inside" in entry.reason]
     assert not unplaced_files(whole)
+
+
+def test_the_log_of_a_job_rules_out_a_loss_without_its_directory(tmp_path):
+    [archive] = EPISODES.parent.glob("customers-4/03-*/cluster.tgz")
+    paths = flatten_archive(archive, tmp_path / "files")
+    case = analyze_folder(tmp_path / "files")
+    assert unplaced_files(case)
+    assert [row.data_age_s for row in case.impact if row.guest == "ct:502"] == [None]
+    for log in (path for path in paths if path.name == "502-0"):
+        log.write_text(log.read_text().replace("running => 0", "running => 1"))
+    assert any(row.data_age_s for row in analyze_folder(tmp_path / "files").impact if row.guest == "ct:502")
 
 
 def syslog(host, lines=2):
@@ -153,6 +166,13 @@ def test_a_damaged_pool_is_reported_without_blaming_a_node(tmp_path):
     assert unplaced_files(case) == {"3/zpool.txt"}
     (pool,) = (finding for finding in case.findings if "rpool" in finding.title)
     assert {"egret", "heron"}.isdisjoint(pool.nodes)
+
+
+def test_files_without_a_node_are_an_alert(tmp_path):
+    case = analyze_folder(write(LOGS | {"3/qm-list.txt": QM_LIST}, tmp_path / "files"))
+    [story] = add_stories(make_document(case)).stories
+    alerts = [statement.text for statement in story.statements if statement.part == StoryPart.ALERT]
+    assert any("qm-list.txt" in text for text in alerts)
 
 
 def test_the_terminal_and_the_page_name_the_files_and_the_remedy(tmp_path):
