@@ -1,5 +1,6 @@
 """The limits on what an upload may put on the disk."""
 
+import unicodedata
 from collections.abc import Sequence
 from http import HTTPStatus
 
@@ -56,6 +57,7 @@ def check_paths(files: Sequence[tuple[int, str]]) -> None:
 
 def _is_plain_path(name: str) -> bool:
     """Return whether a name begins with a directory, stays within it, and fits every file system."""
-    if "/" not in name or not name.isprintable() or len(name.encode()) > _LONGEST_PATH_BYTES:
+    has_control_character = any(unicodedata.category(character) in ("Cc", "Cs") for character in name)
+    if "/" not in name or has_control_character or len(name.encode()) > _LONGEST_PATH_BYTES:
         return False
     return all(part not in ("", ".", "..") and len(part.encode()) <= _LONGEST_PART_BYTES for part in name.split("/"))

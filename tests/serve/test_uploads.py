@@ -54,10 +54,21 @@ def test_a_directory_keeps_its_paths_and_times_apart_from_one_of_the_same_name(c
     assert client.post(page, data={"do": "analyze", "guest": "100"}).status_code == 202
 
 
+def test_a_directory_may_have_names_with_special_spaces(client, data):
+    # macOS puts a narrow no-break space into the name of every screenshot.
+    names = ["case/Screenshot 2026-03-14 at 2.14.06\u202fAM.png", "case/notes\xa0\u200e.txt"]
+    page = client.post("/cases", json={"files": [{"name": name, "size": 0, "directory": 0} for name in names]})
+    assert client.get(f"{page.json()['page']}?wait=50").json()["state"] == "done"
+    assert {f"case/{path.name}" for path in data.glob("cases/*/bundles/*/case/*")} == set(names)
+
+
 @pytest.mark.parametrize(
     "names",
     [
-        *([name] for name in ("syslog", "/var/syslog", "a/../../b", "a//b", "a/./b", "a/b\0", "a/" + "ä" * 128)),
+        *(
+            [name]
+            for name in ("syslog", "/var/syslog", "a/../../b", "a//b", "a/./b", "a/b\0", "a/\x1b[2J", "a/" + "ä" * 128)
+        ),
         ["a/" * 400 + "b"],
         ["a/b", "a/b"],
         ["a/b", "a/B"],
