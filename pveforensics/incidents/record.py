@@ -4,6 +4,7 @@ import enum
 from collections.abc import Iterable, Sequence
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from pveforensics.incidents.causes.aggravations import Aggravation
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
@@ -40,9 +41,10 @@ from pveforensics.model import (
     SubjectTotal,
 )
 from pveforensics.model.actions import Action, Delivery, Notification
+from pveforensics.model.changes import ChangeRole
 from pveforensics.model.outages import Outage
 from pveforensics.model.outcomes import IncidentOutcome, service_status
-from pveforensics.timebase import Instant
+from pveforensics.timebase import MINUTE, Instant
 
 
 class Tier(enum.IntEnum):
@@ -244,6 +246,20 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def late_ticket(self) -> TicketMatch | None:
         """Its best ticket, if that is for a later time at which nothing was found."""
         return next((match for match in self.tickets[:1] if match.verdict is TicketVerdict.EARLIER_OUTAGE), None)
+
+    @property
+    def unexplained_start(self) -> OutageRow | None:
+        """The part of its best ticket that precedes its first fault. A cause cannot follow its effect."""
+        reported = self.tickets[0].reported if self.tickets and not self.rests_on_tickets else ()
+        first_fault = self.cause.finding.start
+        # A fault that is only known to have begun by some time may be as old as the ticket says.
+        if not reported or first_fault is None or first_fault.meaning.is_latest or self.long_standing:
+            return None
+        causes = [known.at for known in self.changes if known.role is ChangeRole.CAUSE]
+        causes += [self.trigger.action.at] if self.trigger else []
+        onset = min(filter(None, (first_fault, self.view.start, *causes, *(row.start for row in self.rows))))
+        is_earlier = onset.us - max(reported[0].start_us, self.tickets[0].latest_start_us) >= MINUTE
+        return replace(reported[0], end=onset) if is_earlier else None
 
     @property
     def is_requested_stop(self) -> bool:

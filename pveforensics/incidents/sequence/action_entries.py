@@ -37,7 +37,10 @@ def find_action_entries(index: CaseIndex, incident: AssessedIncident, subjects: 
     apart = {*marks, *_find_distinct_shutdowns(stops)}
     entries = [_finish(step, incident, marks, stops) for step in group_into_steps(own, _LIMITS_OF_STEPS, apart)]
     changes = (_entry_of_change(known) for known in decisive if edits[known.change] is None)
-    return [*entries, *changes]
+    if incident.unexplained_start is None:
+        return [*entries, *changes]
+    # What set off the logged failure came too late to be the trigger of the reported outage.
+    return [replace(row, mark=RowMark.NONE) if row.mark is RowMark.TRIGGER else row for row in (*entries, *changes)]
 
 
 def _is_marked_change(row: Entry) -> bool:
@@ -49,6 +52,8 @@ def _is_marked_change(row: Entry) -> bool:
 
 def has_suspected_change(index: CaseIndex, incident: AssessedIncident, rows: Sequence[Entry], onset_us: int) -> bool:
     """Return whether one of the rows is a change that can explain the first fault, or whose reversal ended it."""
+    if incident.unexplained_start:
+        return False
     if incident.trigger or incident.correction or any(map(_is_marked_change, rows)):
         return True
     if incident.rests_on_tickets:

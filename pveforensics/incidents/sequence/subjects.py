@@ -18,6 +18,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.relevance import Relevance, RelevanceTest
 from pveforensics.incidents.sequence.steps import STEP_PAUSE_US
 from pveforensics.incidents.tickets.actions import find_actions_on_subject
+from pveforensics.incidents.tickets.matching import is_outside_logs
 from pveforensics.model import AffectedGuest, GuestOutage, OutageRow, Status
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -49,6 +50,8 @@ def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
     stated_ends = (incident.outcome.end, *(match.ticket.day_end for match in incident.tickets))
     if incident.is_only_reported and any(stated_ends):
         return onset_us, max(filter(None, (*stated_ends, *ends))).us + MINUTE  # People state whole minutes.
+    if incident.is_only_reported and all(is_outside_logs(index, match) for match in incident.tickets):
+        return onset_us, max(match.last_stated_us for match in incident.tickets)
     if incident.shown_status in (Status.ONGOING, Status.UNKNOWN) or any(row.ongoing for row in rows):
         return onset_us, FOREVER_US
     return onset_us, max((end.us for end in ends if end), default=onset_us)

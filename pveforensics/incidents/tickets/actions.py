@@ -10,7 +10,7 @@ from pveforensics.incidents.disruptions import ROUNDING_US, Disruption
 from pveforensics.incidents.impact.idle_stops import mark_idle_stop
 from pveforensics.incidents.relevance import Relevance
 from pveforensics.incidents.response import IncidentResponse
-from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict
+from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, is_outside_logs
 from pveforensics.incidents.tickets.needs import guest_behind, nodes_of_subject
 from pveforensics.model import Finding, OutageRow
 from pveforensics.model.actions import Action, ActionTrace
@@ -39,7 +39,7 @@ def find_response_to_tickets(index: CaseIndex, tickets: Sequence[TicketMatch]) -
     disruptions = [_as_disruption(index, match) for match in tickets]
     steps: dict[Action, JudgedAction] = {}
     for match, disruption in zip(tickets, disruptions, strict=True):
-        found = find_actions_on_subject(index, match, _first_step_us(match), _last_step_us(match))
+        found = find_actions_on_subject(index, match, _first_step_us(match), _last_step_us(index, match))
         listed = [list_action(action, disruption, Relevance.POSSIBLE) for action in found]
         graded = grade_actions(disruption, listed, Instant(disruption.start_us)) if disruption.is_watched else listed
         for step in graded:
@@ -56,9 +56,11 @@ def _first_step_us(match: TicketMatch) -> int:
     return first.start_us + (MINUTE if first.condition == LITTLE_TRAFFIC else 1)
 
 
-def _last_step_us(match: TicketMatch) -> int:
+def _last_step_us(index: CaseIndex, match: TicketMatch) -> int:
     """Return until when an action is a response. An end that is stated in minutes stands for its whole minute."""
     last = match.rows[-1]
+    if last.is_reported and last.end is None and is_outside_logs(index, match):
+        return match.last_stated_us
     is_as_stated = last.is_reported and last.end == match.ticket.end
     return min(last.end_us + (MINUTE if is_as_stated else ROUNDING_US), FOREVER_US)
 

@@ -76,6 +76,13 @@ class TicketMatch(Struct, frozen=True, eq=False):
         return self.ticket.day_end.us if self.ticket.day_end else self.start_us
 
     @property
+    def last_stated_us(self) -> int:
+        """The last time about which it says anything: its end, the end of its day, or shortly after its start."""
+        if self.ticket.is_only_day:
+            return self.latest_start_us
+        return self.end_us if self.ticket.end else self.start_us + LATE_US
+
+    @property
     def earliest_end_us(self) -> int:
         """When a failure must have ended at the earliest to be meant. A later stop of the subject is nearer."""
         after_stops = (stop.start_us - _AFTERMATH_US for stop in self.recent_stops)
@@ -137,12 +144,14 @@ def as_missed(row: OutageRow, end_of_logs: Instant | None) -> OutageRow:
 
 
 def is_outside_logs(logs: LogContext, match: TicketMatch) -> bool:
-    """Return whether no log has a line from the time of a ticket. One that is a little late means the end of the logs."""
+    """Return whether no log has a line from the time of a ticket. One that is a little late means the end of the logs.
+
+    A ticket without an end states only its start, so logs that begin well after that do not cover it.
+    """
     if logs.end and 0 <= match.start_us - logs.end.us <= LATE_US:
         return False
     spans = (span for node in logs.nodes.values() for span in node.coverage)
-    until_us = match.latest_start_us if match.ticket.is_only_day else match.end_us
-    return not any(first.us <= until_us and match.start_us <= last.us for first, last in spans)
+    return not any(first.us <= match.last_stated_us and match.start_us <= last.us for first, last in spans)
 
 
 def bears_on(row: OutageRow, match: TicketMatch, now_us: int) -> bool:

@@ -202,8 +202,22 @@ def _limit_of(index: CaseIndex, match: TicketMatch, log: GuestLog) -> str:
     return ""
 
 
+def _ask_about_start(index: CaseIndex, incident: AssessedIncident) -> Iterator[_Part]:
+    """Yield the question that a ticket raises if its outage began before the first logged fault."""
+    gap = incident.unexplained_start
+    if gap is None or gap.start is None or gap.end is None:
+        return
+    ticket, onset = incident.tickets[0].ticket, gap.end.utc_words()
+    outage = f"the reported outage of {label_ticket(index, ticket)} at {gap.start.utc_words()}"
+    yield _unknown(f"What caused {outage}. The logged failure began only at {onset}.")
+    if ticket.kind in _ON_NETWORK:
+        test = f"For the time before {onset}, check the logs of the switch, the router and the firewall."
+        yield ask(test, ExplanationKind.NEXT_TEST)
+
+
 def tell_answers(index: CaseIndex, incident: AssessedIncident) -> Iterator[_Part]:
     """Yield what was measured at the time of the tickets whose incident is of another subject or another time."""
+    yield from _ask_about_start(index, incident)
     for match in incident.tickets[:_MOST_TICKETS]:
         if match.verdict in (TicketVerdict.RELATED_FAILURE, TicketVerdict.EARLIER_OUTAGE):
             yield from _list_fall(match.ticket)

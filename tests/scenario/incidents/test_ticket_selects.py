@@ -2,7 +2,15 @@
 
 import pytest
 from support.bundles.busy_nodes import BusyNodes, time_at
-from support.checks.case_facts import leading_incident, listed_rows, missing_from, printed_headline, whole_story
+from support.checks.case_facts import (
+    explanation_of,
+    leading_incident,
+    listed_rows,
+    marked_rows,
+    missing_from,
+    printed_headline,
+    whole_story,
+)
 from support.recordings.index import names_with_ticket
 from support.shared_cases import recording_case, ticket_case
 
@@ -150,3 +158,39 @@ def test_a_ticket_about_a_backup_selects_the_job_that_waited_for_the_lock(nodes,
     case = nodes.analyze(end=18000, outages=(f"backup:{guest}",), at=time_at(3600))
     assert case.reported[0].confirmed is is_confirmed
     assert (leading_incident(case).kind == "backup-task-failed") is is_confirmed
+
+
+@pytest.mark.parametrize(("at", "is_covered"), [(-5 * 3600, False), (-300, True), (2000, True), (5 * 3600, False)])
+def test_a_ticket_without_an_end_needs_logs_of_its_start(nodes, at, is_covered):
+    case = nodes.task(5000, "snapshot", 100, "snapshot feature is not available").analyze(
+        outages=("100",), at=time_at(at)
+    )
+    assert ("do not cover" not in case.summary.headline) is is_covered
+    assert bool(listed_rows(case)) is is_covered
+    assert any("switch" in text for _, text in story_of(case)[-1]) is is_covered
+
+
+def restart_network(nodes, at):
+    """Restart the network of alpha, which detaches VM 100 from its bridge for good."""
+    nodes.files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "net0: virtio=BC:24:11:00:01:00,bridge=vmbr0\n"
+    nodes.log(at, "systemd[1]: Stopping networking.service - Network initialization...")
+    nodes.log(
+        at + 2, "kernel: vmbr0: port 2(tap100i0) entered disabled state", "kernel: tap100i0: left allmulticast mode"
+    )
+    nodes.log(at + 2, "kernel: vmbr0: port 1(eno1) entered disabled state", "kernel: eno1: left promiscuous mode")
+    nodes.log(at + 3, "systemd[1]: Stopped networking.service - Network initialization.")
+    nodes.log(at + 3, "systemd[1]: Starting networking.service - Network initialization...")
+    nodes.log(at + 8, "kernel: vmbr0: port 1(eno1) entered forwarding state")
+    return nodes.log(at + 9, "systemd[1]: Finished networking.service - Network initialization.")
+
+
+@pytest.mark.parametrize(("at", "is_explained"), [(4800, False), (4980, True), (5040, True)])
+def test_the_cause_of_a_reported_outage_cannot_follow_its_start(nodes, at, is_explained):
+    plain = restart_network(nodes, 5020).analyze()
+    answered = nodes.analyze(outages=("alpha",), at=time_at(at), ended=time_at(5160))
+    assert answered.summary.headline == plain.summary.headline
+    assert len(marked_rows(plain, "trigger")) == 1
+    assert bool(marked_rows(answered, "trigger")) is is_explained
+    questions = [text for text in explanation_of(answered, "question") if "01:20" in text]
+    assert bool(questions) is not is_explained
+    assert any("switch" in text for _, text in story_of(answered)[-1]) is not is_explained
