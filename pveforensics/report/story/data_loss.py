@@ -1,8 +1,9 @@
 """The text of the alert on lost data."""
 
-from collections.abc import Sequence
+from collections.abc import Hashable, Sequence
 
 from pveforensics.case import schema
+from pveforensics.common.grouping import group_by_key
 from pveforensics.model.wording import count_words, guest_label
 from pveforensics.report.impact_table import data_loss_cell, lower_first
 
@@ -11,10 +12,22 @@ _MOST_NAMED_GUESTS = 6
 
 def describe_data_loss(losses: Sequence[schema.ImpactRow], downtimes: Sequence[schema.DowntimeRow]) -> str:
     """Return a sentence for each guest that lost data, or the number of many guests and the worst loss."""
-    if len(losses) <= _MOST_NAMED_GUESTS:
-        return " ".join(_describe_loss(row, downtimes) for row in losses)
-    worst = max(losses, key=lambda row: row.data_age_s or 0)
-    return f"{count_words(len({row.guest for row in losses}), 'guest')} lost data. {_describe_loss(worst, downtimes)}"
+    # A report about one guest has a row for each of its outages.
+    distinct = [_worst_of(alike) for alike in group_by_key((_kind_of_loss(row), row) for row in losses).values()]
+    guests = {row.guest for row in distinct}
+    if len(guests) <= _MOST_NAMED_GUESTS:
+        return " ".join(_describe_loss(row, downtimes) for row in distinct)
+    return f"{count_words(len(guests), 'guest')} lost data. {_describe_loss(_worst_of(distinct), downtimes)}"
+
+
+def _worst_of(losses: Sequence[schema.ImpactRow]) -> schema.ImpactRow:
+    return max(losses, key=lambda row: row.data_age_s or 0)
+
+
+def _kind_of_loss(row: schema.ImpactRow) -> Hashable:
+    """Return a key that is equal for the losses of one guest in one incident that differ only in their size."""
+    newer_data = row.newer_data_on, row.newer_data_left_on, row.newer_data_possibly_on
+    return row.guest, row.incident, newer_data, bool(row.data_age_s), row.lost_by_restore
 
 
 def _describe_loss(row: schema.ImpactRow, downtimes: Sequence[schema.DowntimeRow]) -> str:
@@ -31,7 +44,7 @@ def _describe_loss(row: schema.ImpactRow, downtimes: Sequence[schema.DowntimeRow
         return (
             f"{guest} lacks {missing}. They are lost unless they can still be saved from {row.newer_data_possibly_on}."
         )
-    # The row has only the longest of several losses.
+    # The row is that of the longest of several losses.
     own = (down for down in downtimes if (down.guest, down.incident) == (row.guest, row.incident))
     rollbacks = [down for down in own if down.data_age_s]
     if len(rollbacks) > 1:

@@ -1,21 +1,27 @@
 """A brief needs no correction by hand: its steps, rows and quoted lines state what happened, and nothing else."""
 
 import pytest
+from msgspec.structs import replace
 from support.bundles.storage_logs import BOOT, CFG, END, NFS, THIN, analyzed, periods, polls
-from support.checks.case_facts import leading_impact, leading_rows
+from support.checks.case_facts import leading_impact, leading_rows, missing_from
 from support.checks.report_text import report_text
 from support.documents.anonymized import BriefWriter
+from support.recordings.index import recording_path
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
 from pveforensics.case.document import make_document
+from pveforensics.model import Options
 from pveforensics.model.action_wording import describe_actions
 from pveforensics.model.actions import HA, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Capability
+from pveforensics.pipeline import analyze
 from pveforensics.report.brief.content import Brief
 from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import StoryReport
+from pveforensics.report.story.data_loss import describe_data_loss
+from pveforensics.rulepack import load_pack
 from pveforensics.timebase import Instant
 
 NOT_ONLINE = "storage 'nas' is not online"
@@ -150,6 +156,17 @@ def text_of_report(name):
 def test_several_rollbacks_are_not_told_as_one_loss():
     assert "rolled back 3 times, and lost up to 3 min 45 s of changes each time" in text_of_report("fenced-three-times")
     assert "VM 320 (pgsql) lost up to 4 min 11 s of changes." in text_of_report("repair-causes-fence")
+
+
+def test_the_rollbacks_of_one_guest_share_a_sentence_unless_one_left_newer_data():
+    case = analyze([str(recording_path("fenced-three-times"))], load_pack(examples=False), Options(guest="430"))
+    document = make_document(case)
+    losses = [row for row in document.impact if row.data_age_s]
+    assert sorted(row.data_age_s for row in losses) == [82, 153, 225]
+    text = describe_data_loss(losses, document.downtimes)
+    assert (text.count("CT 430"), missing_from(text, "3 times", "3 min 45 s")) == (1, [])
+    losses[-1] = replace(losses[-1], newer_data_left_on="prox01")
+    assert missing_from(describe_data_loss(losses, document.downtimes), "3 min 45 s", "only on prox01") == []
 
 
 def test_a_stopped_guest_is_not_expected_to_return_with_its_storage():
