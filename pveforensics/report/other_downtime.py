@@ -22,6 +22,8 @@ from pveforensics.summary.total_words import times_words
 from pveforensics.timebase import DAY, FOREVER_US
 
 _MOST_NAMED = 2
+_OF_ONE_GUEST = ("replication_failure", "task_failure")
+"""The classes of failures that cannot stop any guest but their own."""
 _WITH_NODE = ("node_shutdown", "")
 """The requests for which a guest stops with its node. Reports of earlier releases have none."""
 
@@ -132,12 +134,26 @@ def _is_downtime(incident: schema.IncidentSummary) -> bool:
 
 def _name_reason(report: ReportContent, incident: schema.IncidentSummary, totals: Sequence[SubjectTotal]) -> str:
     """Return the cause, or what failed if that is all that is known. Guests that were out with something else get both."""
-    stated = report.describe_statement(incident.incident, "cause")
+    if stated := report.describe_statement(incident.incident, "cause"):
+        return stated
+    if own := _find_own_failure(report, incident, {total.first.subject for total in totals}):
+        return own.title.removesuffix(".")
     is_about_others = all(head.headline.about != "guests" for head in report.look_up([incident.head]))
     # Alone, a cause such as "the boot had not started it" would seem to be about the guests.
     needs_failure = is_about_others and incident.cause.brief and any(total.first.kind == "guest" for total in totals)
     with_failure = incident.without_time if needs_failure else ""
-    return stated or (with_failure or incident.cause.brief or incident.title).removesuffix(".")
+    return (with_failure or incident.cause.brief or incident.title).removesuffix(".")
+
+
+def _find_own_failure(
+    report: ReportContent, incident: schema.IncidentSummary, subjects: set[str]
+) -> schema.Finding | None:
+    """Return the first failure that names these subjects, if the main one is a job or a task of other guests."""
+    heads = (head for head in report.look_up([incident.head]) if head.class_ in _OF_ONE_GUEST)
+    if not any(head.guests and subjects.isdisjoint(head.guests) for head in heads):
+        return None
+    findings = report.look_up(report.incidents[incident.incident].findings)
+    return next((finding for finding in findings if subjects.issubset(finding.guests)), None)
 
 
 def _list_stops(rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:

@@ -2,7 +2,7 @@
 
 import pytest
 from msgspec.structs import replace
-from small_cases import DAY_S, at, downtime, finding, reset, weeks
+from small_cases import DAY_S, at, chain, downtime, finding, reset, weeks
 from support.shared_cases import recording_case
 
 from pveforensics.case.document import make_document
@@ -13,6 +13,7 @@ from pveforensics.report.availability import write_totals
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
 from pveforensics.report.markdown import markdown_summary
+from pveforensics.report.other_downtime import list_downtime
 from pveforensics.report.story.compose import tell_report
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.report.text_reading import TextReading
@@ -133,3 +134,17 @@ def test_the_reason_of_a_guest_that_failed_itself_is_only_its_cause():
     report = tell_report(make_document(recording_case("iso-deleted")))
     [reason] = [entry.reason for entry in report.downtime if entry.incident == report.lead_id]
     assert reason.startswith("The ISO image ")
+
+
+@pytest.mark.parametrize(("replicated", "reason"), [("vm:102", "The migration"), ("ct:200", "Replication")])
+def test_the_reason_for_a_downtime_is_a_failure_of_that_guest(replicated, reason):
+    job = Headline(subject="Replication", about="thing", says="failed", weight=50)
+    failures = (
+        finding("alpha", NOON, NOON + 900, class_="replication_failure", headline=job, guests=(replicated,)),
+        finding("alpha", NOON, NOON + 14, class_="task_failure", headline=Headline(), title="The migration failed"),
+    )
+    failures = failures[0], replace(failures[1], rule="migration", guests=("ct:200",), course=Course.EVENT)
+    case = weeks(*failures, intervals=downtime("ct:200", NOON, NOON + 14), incidents=chain(*failures, links=[]))
+    case = replace(case, outages=assess_case(case).table.rows)
+    [entry] = [entry for entry in list_downtime(tell_report(make_document(case))) if "ct:200" in entry.guests]
+    assert entry.reason.startswith(reason)
