@@ -27,5 +27,7 @@ def _was_unavailable(row: OutageRow) -> bool:
 
 
 def _is_noticeable(row: OutageRow) -> bool:
-    """Return whether a row lasted a minute. A restore discards data, however fast it is."""
+    """Return whether a row lasted a minute, or may last on another node. A restore discards data, however fast it is."""
+    if row.planned and row.facts.restart == "unknown":
+        return True
     return (row.duration_s or 0) * SECOND >= MINUTE or row.request in ("restore", "lossy_restore")

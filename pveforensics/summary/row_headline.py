@@ -16,7 +16,8 @@ def open_with_row(index: CaseIndex, row: OutageRow) -> Opening:
     label = start_with_label(label_subject(row.subject, row.name))
     state = row.effect if row.effect in ("down", "paused") else "unavailable"
     request = describe_request(row) if row.planned else ""
-    state = "stopped on request" if row.planned and not request else state
+    if row.planned and not request:
+        state = f"{'stopped' if state == 'down' else state} on request"
     total = sum_periods([as_estimate(row)])
     if row.ongoing:
         clause, when = f"{label} has been {state}", date_lasting_failure(total)
@@ -27,6 +28,9 @@ def open_with_row(index: CaseIndex, row: OutageRow) -> Opening:
     title = Sentence(clause, row.proof, when, f" because {request}" if request else "")
     lines = index.lines_at(row.start, row.evidence)[:1] if row.start else ()
     timeline = (StoryRow(row.start, "", "", f"{label} was {state}.", evidence=lines),) if lines else ()
+    if row.planned and row.facts.restart == "unknown":
+        doubt = Sentence("It is unknown whether it now runs on another node, whose logs are missing")
+        return Opening([title, doubt], Status.NO_FAILURE, timeline=timeline)
     if row.planned:
         return Opening([title], Status.NO_FAILURE, timeline=timeline)
     status = Status.RECOVERED if row.end else Status.UNKNOWN

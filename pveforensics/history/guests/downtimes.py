@@ -47,7 +47,7 @@ from pveforensics.history.guests.guest_witnesses import (
 )
 from pveforensics.history.guests.listed_changes import listed_returns
 from pveforensics.history.guests.migration_losses import losses_in_migrations
-from pveforensics.history.guests.moves import find_stays, last_migrations, moves_of
+from pveforensics.history.guests.moves import Move, MoveKind, find_stays, last_migrations, moves_of
 from pveforensics.history.guests.running_guests import listed_at_end, running_at_end
 from pveforensics.history.guests.sampled_guests import SampledGuest
 from pveforensics.history.guests.second_copies import remaining_starts, without_second_copies
@@ -75,6 +75,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, ClosedBy, Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.setup.parts import name_guests
+from pveforensics.sources.identity import UNKNOWN
 from pveforensics.timebase import MINUTE, SECOND, Instant
 
 _AFTER_QUORUM_US = 3 * MINUTE
@@ -403,19 +404,33 @@ def _apply_lasting_freeze(view: TimelineIndex, guest: TrackedGuest, configured_o
 
 
 def _with_missing_logs(view: TimelineIndex, down: Interval) -> Interval:
-    """Name the nodes without a log on which HA may have restarted a guest, if no log shows what the HA manager did."""
+    """Name the nodes without a log on which a guest may have been started, after a migration or by HA."""
     since = down.start
-    guest = down.guest
-    if since is None or down.end is not None or down.fields["state"] != "node" or guest not in _ha_guests(view):
+    if since is None or down.end is not None:
         return down
-    decisions = view.events_of_all("crm_service_state_changed", "crm_node_state_changed")
+    is_managed = down.guest in _ha_guests(view)
+    decisions = view.events_of_all("crm_service_state_changed", "crm_node_state_changed") if is_managed else ()
     if any(at.us > since.us for at, _ in decisions):
+        return down  # The log of the HA master would show a start on any node.
+    members = view.without_doubles(member.name for member in setup_of(view).members(since))
+    others = members - {down.fields["node_before"]}
+    if migrations := moves_of(view, down.guest).between(MoveKind.MIGRATION, since.us):
+        unseen = _find_unseen_targets(view, migrations[-1], others)
+    elif is_managed and down.fields["state"] == "node":
+        unseen = [node for node in others if view.last_sign(node) is None]
+    else:
         return down
-    others = view.without_doubles(member.name for member in setup_of(view).members(since)) - {
-        down.fields["node_before"]
-    }
-    unseen = sorted(node for node in others if view.last_sign(node) is None)
-    return replace(down, fields={**down.fields, "unseen_on": " ".join(unseen)}) if unseen else down
+    return replace(down, fields={**down.fields, "unseen_on": " ".join(sorted(unseen))}) if unseen else down
+
+
+def _find_unseen_targets(view: TimelineIndex, migration: Move, others: Iterable[str]) -> list[str]:
+    """Return the nodes to which a stopped guest may have been migrated, and of which nothing is known since."""
+    report = last_report(view, migration.guest)
+    if report is not None and report.at > migration.at and not report.is_running:
+        return []  # Every node has the status of all guests.
+    target = migration.target or _configured_nodes(view).get(migration.guest)
+    targets = [target] if target else {*others, *view.nodes} - {migration.source} or [UNKNOWN]
+    return [node for node in targets if (view.last_sign(node) or migration.at) <= migration.at]
 
 
 @remembered

@@ -262,7 +262,7 @@ class GuestRecord(Struct, frozen=True):
             lines = (*down.evidence[:2], *listing.evidence)
             return GuestAtEnd(self.guest, GuestState.DOWN, listing.fields["node"], down.start, lines)
         if down.is_planned:
-            is_known = node.state in (*_RUNNING_NODES, NodeState.SHUT_DOWN)
+            is_known = node.state in (*_RUNNING_NODES, NodeState.SHUT_DOWN) and not down.fields.get("unseen_on")
             state = GuestState.STOPPED if is_known else GuestState.UNKNOWN
         else:
             state = GuestState.DOWN if _is_still_down(down, node, end) else GuestState.UNKNOWN
@@ -274,6 +274,8 @@ class GuestRecord(Struct, frozen=True):
     def _node_moved_to(self, down: Interval) -> str:
         """Return the node of a guest that was moved during a downtime, as by an HA recovery, or an empty string."""
         stay = self.current_stay
+        if self.stays and stay is None:
+            return self.configured_on  # No line names the target of its last migration.
         if stay is None or stay.start is None or (down.start is not None and stay.start.us < down.start.us):
             return ""
         # Moving the configuration back by hand is not logged.

@@ -4,6 +4,7 @@ from collections.abc import Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.history.operations.logged_tasks import automatic_channel_of
 from pveforensics.history.operations.record import Channel
 from pveforensics.incidents.case_index import CaseIndex
@@ -295,8 +296,8 @@ def _without_useless_start(row: OutageRow) -> OutageRow:
 def _describe_effect(row: OutageRow, stop: GuestOutage) -> str:
     """Return the text for the effect column, such as `Down, restarted on pve2`."""
     if row.facts.restart == "unknown":
-        unseen = list_nodes(stop.interval.fields["unseen_on"].split())
-        return f"Stopped on {stop.node_before}. Whether HA started it elsewhere is unknown without logs from {unseen}"
+        unseen = list_nodes(set(stop.interval.fields["unseen_on"].split()) - {UNKNOWN_NODE}) or "the other nodes"
+        return f"Stopped on {stop.node_before}. Whether it was started elsewhere is unknown without logs from {unseen}"
     if stop.is_repair:
         effect = "Stopped during the outage"
     elif stop.planned and stop.state in ("stopped", "ended"):

@@ -1,6 +1,7 @@
 """How long a guest was paused for a user or for a backup in suspend mode."""
 
 import pytest
+from support.bundles.busy_nodes import BusyNodes
 from support.bundles.task_logs import TaskLog, downtimes_of
 
 
@@ -70,3 +71,12 @@ def test_a_pause_outlasts_a_backup_until_the_hibernation(is_resumed, end):
     log.vm_ends(2004)
     log.run(2020, 2022, "qmstart", 100)
     assert downtimes_of(log.analyze()) == [(200, end, True), (2004, 2022, True)]
+
+
+@pytest.mark.parametrize(
+    ("halt", "undo", "effect", "word"), [("pause", "resume", "paused", "paused"), ("stop", "start", "down", "stopped")]
+)
+def test_a_headline_does_not_confuse_a_pause_with_a_stop(tmp_path, halt, undo, effect, word):
+    case = BusyNodes(tmp_path).task(5000, halt, 100).task(5100, undo, 100).analyze()
+    assert [row.effect for row in case.outages if row.subject == "vm:100"] == [effect]
+    assert [each for each in ("paused", "stopped") if each in case.summary.headline] == [word]
