@@ -1846,6 +1846,7 @@
   shared: same
   within: 1h
   undated: true
+  only_related: true
   because: only a node with quorum can be the HA master
 
 - causes: service_failure

@@ -14,7 +14,7 @@ from pveforensics.model.wording import list_guests, list_nodes, name_guests, sta
 Tense = Literal["past", "perfect", "present", "recovered"]
 
 _COMMON_START = re.compile(
-    r"(?:the|an?|its?|this|one|two|another|all|no|some|several|both|too|at|large"
+    r"(?:the|an?|its?|this|one|two|another|all|each|no|some|several|both|too|at|large"
     r"|power|quorum|storage|interface|disks?|packets|nodes|memory|replication|processes|backups"
     r"|hook|datastore|source|volume|snapshot|bridge|port|only|stop|thin|guest|node|just|job|bond) "
 )

@@ -1,10 +1,11 @@
 """Finds restarts of an LRM that did not finish while its node kept running. HA freezes the node's guests meanwhile."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 
 from pveforensics.history.cluster.ha_daemons import is_lrm_line
 from pveforensics.history.cluster.ha_dumps import nodes_of_services
-from pveforensics.history.guests.guest_changes import GuestChange, guest_changes
+from pveforensics.history.guests.guest_changes import GuestChange, changes_by_guest, guest_changes
+from pveforensics.history.guests.moves import find_stays
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
@@ -82,7 +83,8 @@ def _missing_start(view: TimelineIndex, node: str, requested: Instant, lines: tu
         at.us > stopped_at.us and status in ("active", "idle") for at, status, _ in _listings(view, node)
     )
     guests, guest_lines = _frozen_guests(view, node, requested, is_lasting=True)
-    if is_listed_as_working or not guests or not view.covered(node, stopped_at, stopped_at.plus(_RESTART_S)):
+    has_frozen = bool(guests or _freezes_for(view, node, requested))
+    if is_listed_as_working or not has_frozen or not view.covered(node, stopped_at, stopped_at.plus(_RESTART_S)):
         return None
     fields = {"stage": "start", "guests": guests, "task": "none", "closed_by": ""}
     evidence = distinct_lines(*lines, *stop_line.evidence[:1], *guest_lines)
@@ -137,7 +139,23 @@ def _freezes_for(view: TimelineIndex, node: str, requested: Instant) -> list[Gue
     freezes = (change for change in guest_changes(view) if change.to == "freeze")
     near = [freeze for freeze in freezes if abs(freeze.at.us - requested.us) <= _FREEZE_US]
     homes = nodes_of_services(view) if near else {}
-    return [freeze for freeze in near if homes.get(freeze.guest, node) == node]
+    return [freeze for freeze in near if _find_home(view, freeze, homes) in (node, "")]
+
+
+def _find_home(view: TimelineIndex, freeze: GuestChange, homes: Mapping[str, str]) -> str:
+    """Return the node of a frozen guest, which the line of the master does not name, or an empty string."""
+    if freeze.guest in homes:
+        return homes[freeze.guest]
+    stays = list(find_stays([change for change in changes_by_guest(view)[freeze.guest] if change.at <= freeze.at]))
+    return stays[-1].fields["node"] if stays and stays[-1].end is None else ""
+
+
+def _may_be_of_other_node(view: TimelineIndex, freeze: GuestChange, node: str) -> bool:
+    """Return whether the node of a frozen guest is unknown, and the LRM of another node stopped at that time too."""
+    if _find_home(view, freeze, nodes_of_services(view)):
+        return False
+    period = freeze.at.us - _FREEZE_US, freeze.at.us + _FREEZE_US
+    return any(view.events_between(other, *period, "lrm_service_restart") for other in view.nodes if other != node)
 
 
 def _frozen_guests(
@@ -147,7 +165,8 @@ def _frozen_guests(
 
     Status output describes the time of its collection, so it counts only for a restart that has not finished.
     """
-    shown = {freeze.guest: freeze.evidence[:1] for freeze in _freezes_for(view, node, requested)}
+    own = (freeze for freeze in _freezes_for(view, node, requested) if not _may_be_of_other_node(view, freeze, node))
+    shown = {freeze.guest: freeze.evidence[:1] for freeze in own}
     for dump in view.dumps("ha_status") if is_lasting else ():
         for row in dump.rows:
             if row["type"] == "service" and row["status"] == "freeze" and view.resolve(row["node"]) == node:

@@ -2,6 +2,8 @@ id: lrm-left-stopped
 class: ha_failure
 title: "HA keeps {guests} frozen because pve-ha-lrm on {node} is stopped"
 summary: "pve-ha-lrm on {node} was asked to stop at {stall.at}, and HA froze {guests}. The log of {node} continues without a successful start of the service. Frozen guests keep running, but HA does not start, stop, migrate or recover them."
+phrases:
+  guests: {"": "each HA guest of {node}"}
 headline:
   subject: "{guests}"
   says: "was frozen by HA"

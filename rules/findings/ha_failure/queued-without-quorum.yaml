@@ -10,14 +10,15 @@ headline:
   since_many: "have been queued in HA"
   now: "is stuck in the HA state queued"
   now_many: "are stuck in the HA state queued"
-  because: "the node has no quorum"
-  # The queue is a symptom, so the loss of quorum leads.
+  # The status does not date the queue, which can be older than the loss of quorum, so that is not given as its cause.
+  consequence: "HA does not process a queued guest without quorum."
+  # The loss of quorum leads.
   weight: -30
 check: "HA services that are queued on a node without quorum"
 component: ha
 course: fault
 kind: state
-impact: {effect: unknown, text: "Queued in HA until quorum returns"}
+impact: {effect: unknown, text: "Queued in HA"}
 criticality: high
 severity_reason: "HA does not start guests on a node without quorum"
 confidence: 0.9

@@ -3,7 +3,7 @@
 import re
 
 import pytest
-from support.checks.case_facts import found_status, rules_of
+from support.checks.case_facts import found_status, main_failure, rules_of
 from support.simulations.cluster_simulation import Simulation, write_tree
 
 from pveforensics.model import Options
@@ -115,3 +115,53 @@ def test_a_node_that_returns_last_belongs_to_the_loss_of_quorum_that_it_caused(c
     simulation.join(("oak", "fir"), 1220, joined={"oak": ("fir",), "fir": ("oak",)}, gained=("oak", "fir"))
     simulation.rejoin("elm", 1500, dirty=True)
     assert len(case_of(simulation.tree()).summary.incidents) == 1
+
+
+def stop_lrms(guests_by_node, *, logs_starts):
+    """Return a cluster in which the LRMs of these nodes are stopped, 30 s apart. No file shows where a guest is."""
+    cluster = Simulation(*NODES)
+    cluster.start_all(ha=NODES, master="fir")
+    cluster.quiet(90, 9000, every=100)
+    for position, (node, guest) in enumerate(guests_by_node.items()):
+        stopped = 3000 + 30 * position
+        if logs_starts:
+            cluster.say(node, 80, "pve-ha-lrm", f"service status {guest} started")
+        cluster.say(node, stopped, "pve-ha-lrm", "restart LRM, freeze all services")
+        cluster.say("fir", stopped + 5, "pve-ha-crm", f"service '{guest}': state changed from 'started' to 'freeze'")
+        cluster.say(node, stopped + 15, "pve-ha-lrm", "server stopped")
+    return cluster.tree()
+
+
+@pytest.mark.parametrize(
+    ("stopped", "logs_starts", "frozen"),
+    [
+        ({"oak": "vm:100", "elm": "vm:101"}, True, {"oak": ["vm:100"], "elm": ["vm:101"]}),
+        ({"oak": "vm:100", "elm": "vm:101"}, False, {"oak": [], "elm": []}),
+        ({"oak": "vm:100"}, False, {"oak": ["vm:100"]}),
+    ],
+    ids=["the logs show the nodes", "either node can have them", "only one LRM stopped"],
+)
+def test_a_guest_is_frozen_only_by_the_lrm_of_its_own_node(case_of, stopped, logs_starts, frozen):
+    case = case_of(stop_lrms(stopped, logs_starts=logs_starts))
+    stops = [finding for finding in case.findings if finding.rule == "lrm-left-stopped"]
+    assert {stop.nodes[0]: list(stop.guests) for stop in stops} == frozen
+    assert case.summary.status == "ongoing"
+
+
+def test_a_loss_of_quorum_is_not_the_cause_of_an_older_queue(case_of):
+    cluster = Simulation(*NODES)
+    cluster.start_all()
+    cluster.quiet(90, 260_000, every=1800)
+    cluster.lose((("oak",), PEERS), 259_000, quorate=PEERS)
+    status = (
+        b"quorum No quorum on node 'oak'!\nmaster fir (old timestamp - dead?, Sat Mar 14 02:10:00 2026)\n"
+        b"lrm oak (idle, Tue Mar 17 01:56:30 2026)\nservice vm:100 (oak, queued)\n"
+    )
+    case = case_of(cluster.tree(without=PEERS) | {"oak/ha-manager-status.txt": status})
+    [queue] = [finding for finding in case.findings if finding.rule == "queued-without-quorum"]
+    [incident] = [incident for incident in case.incidents if queue.id in incident.findings]
+    assert not queue.headline.because
+    assert queue.id not in {link.effect for link in incident.links}
+    # The queue is still part of the page about the quorum, which HA needs to process it.
+    assert (incident.id, main_failure(case).class_) == (case.summary.incident, "quorum_loss")
+    assert "VM 100" in case.at_end.statement
