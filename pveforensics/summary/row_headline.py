@@ -14,10 +14,8 @@ from pveforensics.summary.total_words import date_lasting_failure, date_past_fai
 def open_with_row(index: CaseIndex, row: OutageRow) -> Opening:
     """Return an opening such as `VM 105 was down at … for 81 s because root@pam rebooted it`."""
     label = start_with_label(label_subject(row.subject, row.name))
-    state = row.effect if row.effect in ("down", "paused") else "unavailable"
     request = describe_request(row) if row.planned else ""
-    if row.planned and not request:
-        state = f"{'stopped' if state == 'down' else state} on request"
+    state = _name_state(row, has_request=bool(request))
     total = sum_periods([as_estimate(row)])
     if row.ongoing:
         clause, when = f"{label} has been {state}", date_lasting_failure(total)
@@ -35,3 +33,11 @@ def open_with_row(index: CaseIndex, row: OutageRow) -> Opening:
         return Opening([title], Status.NO_FAILURE, timeline=timeline)
     status = Status.RECOVERED if row.end else Status.UNKNOWN
     return Opening([title, Sentence("The reason was not determined")], status, timeline=timeline)
+
+
+def _name_state(row: OutageRow, *, has_request: bool) -> str:
+    """Return what the subject was. The state itself says that it was requested, unless a reason will follow."""
+    state = row.effect if row.effect in ("down", "paused") else "unavailable"
+    if has_request or not row.planned:
+        return state
+    return "stopped on request" if state == "down" else f"{state} on request"

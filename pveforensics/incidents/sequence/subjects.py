@@ -50,11 +50,16 @@ def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
     stated_ends = (incident.outcome.end, *(match.ticket.day_end for match in incident.tickets))
     if incident.is_only_reported and any(stated_ends):
         return onset_us, max(filter(None, (*stated_ends, *ends))).us + MINUTE  # People state whole minutes.
-    if incident.is_only_reported and all(is_outside_logs(index, match) for match in incident.tickets):
+    if _is_unlogged(index, incident):
         return onset_us, max(match.last_stated_us for match in incident.tickets)
     if incident.shown_status in (Status.ONGOING, Status.UNKNOWN) or any(row.ongoing for row in rows):
         return onset_us, FOREVER_US
     return onset_us, max((end.us for end in ends if end), default=onset_us)
+
+
+def _is_unlogged(index: CaseIndex, incident: AssessedIncident) -> bool:
+    """Return whether an incident has only tickets for a time without logs, so that later work says nothing about it."""
+    return incident.is_only_reported and all(is_outside_logs(index, match) for match in incident.tickets)
 
 
 def is_lasting_change(action: Action) -> bool:

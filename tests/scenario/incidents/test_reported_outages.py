@@ -3,6 +3,7 @@
 import functools
 
 import pytest
+from support.bundles.busy_nodes import BusyNodes, time_at
 from support.bundles.pve import case_on_disk, excerpt, words_of
 from support.bundles.storage_logs import END, FILES, stamp, task, task_of_boot
 from support.checks.brief_text import brief_text
@@ -137,8 +138,9 @@ def test_a_wrong_ticket_is_not_blamed_on_the_real_outage_and_does_not_hide_it(su
     assert find_false_statements(case) == []
 
 
-def test_a_step_in_a_period_that_is_only_reported_has_no_result():
-    steps = leading_incident(answered("bridge-does-not-exist", "505", "2026-12-31 19:00")).response
+def test_a_step_in_a_period_that_is_only_reported_has_no_result(tmp_path):
+    case = BusyNodes(tmp_path).task(6500, "reboot", 100).analyze(outages=("100",), at=time_at(2000))
+    steps = leading_incident(case).response
     assert [step.result for step in steps if "boot" in step.text] == ["unknown"]
 
 
