@@ -22,7 +22,7 @@ from pveforensics.incidents.tickets.matching import is_outside_logs
 from pveforensics.model import AffectedGuest, GuestOutage, OutageRow, Status
 from pveforensics.model.actions import Action, ActionTrace, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
-from pveforensics.timebase import FOREVER_US, MINUTE
+from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 LOOK_BACK_US = 30 * MINUTE
 """How long before an incident its rows begin, and how long after it a change can be taken back."""
@@ -47,19 +47,21 @@ def period_of(index: CaseIndex, incident: AssessedIncident) -> Span:
     starts = (incident.view.start, incident.at, *(row.start for row in rows))
     ends = (incident.view.end, incident.end, incident.totals.end, *(row.end for row in rows))
     onset_us = min((start.us for start in starts if start), default=logs_end_us)
-    stated_ends = (incident.outcome.end, *(match.ticket.day_end for match in incident.tickets))
-    if incident.is_only_reported and any(stated_ends):
-        return onset_us, max(filter(None, (*stated_ends, *ends))).us + MINUTE  # People state whole minutes.
-    if _is_unlogged(index, incident):
-        return onset_us, max(match.last_stated_us for match in incident.tickets)
+    if incident.is_only_reported and (stated_us := _find_end_of_tickets(index, incident, ends)):
+        return onset_us, stated_us
     if incident.shown_status in (Status.ONGOING, Status.UNKNOWN) or any(row.ongoing for row in rows):
         return onset_us, FOREVER_US
     return onset_us, max((end.us for end in ends if end), default=onset_us)
 
 
-def _is_unlogged(index: CaseIndex, incident: AssessedIncident) -> bool:
-    """Return whether an incident has only tickets for a time without logs, so that later work says nothing about it."""
-    return incident.is_only_reported and all(is_outside_logs(index, match) for match in incident.tickets)
+def _find_end_of_tickets(index: CaseIndex, incident: AssessedIncident, ends: Sequence[Instant | None]) -> int | None:
+    """Return until when the list of a reported outage goes, or None if that outage may last."""
+    stated_ends = (incident.outcome.end, *(match.ticket.day_end for match in incident.tickets))
+    if any(stated_ends):
+        return max(filter(None, (*stated_ends, *ends))).us + MINUTE  # People state whole minutes.
+    if all(is_outside_logs(index, match) for match in incident.tickets):
+        return max(match.last_stated_us for match in incident.tickets)  # Later work says nothing about that time.
+    return None
 
 
 def is_lasting_change(action: Action) -> bool:
