@@ -38,10 +38,7 @@ def word_state(logs: LogContext, entry: Entry) -> str:
 def word_state_row(logs: LogContext, entry: Entry) -> str:
     """Return the sentence for the list, in which the first occurrence of a failure has its reason."""
     clause = describe_with_doubt(entry.findings, logs) if entry.edge is Edge.START else word_state_clause(logs, entry)
-    # The reason of that rule explains a lasting loss, and only repeats its beginning.
-    reason = (
-        word_reason(entry.findings) if entry.details and entry.findings[0].rule != "came-back-with-old-data" else ""
-    )
+    reason = word_reason(entry.findings) if entry.details else ""
     return f"{clause}{_qualify_time(entry)}{reason}.{_word_recurrence(entry)}"
 
 

@@ -4,7 +4,7 @@ title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fiel
 summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ A sync may have copied the newest data at {back.fields.maybe_copied_at}, when {back.fields.node_before} had booted again and logged in to {back.fields.node_after}.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because the job was due, {back.fields.node_before} logged the logins of a run, and no error followed.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
-  says: "was recovered on {back.fields.node_after} with {back.fields.data}"
+  says: "came back with outdated data"
   since: "{newest.fields.maybe_copied_at} missing its newest data"
   now: "{newest.fields.outlook}"
   because: "{newest.fields.by} recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
