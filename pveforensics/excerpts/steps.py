@@ -66,6 +66,7 @@ class IncidentSteps:
         self._leading = _find_leading(case)
         self._lists = {sequence.incident: sequence.rows for sequence in case.sequences}
         self._rows = group_by_key((row.incident, row) for row in case.story)
+        self._ends = group_by_key((row.incident, row.end) for row in case.outages if row.end and not row.is_reported)
         self._explanations = {entry.incident: entry.explanation for entry in case.summary.incidents}
         self._findings = {finding.id: finding for finding in case.findings}
         self._members = {incident.id: incident.findings for incident in case.incidents}
@@ -77,7 +78,9 @@ class IncidentSteps:
         rows = (row for key in sorted(lists) for row in self._lists.get(key, ()))
         # The link of a row opens its first line, which can be far from the time of that row.
         listed = [IncidentStep(None, row.evidence[:1]) for row in rows]
-        return [*self._find_other_steps(incident), *listed]
+        # No row of the list has to cite the end of the outage.
+        end = [IncidentStep(at, ()) for at in sorted(self._ends[incident])[-1:]]
+        return [*self._find_other_steps(incident), *listed, *end]
 
     def _find_other_steps(self, incident: str) -> list[IncidentStep]:
         """Return the timeline and the explanation."""

@@ -53,7 +53,9 @@ class ProofWriter:
         self._anchors = (f"{prefix}l{number}" for number in count(1))
         boots = ((boot, key) for node in report.doc.nodes for boot in node.boots for key in boot.evidence[:1])
         self._boot_times = {key: boot.start for boot, key in boots if boot.start}
-        self._log_ends = {(gap.subject, time_us(gap.start)) for gap in report.doc.intervals if gap.state == "ended"}
+        # The log of a running node ends only because it was collected.
+        ends = (end for end in report.doc.intervals if end.state == "ended" and end.fields.get("manner") != "open")
+        self._log_ends = {(end.subject, time_us(end.start)) for end in ends}
 
     def write(self, keys: Iterable[str], most: int = MOST_CITED) -> OpenedProof | None:
         """Return the proof with these lines, or None if the report has none of them."""

@@ -384,6 +384,22 @@ def test_the_page_marks_the_last_line_of_a_boot_and_dates_the_next_boot():
     assert re.search(r"\d\d:\d\d:\d\d.*-- Boot ", boot)
 
 
+def test_the_last_line_of_a_running_node_is_not_marked_as_the_end_of_its_boot():
+    [episode] = (EPISODES.parent / "customers-4").glob("35-*")
+    report = report_of(episode)
+    [node] = report.doc.nodes
+    assert node.boots[-1].end in {line.at for line in report.doc.evidence.values()}
+    assert "this boot ends" not in report_html(report)
+
+
+def test_the_logs_of_an_incident_reach_the_end_of_its_outage():
+    [episode] = (EPISODES.parent / "customers-4").glob("11-*")
+    case = shared_case(episode / "cluster.tgz")
+    end = max(row.end for row in case.outages if row.incident == case.summary.incident)
+    own = [excerpt for excerpt in case.log_excerpts if excerpt.incident == case.summary.incident]
+    assert own[-1].start < end < own[-1].end
+
+
 def test_a_statement_about_several_guests_cites_the_start_of_each():
     report = report_of_recording("reset-damages-root-disk")
     lines = all_text(report, find_statement(report, "remark", "5 guests were down"))
