@@ -79,10 +79,15 @@ def recorded_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
         for previous, row in zip((None, *rows), rows, strict=False)
         if row.what == "reboot" and not _has_lost_first_entries(row, previous, logins)
     ]
-    # `last` truncates its times to minutes, so a first journal entry within that minute is the better time.
     first_entries = SortedTimes.build(row.at for row in listed)
-    unlisted = [login for login in logins if not first_entries.any_between(login.at.us + 1, login.at.us + MINUTE - 1)]
+    unlisted = [login for login in logins if not _is_truncated_copy(login, first_entries)]
     return sorted([*listed, *unlisted], key=lambda record: record.at.us)
+
+
+def _is_truncated_copy(login: BootRecord, first_entries: SortedTimes) -> bool:
+    """Return whether `last` gives only the minute of a boot whose first journal entry has the seconds too."""
+    login_us = login.at.us
+    return login_us % MINUTE == 0 and first_entries.any_between(login_us + 1, login_us + MINUTE - 1)
 
 
 @remembered
