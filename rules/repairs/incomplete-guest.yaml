@@ -9,8 +9,8 @@ steps:
   - role: check
     text: Check that {guest} has not been repaired or started since that task failed.
     on: "{node}"
-    command: "{tool} status {vmid}; pvenode task list --vmid {vmid} --limit 50"
-    expect: "`status: stopped`. The failed task is listed, and no later creation, restore, rollback or start has ended with `OK`."
+    command: "{tool} status {vmid}; pvenode task list --source all --vmid {vmid} --limit 50"
+    expect: "`status: stopped`. The failed task is listed, and no later creation, restore, rollback or start is running or has ended with `OK` or `WARNINGS`."
     otherwise: Stop, and collect again. If it was only started, save its new data, and check its file systems.
   - role: protect
     text: Keep HA from starting {guest}.

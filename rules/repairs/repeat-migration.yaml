@@ -39,7 +39,7 @@ steps:
     text: Verify the migration.
     on: "{source}"
     command: pvenode task list --limit 10
-    expect: each new migration task ends with `OK`.
+    expect: each new migration task ends with `OK` or `WARNINGS`.
     otherwise: Collect again, because the task log then has the next obstacle.
 examples:
   - name: a local ISO image is attached

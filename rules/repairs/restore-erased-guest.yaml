@@ -13,8 +13,8 @@ steps:
   - role: check
     text: Check that {every_guest} has not been restored or started since the collection.
     on: "{node}"
-    command: pvenode task list --vmid {vmid} --limit 10
-    expect: No restore or start has ended with `OK` since the failed restore.
+    command: pvenode task list --source all --vmid {vmid} --limit 50
+    expect: The failed restore is listed, and no later restore or start is running or has ended with `OK` or `WARNINGS`.
     otherwise: Stop, and collect again. These steps would replace newer data.
   - role: protect
     each: active_jobs

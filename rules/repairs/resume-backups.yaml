@@ -39,7 +39,7 @@ steps:
     text: After the next scheduled time, verify that the job has run.
     on: "{node}"
     command: pvenode task list --typefilter vzdump --limit 5
-    expect: a task with that start time and the status `OK`.
+    expect: a task with that start time and the status `OK` or `WARNINGS`.
 examples:
   - name: the last run was three months ago
     base: guest-on-nas

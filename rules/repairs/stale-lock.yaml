@@ -84,8 +84,8 @@ steps:
   - role: check
     text: "Check that {guest} has not been started since its rollback failed."
     on: "{node}"
-    command: "{tool} status {vmid}; pvenode task list --vmid {vmid} --limit 50"
-    expect: "`status: stopped`. The failed rollback is listed, and no later start has ended with `OK`."
+    command: "{tool} status {vmid}; pvenode task list --source all --vmid {vmid} --limit 50"
+    expect: "`status: stopped`. The failed rollback is listed, and no later start is running or has ended with `OK` or `WARNINGS`."
     otherwise: Stop, and save its new data first, because another rollback discards it.
     when: lock=rollback
   # A live import or restore runs the guest, which can outlive its task.

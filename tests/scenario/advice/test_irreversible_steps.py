@@ -220,7 +220,7 @@ def test_the_replica_of_an_erased_guest_is_protected_and_checked_before_a_backup
     report = example_case("restore-erased-guest", **{JOBS_FILE: JOB.replace("100", "200")})
     steps = [step.command or step.text for step in repair_of(report, "restore-erased-guest").steps]
     assert_in_order(
-        steps, "task list --vmid 200", "pvesr disable 200-0", "zfs list", "under a new ID", "enable the replication"
+        steps, "--source all --vmid 200", "pvesr disable 200-0", "zfs list", "under a new ID", "enable the replication"
     )
 
 
