@@ -3,7 +3,7 @@
 # The programs on a new Proxmox VE 7, 8 or 9 node: Debian's base system and the dependencies of the package proxmox-ve.
 programs: >-
   apt apt-cache apt-get arcstat awk bridge cat ceph ceph-bluestore-tool chmod chronyc corosync corosync-cfgtool corosync-cmapctl corosync-qdevice-tool
-  corosync-quorumtool cmp cp cut date df diff dmesg dmidecode dpkg du dumpe2fs e2fsck echo ethtool fallocate false file find findmnt fstrim fuser getent
+  corosync-keygen corosync-quorumtool cmp cp cut date df diff dmesg dmidecode dpkg du dumpe2fs e2fsck echo ethtool fallocate false file find findmnt fstrim fuser getent
   grep gzip ha-manager head hostname hostnamectl id ifreload ifup ip iscsiadm journalctl kill ls lsblk lscpu lslocks lsmod lspci
   lvconvert lvextend lvresize lvchange lvs lxc-stop mkdir mount multipath multipathd mv newaliases nvme openssl pct ping pkill
   postqueue printf proxmox-boot-tool ps pve-efiboot-tool

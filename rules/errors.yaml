@@ -160,7 +160,8 @@
   because: "/etc/corosync/authkey was missing"
   sample: "Could not open /etc/corosync/authkey: No such file or directory"
   fix:
-    - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
+    - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, or with `corosync-keygen` if there is none"
+      caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
 
 - id: corosync-key-truncated
   means: damaged
@@ -168,7 +169,8 @@
   because: "/etc/corosync/authkey was empty or truncated"
   sample: "Could only read 0 bits of minimum 1024 bits from /etc/corosync/authkey."
   fix:
-    - text: "Copy /etc/corosync/authkey from another node of the cluster[[ to {node}]], readable only by root"
+    - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, or with `corosync-keygen` if there is none"
+      caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
 
 - id: corosync-conf-syntax
   means: damaged

@@ -2,6 +2,7 @@
 # (pve-guest-common:src/PVE/ReplicationState.pm). The logs may end before that recovery.
 id: before-power-on
 steps:
+  - {include: guard-local-mode, when: local_nodes}
   - role: check
     when: may_be_overwritten
     unless: is_quorum_missing

@@ -3,19 +3,31 @@ stage: quorum
 goal: Start corosync[[ on {node}]].
 goal_many: Start corosync on {subjects}.
 goal_when:
-  - text: Copy the corosync authkey from a working node to {subjects}, and then start corosync.
+  - text: Generate a new corosync authkey on {subjects}, and then start corosync.
+    when: [lacks_key, is_only_member]
+  - text: Confirm that the separation of {subjects} is not intended, and save /etc/pve on both sides. Only then rejoin the cluster.
+    when: local_nodes
+  - text: Restore the corosync authkey on {subjects}, and then start corosync.
     when: lacks_key
 table: {Node: node}
 cautions:
-  - {text: "Do not generate a new key, because it would not match that of the other nodes.", when: lacks_key}
+  - {text: "Do not generate a new key if the cluster has other nodes, because it would not match theirs.", when: lacks_key, unless: is_only_member}
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
   stopped_when: corosync.conf was invalid
 steps:
+  # With its key, the node rejoins at its next boot, so the guards come first.
+  - {include: check-not-separated, when: lacks_key}
+  - {include: before-power-on, when: lacks_key}
+  - {include: create-corosync-key, when: [lacks_key, is_only_member]}
   - role: change
     when: lacks_key
-    text: Copy /etc/corosync/authkey from a working node or a backup to {node}, and make it readable only by root.
+    unless: is_only_member
+    text: Copy /etc/corosync/authkey to {node} from a working node or a backup, and make it readable only by root.
+  - role: change
+    when: [lacks_key, are_members_unknown]
+    text: If the key has no copy, and /etc/corosync/corosync.conf lists no other node than {node}, generate a key with `corosync-keygen`.
   - role: check
     text: Check the configuration of corosync.
     on: "{node}"

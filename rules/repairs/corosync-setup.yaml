@@ -1,6 +1,6 @@
 id: corosync-setup
 rules: [corosync-setup-broken]
-answers: [corosync-crashed, corosync-key-differs, corosync-exits-with-older-conf, corosync-exits-after-joining, corosync-conf-differs,
+answers: [corosync-crashed, corosync-key-differs, corosync-key-unusable, corosync-exits-with-older-conf, corosync-exits-after-joining, corosync-conf-differs,
   corosync-stopped, pmxcfs-without-corosync, node-cut-off, lost-quorum, start-without-quorum, link-disconnected, lrm-dead]
 subject: "{setup.fields.needs}"
 stage: quorum
@@ -19,6 +19,7 @@ tested:
   stopped_when: the node had rejoined the cluster
 steps:
   - {include: check-still-outside}
+  - {include: check-not-separated, when: setup.fields.problem=missing|key}
   - {include: before-power-on}
   - role: change
     when: setup.fields.actual=masked|disabled
@@ -41,7 +42,7 @@ steps:
     command: corosync -t -c /root/corosync.conf.new && cp /root/corosync.conf.new /etc/pve/corosync.conf
   - role: change
     when: setup.fields.peer
-    text: Copy {setup.fields.file} from {setup.fields.peer}. An existing file is kept as a numbered backup.
+    text: Copy {setup.fields.file} from {setup.fields.peer}, and keep any existing file as a numbered backup.
     on: "{node}"
     command:
       - scp -p -o HostName={setup.fields.peer_address} -o HostKeyAlias={setup.fields.peer} -o UserKnownHostsFile=/etc/pve/nodes/{setup.fields.peer}/ssh_known_hosts {setup.fields.peer}:{setup.fields.file} {setup.fields.file}.new
@@ -49,7 +50,7 @@ steps:
   - role: change
     when: setup.fields.problem=missing
     unless: setup.fields.peer
-    text: Copy {setup.fields.file} to {node} from a node on which corosync works, or from a backup.
+    text: Copy {setup.fields.file} to {node} from a working node or a backup.
   - role: change
     when: setup.fields.problem=rejected|rejected_everywhere
     unless: setup.fields.peer

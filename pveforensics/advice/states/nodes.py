@@ -124,7 +124,7 @@ def _node_facts(context: StateContext, node: NodeAtEnd, loss: Sequence[Finding])
 
 def find_stopped_corosync(context: StateContext) -> Iterator[Need]:
     """Yield a need for each running node whose corosync has crashed, or was stopped and is needed for quorum."""
-    findings = list(context.open_findings("corosync-crashed"))
+    findings = list(context.open_findings("corosync-crashed", "corosync-key-unusable"))
     if context.nodes_in(NodeState.NO_QUORUM):
         findings += context.open_findings("corosync-stopped")
     of_any_unit = context.open_findings("daemon-crashed", "inactive-daemon")

@@ -1,6 +1,6 @@
 """Decides what must be checked before a node rejoins the cluster or changes its network."""
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from functools import partial
 
 from pveforensics.advice.pacemaker import is_pacemaker_cluster
@@ -9,8 +9,10 @@ from pveforensics.advice.states.context import PMXCFS_DOWN, PMXCFS_HUNG, StateCo
 from pveforensics.common.grouping import group_by_key
 from pveforensics.index.rings import ring_memberships
 from pveforensics.model import NodeState
+from pveforensics.model.wording import sort_names
 from pveforensics.setup.dependencies.units import listed_service
 from pveforensics.setup.parts import ReplicationJob
+from pveforensics.timebase import FOREVER_US
 
 
 def rejoin_facts(context: StateContext, node: str, held_jobs: Collection[str] = ()) -> RepairFacts:
@@ -21,10 +23,14 @@ def rejoin_facts(context: StateContext, node: str, held_jobs: Collection[str] = 
         return {"is_pacemaker": True}  # Such a cluster has corosync, but no replication jobs.
     jobs = context.view.remember("endangering jobs", partial(_endangering_jobs, context))
     is_outside = node in context.without_quorum or context.is_off(node)
+    is_quorum_missing = bool(context.without_quorum) and not context.nodes_in(NodeState.ONLINE)
+    # Without quorum anywhere, the return of any node can reconnect all of them.
+    rejoining = context.nodes if is_quorum_missing else [node]
     return {
+        **_separation_facts(context, rejoining),
         "returning_node": node,
         "may_be_overwritten": jobs is None or any(job not in held_jobs for job in jobs.get(node, ())),
-        "is_quorum_missing": bool(context.without_quorum) and not context.nodes_in(NodeState.ONLINE),
+        "is_quorum_missing": is_quorum_missing,
         "is_cluster_node": True,
         "is_member": not is_outside and _is_listed_as_member(context, node),
     }
@@ -35,7 +41,26 @@ def guard_facts(context: StateContext, node: str, held_jobs: Collection[str]) ->
     if len(context.nodes) > 1:
         return rejoin_facts(context, node, held_jobs)
     history = context.case.history
-    return {"is_membership_unknown": not history.is_standalone and node not in history.backup_servers}
+    is_membership_unknown = not history.is_standalone and node not in history.backup_servers
+    return {**_separation_facts(context, [node]), "is_membership_unknown": is_membership_unknown}
+
+
+def _separation_facts(context: StateContext, nodes: Iterable[str]) -> RepairFacts:
+    """Return whether the cluster has other members, and the `local_nodes`, whose /etc/pve can differ from theirs."""
+    cluster = context.case.history.cluster
+    if cluster.is_from_corosync_conf and len(cluster.members) == len(context.nodes) == 1:
+        return {"is_only_member": True}
+    local_nodes = sort_names(node for node in nodes if _has_local_changes(context, node))
+    return {"local_nodes": local_nodes, "are_members_unknown": len(cluster.members) < 2}
+
+
+def _has_local_changes(context: StateContext, node: str) -> bool:
+    """Return whether pmxcfs has run in local mode, and has not been connected to that of another node since."""
+    local_starts = [at for at, _ in context.view.dated_events(node, "pmxcfs_local_mode")]
+    if not local_starts:
+        return False
+    later = context.view.events_between(node, local_starts[-1].us, FOREVER_US, "pmxcfs_members")
+    return not any("," in group.fields["members"] for _, group in later)
 
 
 def _is_listed_as_member(context: StateContext, node: str) -> bool:

@@ -27,10 +27,11 @@ diagnose:
 avoid:
   - text: "Do not start guests with shared disks on this node, because they may also be running on another node"
 fix:
-  - text: "Stop the local pmxcfs process (`killall pmxcfs`), then start pve-cluster"
+  - text: "Stop the local pmxcfs process (`killall pmxcfs`), and then start pve-cluster"
     aim: prevent
     on: "{node}"
     command: "systemctl start pve-cluster"
+    caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
     while: lasting
 why: |
   Local mode is intended for repairs and for removing a node from a cluster. When the node rejoins, the configuration

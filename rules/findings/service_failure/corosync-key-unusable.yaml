@@ -29,9 +29,10 @@ diagnose:
     command: "ls -l /etc/corosync/authkey"
     expect: "a file of the same size as on the other nodes."
 avoid:
-  - text: "Do not generate a new key, because it would not match that of the other nodes"
+  - text: "Do not generate a new key if the cluster has other nodes, because it would not match theirs"
 fix:
-  - text: "Copy /etc/corosync/authkey from a working node[[ to {node}]], make it readable only by root, and then start corosync"
+  - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, or with `corosync-keygen` if there is none, and then start corosync"
+    caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
     aim: restore
     acts: [reconnect nodes]
 why: |

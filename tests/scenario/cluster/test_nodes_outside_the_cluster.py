@@ -160,6 +160,20 @@ def test_replication_is_held_before_the_old_node_of_a_recovered_guest_rejoins(fa
     assert commands.index("pvesr disable 100-0") < commands.index(reconnection)
 
 
+@pytest.mark.parametrize("was_local", [True, False])
+def test_the_key_is_copied_to_a_node_from_local_mode_only_after_its_database_is_saved(was_local):
+    cluster = EditedCluster()
+    deleted_key(cluster)
+    if was_local:
+        cluster.say("gamma", FAULT - 90, "pmxcfs", "[main] notice: forcing local mode (although corosync.conf exists)")
+
+    (repair,) = (each for each in cluster.analyze().repairs if each.procedure == "corosync-setup")
+
+    before_copy = "\n".join(step.command or step.text for step in repair.steps).partition("scp ")[0]
+    assert "should rejoin" in before_copy
+    assert ("sqlite3" in before_copy) is was_local
+
+
 def test_a_second_fault_of_the_same_day_has_its_repair_on_the_first_screen():
     cluster = EditedCluster()
     new_key(cluster)
