@@ -1571,7 +1571,7 @@
 
 - causes: task_failure
   effects: task_failure
-  cause_rules: restore-erased
+  cause_rules: [restore-erased, started-after-failed-restore]
   effect_rules: [task-failed, guest-start]
   shared: guest
   within: 1d

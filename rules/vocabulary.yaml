@@ -258,7 +258,9 @@ states:
     exited: {fields: guest type managed signal sender closed_by}
     erased: {fields: guest type outcome}
     unconfigured: {fields: guest volumes}
+    started_unrestored: {fields: guest type disks}
     partly_restored: {fields: guest type volumes shown_by}
+    volume_detached: {fields: guest type volumes names}
     powered_off_late: {fields: guest operation outcome took closed_by}
     stayed_off: {fields: why}
     unstarted: {fields: guest symptom managed down blocked_by cleared waits_for delay_s has_run undated}

@@ -81,6 +81,11 @@ def runs_twice(failure: Finding) -> bool:
     return failure.traits.harm in (FailureHarm.RUNS_TWICE, FailureHarm.SPLIT_BRAIN)
 
 
+def has_damaged_disks(failure: Finding) -> bool:
+    """Return whether the disks of a guest lack data, which no start brings back."""
+    return failure.traits.harm is FailureHarm.DAMAGES_DATA and failure.impact.effect == "data_lost"
+
+
 def is_loss_for_guests(failure: Finding) -> bool:
     """Return whether a node went down, or was without quorum or a storage for more than a moment."""
     if runs_twice(failure):

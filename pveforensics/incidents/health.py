@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 
 from pveforensics.history.nodes.last_period import CURRENT_US
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failure, runs_twice
+from pveforensics.incidents.failures import has_damaged_disks, is_failure, runs_twice
 from pveforensics.incidents.reported_outages import find_stated_outages
 from pveforensics.model import (
     NODE_ENDING_CLASSES,
@@ -114,9 +114,10 @@ def _outages_of(failure: Finding, outages: Outages) -> Sequence[Outage]:
 
 
 def _are_outages_over(failure: Finding, outages: Outages) -> bool:
-    """Return whether all that a failure stopped has worked again. A guest that runs twice works, and still does harm."""
+    """Return whether all that a failure stopped has worked again. A guest also runs twice, or on damaged disks."""
     own = _outages_of(failure, outages)
-    return bool(own) and not runs_twice(failure) and all(map(_is_proven_over, own))
+    outlasts_start = runs_twice(failure) or has_damaged_disks(failure)
+    return bool(own) and not outlasts_start and all(map(_is_proven_over, own))
 
 
 def _is_proven_over(outage: Outage) -> bool:

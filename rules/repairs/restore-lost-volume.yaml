@@ -5,8 +5,12 @@ starts: included
 goal: Check {loss.fields.volumes} of {label} for missing data, and keep any other copy of it.
 goal_many: Check the excluded volumes of {subjects} for missing data, and keep any other copy of them.
 cautions:
-  - Do not delete any older backup, replica or unused volume of {every_guest}, because it may be the last copy of that data.
+  - Do not delete any backup, replica or unused volume of {every_guest}, because it may be the last copy of that data.
 steps:
+  - role: protect
+    text: >-
+      Mark the backups of {every_guest} from before the restore as protected (Storage > Backups > Change Protection), so that no job prunes them.
+      One that is newer or older than the restored backup can have the missing data.
   - role: protect
     each: active_jobs
     text: Disable the replication of {guest}, because its next run can delete the replica of the previous volume.
@@ -18,6 +22,11 @@ steps:
     otherwise: Nothing has to be recovered, so skip to {next_step}.
     skip_past: recover
   - role: check
+    when: loss.fields.type=vzrestore
+    text: Check in the configuration of the last backup (Storage > Backups > Show Configuration) which volumes {every_guest} had.
+    expect: Their names have the ID of that guest.
+    otherwise: A volume of another ID was not deleted. Attach it again unless another guest uses it, and continue.
+  - role: check
     each: replica_nodes
     text: Check whether {item} still has a replica of the previous volume.
     on: "{item}"
@@ -27,8 +36,8 @@ steps:
   - role: protect
     name: recover
     text: >-
-      Copy the missing data from a replica, a snapshot of the storage or a file backup, and inform the users of {guest}.
-      If an older backup includes it, protect that backup and restore it under a new ID.
+      If another backup includes the missing data, restore that backup under a new ID, and copy the data from there.
+      Otherwise, copy it from a replica, a snapshot of the storage or a file backup. Inform the users of {guest}.
   - role: protect
     when: active_jobs
     text: Once the data is copied or you no longer need it, enable the replication of {every_guest} again.

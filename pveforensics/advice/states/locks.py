@@ -62,6 +62,7 @@ def _find_unfinished_write(tasks: Sequence[GuestRequest]) -> GuestRequest | None
     """Return the task that left the disks incomplete, unless the guest was replaced, removed or started since.
 
     A task that fails before it writes leaves no lock, and so refuses no later task.
+    A VM that was started after a failed restore or import has the repair `started-after-failed-restore`.
     """
     unfinished = last_failed = None
     for task in tasks:

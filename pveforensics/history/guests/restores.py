@@ -1,6 +1,6 @@
 """Finds the restores from a backup during a downtime, and whether they have discarded data."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from itertools import pairwise
 from typing import NamedTuple
 
@@ -15,11 +15,12 @@ from pveforensics.history.operations.record import GuestRequest
 from pveforensics.history.operations.stops import stop_request_at
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import distinct_lines, lines_of_rows
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import newest_time, row_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence, GoodBackup, Interval, Snapshot
 from pveforensics.model.incidents import LOSSLESS, LOSSY, UNPROVEN
 from pveforensics.model.outages import PREPARATION_US
+from pveforensics.model.wording import sort_names
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.task_types import REMOVING_TASKS, REPLACING_TASKS
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
@@ -29,14 +30,24 @@ _NEXT_COMMAND_S = 5
 _CREATING_TASKS = ("qmcreate", "vzcreate", "qmrestore", "vzrestore")
 _TIME_IN_ARCHIVE = LazyPattern(r"(\d{4})[_-](\d\d)[_-](\d\d)[-T](\d\d)[_:](\d\d)[_:](\d\d)(Z?)")
 """The name of a file has the local time, and that of a snapshot on a Proxmox Backup Server has UTC."""
+_OWNER = LazyPattern(r"[:/](\d+)/[^/]+$|[:/](?:vm|base|subvol|basevol)-(\d+)-[^/]*$|:pm-\w+_(\d+)$")
+"""The ID that a volume belongs to is the name of its directory, or else part of its own name. A LUN has none."""
 
 
 class ExcludedVolumes(NamedTuple):
-    """The volumes that were deleted for a restore, and that the last backup left out. Only its log confirms that."""
+    """The volumes that a restore has not brought back. `is_logged` is true if a log confirms that."""
 
-    keys: Sequence[str]
+    names: Sequence[str]
     evidence: tuple[Evidence, ...]
     is_logged: bool
+
+
+class _BackupContents(NamedTuple):
+    """What the log of a backup lists. It names the volume of an excluded key only for a VM, and `included` only for a CT."""
+
+    excluded: Mapping[str, str]
+    included: frozenset[str]
+    evidence: tuple[Evidence, ...]
 
 
 def judge_restore(view: TimelineIndex, down: Interval) -> str:
@@ -66,50 +77,116 @@ def _last_backup_before(view: TimelineIndex, restore: GuestRequest) -> GoodBacku
 
 
 def find_excluded_volumes(view: TimelineIndex, restore: GuestRequest) -> ExcludedVolumes | None:
-    """Return the volumes of a guest that a successful restore has not brought back.
+    """Return the keys of the volumes that were deleted for a successful restore, and that its backup does not have.
 
-    A restore over a container deletes all of its volumes, and creates the excluded ones empty
+    A restore over a container deletes all of its own volumes, and creates the excluded ones empty
     (pve-container:src/PVE/API2/LXC.pm). One over a VM keeps them as unused disks, so only a deletion loses them.
     """
-    earlier = [task for task in requests_between(view, restore.guest, 0, restore.at.us - 1) if task.has_succeeded]
-    backup = _last_backup_before(view, restore)
-    if not _has_replaced_volumes(view, restore, earlier, backup):
+    earlier = _earlier_tasks(view, restore)
+    if not _has_replaced_volumes(view, restore, earlier):
         return None
-    logged = _exclusions_in_log(view, restore.guest, backup) if backup else None
-    # A volume that was given to another guest after the backup survives the restore.
-    if backup and logged and any(task.type == "move_volume" and task.at > backup.at for task in earlier):
-        logged = logged._replace(is_logged=False)
-    excluded = logged or _exclusions_in_configuration(view, restore)
-    return excluded if excluded.keys else None
+    saved = _time_of_archive(view, restore)
+    last = _last_backup_before(view, restore)
+    newest = _contents_of_backup(view, restore.guest, last.at) if last else None
+    restored = _contents_of_backup(view, restore.guest, saved) if saved else None
+    if saved and restored:
+        excluded = _exclusions_in_log(view, restore, restored, newest)
+        # A volume that was given to another guest after the backup survives the restore.
+        if any(task.type == "move_volume" and task.at > saved for task in earlier):
+            excluded = excluded._replace(is_logged=False)
+    else:
+        excluded = _exclusions_in_configuration(view, restore, newest)
+    return excluded if excluded.names else None
 
 
-def _has_replaced_volumes(
-    view: TimelineIndex, restore: GuestRequest, earlier: Sequence[GuestRequest], backup: GoodBackup | None
-) -> bool:
+def find_detached_volumes(view: TimelineIndex, restore: GuestRequest) -> ExcludedVolumes | None:
+    """Return the volumes that a restored guest no longer has, and that were not deleted because it does not own them."""
+    if not _has_replaced_volumes(view, restore, _earlier_tasks(view, restore)):
+        return None
+    last = _last_backup_before(view, restore)
+    saved = _time_of_archive(view, restore) or (last.at if last else None)
+    contents = _contents_of_backup(view, restore.guest, saved) if saved else None
+    volumes = _spared_volumes(view, restore)
+    if contents:
+        volumes += (volume for volume in contents.excluded.values() if _is_foreign(volume, restore.guest))
+    disks = setup_of(view).disks(restore.guest, newest_time(view)).value or ()
+    attached = {f"{disk.storage}:{disk.volume}" for disk in disks}
+    detached = [volume for volume in volumes if volume not in attached]
+    return ExcludedVolumes(detached, contents.evidence if contents else (), is_logged=True) if detached else None
+
+
+def _earlier_tasks(view: TimelineIndex, restore: GuestRequest) -> list[GuestRequest]:
+    return [task for task in requests_between(view, restore.guest, 0, restore.at.us - 1) if task.has_succeeded]
+
+
+def _has_replaced_volumes(view: TimelineIndex, restore: GuestRequest, earlier: Sequence[GuestRequest]) -> bool:
     """Return whether volumes with data were deleted by a restore, or by the last of the `earlier` tasks."""
     if earlier and earlier[-1].type in REMOVING_TASKS:
         return is_same_guest(view, earlier[-1], restore)
-    had_data = earlier[-1].type not in _CREATING_TASKS if earlier else backup is not None
+    had_data = earlier[-1].type not in _CREATING_TASKS if earlier else _last_backup_before(view, restore) is not None
     return restore.type == "vzrestore" and had_data and not _is_from_other_guest(view, restore)
 
 
-def _exclusions_in_log(view: TimelineIndex, guest: str, backup: GoodBackup) -> ExcludedVolumes | None:
-    """Return what a backup left out, or None if the bundle lacks its log."""
+def _is_foreign(volume: str, guest: str) -> bool:
+    """Return whether a known volume outlives a guest, which frees only its own (qemu-server:src/PVE/QemuServer.pm)."""
+    owner = _OWNER.search(volume)
+    return bool(volume) and not (owner and guest.partition(":")[2] in owner.groups())
+
+
+def _spared_volumes(view: TimelineIndex, restore: GuestRequest) -> list[str]:
+    """Return the volumes of another ID that the restore of a container, or the deletion before it, has logged."""
+    removals = [task for task in _earlier_tasks(view, restore)[-1:] if task.type in REMOVING_TASKS]
+    logs = (log for task in (*removals, restore) for log in task_logs_by_upid(view, task.node).get(task.upid, ()))
+    return list(dict.fromkeys(volume for log in logs for volume in log.fields.get("spared_volumes", "").split()))
+
+
+def _contents_of_backup(view: TimelineIndex, guest: str, saved: Instant) -> _BackupContents | None:
+    """Return what the backup of this time has, or None if the bundle lacks its log."""
     rows = ((dump, row) for dump in view.dumps("backup_states") for row in dump.rows if row["guest"] == guest)
     for dump, row in rows:
         began = row_time(view, dump.node, row["at"])
-        if began and abs(began.us - backup.at.us) <= SAME_END_US:
+        if began and abs(began.us - saved.us) <= SAME_END_US:
             line = {"line": row["excluded_line"], "text": row["excluded_text"]} if "excluded" in row else row
-            return ExcludedVolumes(row.get("excluded", "").split(), lines_of_rows(dump, line), is_logged=True)
+            entries = (entry.partition("=") for entry in row.get("excluded", "").split())
+            excluded = {key: volume for key, _, volume in entries}
+            return _BackupContents(excluded, frozenset(row.get("included", "").split()), lines_of_rows(dump, line))
     return None
 
 
-def _exclusions_in_configuration(view: TimelineIndex, restore: GuestRequest) -> ExcludedVolumes:
-    """Return the mount points without a backup in the restored configuration. They can also have been added later."""
+def _exclusions_in_log(
+    view: TimelineIndex, restore: GuestRequest, restored: _BackupContents, newest: _BackupContents | None
+) -> ExcludedVolumes:
+    """Return what the restored backup left out, or else the mount points that only the newest backup lists."""
+    keys = [key for key, volume in restored.excluded.items() if not _is_foreign(volume, restore.guest)]
+    if not keys and newest and restored.included:
+        # Somebody may have removed them again before the restore.
+        added = {*newest.excluded, *newest.included} - restored.included
+        return ExcludedVolumes(sort_names(added), newest.evidence, is_logged=False)
+    spared = _spared_volumes(view, restore)
+    # No log shows under which key a spared volume was mounted, so only their number can rule out a loss.
+    are_all_spared = len(spared) >= len({*keys, *restored.included} - {"rootfs"})
+    return ExcludedVolumes(() if spared and are_all_spared else keys, restored.evidence, is_logged=not spared)
+
+
+def _exclusions_in_configuration(
+    view: TimelineIndex, restore: GuestRequest, newest: _BackupContents | None
+) -> ExcludedVolumes:
+    """Return what the configuration excludes from backups, after the restore or as of the newest backup.
+
+    Neither proves what the restored backup has, because the option can have been changed at any time.
+    """
     guest = setup_of(view).guest(restore.guest, restore.end or restore.at).value
-    mounts = [disk for disk in guest.disks if disk.kind == "mount" and not disk.is_backed_up] if guest else []
-    lines = distinct_lines(*(disk.evidence for disk in mounts))
-    return ExcludedVolumes([disk.key for disk in mounts], lines, is_logged=False)
+    disks = guest.disks if guest else ()
+    mounts = [disk for disk in disks if disk.kind == "mount" and not disk.is_backed_up]
+    if mounts:
+        own = [disk for disk in mounts if not _is_foreign(f"{disk.storage}:{disk.volume}", restore.guest)]
+        lines = distinct_lines(*(disk.evidence for disk in own))
+        return ExcludedVolumes([disk.key for disk in own], lines, is_logged=False)
+    if newest is None:
+        return ExcludedVolumes((), (), is_logged=False)
+    configured = {disk.key for disk in disks}
+    missing = [key for key in _exclusions_in_log(view, restore, newest, None).names if key not in configured]
+    return ExcludedVolumes(missing, newest.evidence, is_logged=False)
 
 
 def _has_all_writes(view: TimelineIndex, down: Interval, stopped: Instant, backup: GoodBackup) -> bool:

@@ -1,13 +1,17 @@
 id: restore-may-have-lost-volume
 class: service_failure
-title: "The restore of {guests}[[ on {node}]] possibly emptied {loss.fields.volumes}"
-summary: "{guests} was restored[[ on {node}]] at {loss.start}, and its configuration excludes {loss.fields.volumes} from backups. A restore replaces each excluded mount point with an empty volume."
+title: "The restore of {guests}[[ on {node}]] possibly did not bring back {loss.fields.volumes}"
+summary: "{guests} was restored[[ on {node}]] at {loss.start}, from a backup that possibly lacks {loss.fields.volumes}. {loss.fields.type}."
+phrases:
+  loss.fields.type:
+    vzrestore: "A restore deletes the volumes of a container, and brings back only the data in its backup"
+    qmrestore: "The deletion of the VM before the restore also removed its disks"
 headline:
   subject: "{guests}"
   says: "possibly lost the data of {loss.fields.volumes} in a restore"
-  because: "the configuration excludes that data from backups"
-  because_many: "the configurations exclude that data from backups"
-  consequence: "A restore replaces each excluded mount point with an empty volume."
+  because: "its backups did not always include that data"
+  because_many: "their backups did not always include that data"
+  consequence: "{loss.fields.type}."
 check: {name: "Restores of containers with mount points that have no backup", fallback: true}
 course: event
 criticality: high
@@ -21,7 +25,7 @@ prevent:
   - text: "Enable the Backup option of {loss.fields.volumes} of {guests}, and restore backups under a new ID"
 why: |
   A backup has only the mount points with `backup=1`, and a restore over a container deletes all of its volumes.
-  Without the log of the backup, only the collected configuration shows which were excluded.
+  Without the log of the restored backup, only the configuration or the log of another backup suggests which were excluded.
 not_to_confuse:
   - "A mount point that was added or excluded after the restore."
 references:

@@ -1,7 +1,7 @@
 id: restore-lost-volume
 class: task_failure
 title: "The restore of {guests}[[ on {node}]] did not bring back {loss.fields.volumes}"
-summary: "{guests} was restored[[ on {node}]] at {loss.start}. Its last backup had excluded {loss.fields.volumes}. {loss.fields.type}."
+summary: "{guests} was restored from a backup[[ on {node}]] at {loss.start}. That backup had excluded {loss.fields.volumes}. {loss.fields.type}."
 phrases:
   loss.fields.type:
     vzrestore: "A restore replaces each excluded mount point with an empty volume"
@@ -26,9 +26,10 @@ prevent:
   - text: "Enable the Backup option of {loss.fields.volumes} of {guests}, and restore backups under a new ID"
 why: |
   A backup has only the mount points with `backup=1`, and no disks with `backup=0`. A restore over a container deletes
-  all of its volumes, as does the deletion of any guest.
+  all of its volumes, as does the deletion of any guest. Only the log of the restored backup shows what that has.
 not_to_confuse:
   - "A bind mount, whose data stays on the host."
+  - "A LUN or a volume of another ID, which is only detached."
   - "A restore over a VM, which keeps an excluded disk as an unused one."
 references:
   - https://pve.proxmox.com/pve-docs/chapter-vzdump.html
@@ -44,6 +45,9 @@ examples:
         Mar 14 02:15:00 alpha pvedaemon[1501]: <ada@pve> end task UPID:alpha:0000C378:0052B3E0:69B4C378:vzrestore:200:ada@pve: OK
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     files:
+      "alpha/var/log/pve/tasks/8/UPID:alpha:0000C378:0052B3E0:69B4C378:vzrestore:200:ada@pve:": |
+        restoring 'local:backup/vzdump-lxc-200-2026_03_14-02_09_00.tar.zst' now..
+        TASK OK
       "alpha/var/log/pve/tasks/C/UPID:alpha:0000C33C:00529C70:69B4C33C:vzdump:200:ada@pve:": |
         INFO: starting new backup job: vzdump 200 --storage local --mode stop
         INFO: Starting Backup of VM 200 (lxc)
@@ -64,6 +68,9 @@ examples:
         Mar 14 02:15:00 alpha pvedaemon[1501]: <ada@pve> end task UPID:alpha:0000C378:0052B3E0:69B4C378:vzrestore:200:ada@pve: OK
         Mar 14 02:30:00 alpha CRON[2201]: (root) CMD (true)
     files:
+      "alpha/var/log/pve/tasks/8/UPID:alpha:0000C378:0052B3E0:69B4C378:vzrestore:200:ada@pve:": |
+        restoring 'local:backup/vzdump-lxc-200-2026_03_14-02_09_00.tar.zst' now..
+        TASK OK
       "alpha/var/log/pve/tasks/C/UPID:alpha:0000C33C:00529C70:69B4C33C:vzdump:200:ada@pve:": |
         INFO: starting new backup job: vzdump 200 --storage local --mode stop
         INFO: Starting Backup of VM 200 (lxc)

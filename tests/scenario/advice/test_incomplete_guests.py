@@ -4,6 +4,8 @@ import pytest
 from support.bundles.storage_logs import FILES, NODE, analyzed, procedures, task
 from support.checks.invariants import find_contradictions
 
+from pveforensics.rulepack import load_pack
+
 CONFIG = f"{NODE}/qemu-server/100.conf"
 
 
@@ -56,12 +58,29 @@ def test_an_unlock_does_not_complete_the_disks(lines):
 
 
 @pytest.mark.parametrize("kind", ["qmcreate", "qmrestore", "qmstart", "qmdestroy"])
-def test_a_later_success_settles_it(kind):
+def test_a_later_success_settles_it_unless_it_is_only_a_start(kind):
     report = analyzed(*broken_copy(), *REFUSED, *task(2000, kind, 100), *OTHER_ERROR)
     assert "incomplete-guest" not in procedures(report)
+    assert ("started-after-failed-restore" in procedures(report)) is (kind == "qmstart")
 
 
 def test_a_start_that_was_refused_during_a_restore_shows_no_lasting_lock():
     restore = failed(999, "qmrestore", "no such backup")
     report = analyzed(*restore, *failed(1000, "qmstart", "VM is locked (create)"))
     assert "incomplete-guest" not in procedures(report)
+
+
+def test_every_check_of_a_task_list_counts_warnings_as_a_success():
+    steps = [step for procedure in load_pack().procedures for step in procedure.steps]
+    listings = [step for step in steps if any("pvenode task list" in command for command in step.commands)]
+    about_success = [step for step in listings if "`OK`" in step.expect]
+    assert len(about_success) >= 6
+    assert [step.text for step in about_success if "`WARNINGS`" not in step.expect] == []
+
+
+@pytest.mark.parametrize(("status", "is_repeated"), [("WARNINGS: 1", False), ("start failed: got timeout", True)])
+def test_a_rollback_is_repeated_only_if_no_start_has_succeeded(status, is_repeated):
+    rollback = failed(100, "qmrollback", "received interrupt")
+    refused = failed(1000, "qmstart", "VM is locked (rollback)")
+    report = analyzed(*rollback, *refused, *failed(2000, "qmstart", status), *OTHER_ERROR)
+    assert ("incomplete-guest" in procedures(report)) is is_repeated

@@ -4,7 +4,7 @@ import pytest
 from support.bundles.pve import words_of
 from support.bundles.repair_logs import GUEST
 from support.bundles.task_logs import CONTAINER_FILE, TaskLog
-from support.checks.case_facts import cause_rule, fields_of, guests_out
+from support.checks.case_facts import cause_rule, fields_of, found_status, guests_out
 
 VM_FILE = "alpha/etc/pve/nodes/alpha/qemu-server/100.conf"
 WITH_DISK = f"{GUEST}scsi0: fast:vm-100-disk-0,size=8G\n"
@@ -216,3 +216,70 @@ def test_a_storage_that_lacks_only_its_entry_was_not_destroyed(name, status, out
     log.run(200, 202, "lvmthinremove", name, status, output=output)
     log.run(800, 801, "qmstart", 100, NO_STORAGE)
     assert not fields_of(log.analyze(), "destroyed")
+
+
+COPY_FAILED = "command '/usr/bin/pbs-restore --repository a@pbs@pbs:main' failed: exit code 255"
+UNRESTORED = "started-after-failed-restore"
+
+
+def started_after(status, configuration, kind="qmrestore", *, has_existed=True):
+    log = stopped_vm(configuration) if has_existed else TaskLog()
+    log.others[VM_FILE] = configuration
+    log.run(200, 400, kind, 100, status)
+    if status == "live-restore failed":
+        log.say(204, "systemd[1]: Started 100.scope.")
+        log.say(399, "systemd[1]: 100.scope: Deactivated successfully.")
+    log.run(410, 415, "qmstart", 100)
+    return log
+
+
+@pytest.mark.parametrize(
+    ("status", "configuration", "kind", "has_existed", "disks"),
+    [
+        ("live-restore failed", WITH_DISK, "qmrestore", True, "incomplete"),
+        ("live-restore failed", WITH_DISK, "qmrestore", False, "incomplete"),
+        ("live-restore failed", WITH_DISK, "qmcreate", False, "incomplete"),
+        (COPY_FAILED, "memory: 128\n", "qmrestore", True, "deleted"),
+        (COPY_FAILED, "memory: 2048\nide2: local:iso/rescue.iso,media=cdrom\n", "qmrestore", True, "deleted"),
+        (COPY_FAILED, "", "qmrestore", True, "deleted"),
+    ],
+    ids=["live", "new ID", "import", "placeholder", "rescue image", "only logs"],
+)
+def test_a_start_does_not_settle_a_failed_restore(status, configuration, kind, has_existed, disks):
+    found = started_after(status, configuration, kind, has_existed=has_existed).analyze()
+    assert [state["disks"] for state in fields_of(found, "started_unrestored")] == [disks]
+    assert found_status(found) == "ongoing"
+    (repair,) = found.repairs
+    roles = [step.role for step in repair.steps]
+    assert repair.procedure == UNRESTORED
+    assert roles[: roles.index("change")].count("protect") == (2 if disks == "incomplete" else 1)
+
+
+@pytest.mark.parametrize(
+    ("status", "later"),
+    [
+        (COPY_FAILED, ""),
+        ("storage 'pbs' is not online", ""),
+        ("live-restore failed", "qmrestore"),
+        ("live-restore failed", "qmdestroy"),
+    ],
+    ids=["disks attached again", "refused", "restored", "removed"],
+)
+def test_a_started_vm_with_complete_disks_needs_no_restore(status, later):
+    log = started_after(status, WITH_DISK)
+    if later:
+        log.run(500, 510, "qmstop", 100)
+        log.run(520, 600, later, 100, "WARNINGS: 1")
+    found = log.analyze()
+    assert not fields_of(found, "started_unrestored") + fields_of(found, "erased")
+    assert UNRESTORED not in {repair.procedure for repair in found.repairs}
+
+
+def test_the_start_of_a_container_shows_that_it_has_a_root_disk_again():
+    log = TaskLog()
+    log.run(100, 110, "vzshutdown", 200)
+    log.run(200, 400, "vzrestore", 200, "unable to restore CT 200 - command 'tar xpf -' failed: exit code 2")
+    log.run(500, 505, "vzstart", 200, "WARNINGS: 1")
+    log.others[CONTAINER_FILE] = ""
+    found = log.analyze()
+    assert not fields_of(found, "started_unrestored") + fields_of(found, "erased")

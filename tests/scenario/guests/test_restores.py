@@ -188,3 +188,88 @@ def test_a_restore_under_an_unused_id_loses_no_mount_point(nodes):
     nodes.lines["alpha"] = [line for line in nodes.lines["alpha"] if "200" not in line[1]]
     case = nodes.task(5300, "restore", 200).task(5400, "start", 200).analyze()
     assert not fields_of(case, "partly_restored")
+
+
+ROOTFS = "including mount point rootfs ('/') in backup"
+INCLUDED = "including mount point mp2 ('/srv') in backup"
+EXCLUDED = "excluding volume mount point mp2 ('/srv') from backup (disabled)"
+OLDER_ARCHIVES = ["pbs:backup/ct/200/2026-03-14T00:10:00Z", "nas:backup/vzdump-lxc-200-2026_03_14-00_10_00.tar.zst"]
+
+
+def restore_older_backup(nodes, older, newer, *output):
+    """Back up CT 200 twice, with these lines about its mount points, and restore it with this `output`."""
+    for at, time, lines in ((600, "00:10:00", older), (4000, "01:06:40", newer)):
+        nodes.backup(at, 200)
+        if lines is not None:
+            start = ("Starting Backup of VM 200 (lxc)", f"Backup started at 2026-03-14 {time}", "status = running")
+            add_task_log(nodes, at, "vzdump", 200, "\n".join(f"INFO: {each}" for each in (*start, ROOTFS, *lines)))
+    if output:
+        add_task_log(nodes, 5300, "vzrestore", 200, "\n".join(output))
+    return nodes.task(5000, "stop", 200).task(5300, "restore", 200).task(5400, "start", 200).analyze()
+
+
+def losses_of(case):
+    return [(state["volumes"], state["shown_by"]) for state in fields_of(case, "partly_restored")]
+
+
+@pytest.mark.parametrize("archive", OLDER_ARCHIVES)
+@pytest.mark.parametrize(
+    ("older", "newer", "losses"),
+    [
+        ([EXCLUDED], [INCLUDED], [("mp2", "log")]),
+        ([INCLUDED], [EXCLUDED], []),
+        ([], [INCLUDED], [("mp2", "configuration")]),
+    ],
+    ids=["enabled later", "disabled later", "added later"],
+)
+def test_the_restored_backup_decides_which_mount_points_are_lost(nodes, archive, older, newer, losses):
+    case = restore_older_backup(nodes, older, newer, f"restoring '{archive}' now..")
+    assert losses_of(case) == losses
+    first_roles = [repair.steps[0].role for repair in case.repairs if repair.procedure == "restore-lost-volume"]
+    assert first_roles == ["protect"] * len(losses)
+
+
+@pytest.mark.parametrize("output", [(), (f"restoring '{OLDER_ARCHIVES[0]}' now..",)], ids=["unknown", "no log"])
+@pytest.mark.parametrize(
+    ("option", "newer", "losses"), [("", INCLUDED, [("mp2", "configuration")]), (",backup=1", EXCLUDED, [])]
+)
+def test_without_its_log_the_restored_configuration_outranks_the_last_backup(nodes, output, option, newer, losses):
+    nodes.files["alpha/etc/pve/nodes/alpha/lxc/200.conf"] += f"mp2: data:200/vm-200-disk-1.raw,mp=/srv{option}\n"
+    assert losses_of(restore_older_backup(nodes, None, [newer], *output)) == losses
+
+
+@pytest.mark.parametrize(
+    ("volume", "is_lost"),
+    [
+        ("tank:vm-9999-disk-0", False),
+        ("tank:vm-1000-disk-0", False),
+        ("san:0.0.100.scsi-36001405", False),
+        ("data:9999/vm-100-disk-1.raw", False),
+        ("tank:base-100-disk-0/vm-101-disk-0", False),
+        ("tank:vm-100-disk-1", True),
+        ("data:100/archive.qcow2", True),
+        ("tank:base-9000-disk-0/vm-100-disk-1", True),
+        ("drbd:pm-12cf742a_100", True),
+    ],
+)
+def test_the_deletion_of_a_vm_frees_only_its_own_volumes(nodes, volume, is_lost):
+    case = restore_from_server(nodes, 100, logged=f"exclude disk 'scsi1' '{volume}' (backup=no)", is_deleted=True)
+    assert losses_of(case) == ([("scsi1", "log")] if is_lost else [])
+    assert [state["volumes"] for state in fields_of(case, "volume_detached")] == ([] if is_lost else [volume])
+    assert ("restore-detached-volume" in {repair.procedure for repair in case.repairs}) is not is_lost
+
+
+def test_a_volume_that_is_attached_again_needs_no_step(nodes):
+    nodes.files["alpha/etc/pve/nodes/alpha/qemu-server/100.conf"] += "scsi1: data:9999/vm-9999-disk-0.raw,backup=0\n"
+    logged = "exclude disk 'scsi1' 'data:9999/vm-9999-disk-0.raw' (backup=no)"
+    assert not restore_from_server(nodes, 100, logged=logged, is_deleted=True).repairs
+
+
+@pytest.mark.parametrize(
+    ("other", "losses"), [([], []), ([INCLUDED.replace("mp2", "mp3")], [("mp2", "configuration")])]
+)
+def test_a_container_does_not_lose_the_volume_of_another_id(nodes, other, losses):
+    spared = "ignore deletion of 'tank:subvol-9999-disk-0', CT 200 isn't the owner!"
+    case = restore_older_backup(nodes, [EXCLUDED, *other], None, spared, f"restoring '{OLDER_ARCHIVES[0]}' now..")
+    assert losses_of(case) == losses
+    assert [state["volumes"] for state in fields_of(case, "volume_detached")] == ["tank:subvol-9999-disk-0"]

@@ -25,6 +25,7 @@ from pveforensics.sources.documents.dumps.tasks.task_steps import (
     details_of_resize,
     read_backup_pauses,
     removed_volumes,
+    spared_volumes,
     stage_of_restore,
 )
 from pveforensics.sources.documents.dumps.tasks.task_text import (
@@ -206,6 +207,7 @@ def _read_log(lines: tuple[str, ...], upid: dict[str, str], name: str) -> Docume
         fields["to_other_cluster"] = "yes"
     if not result and not any(map(_LIKE_AN_END.search, lines[-5:])):
         fields["breaks_off"] = "yes"
+    fields |= _details_of_deletion(lines, fields)
     fields |= _details_of_restore(lines, fields)
     fields |= _details_of_start(lines, fields)
     fields |= _details_of_failure(lines, fields)
@@ -235,6 +237,12 @@ def _details_of_start(lines: Sequence[str], fields: dict[str, str]) -> dict[str,
 def _details_of_restore(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
     """Return the `archive` of a restore whatever its result, or an empty mapping for any other task."""
     return {"archive": restored_archive(lines)} if fields["type"] in ("qmrestore", "vzrestore") else {}
+
+
+def _details_of_deletion(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:
+    """Return the `spared_volumes` of a task that deletes the volumes of a container, if it has any."""
+    spared = spared_volumes(lines) if fields["type"] in ("vzrestore", "vzdestroy") else ""
+    return {"spared_volumes": spared} if spared else {}
 
 
 def _details_of_failure(lines: Sequence[str], fields: dict[str, str]) -> dict[str, str]:

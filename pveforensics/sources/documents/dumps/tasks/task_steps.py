@@ -19,6 +19,7 @@ _BACKUP_STEP = LazyPattern(
 _WRITING_DISKS = LazyPattern(r"new volume ID is '|restoring '.*' now\.\.")
 _NOT_ENLARGED = "Failed to update the container's filesystem: "
 _REMOVED_VOLUME = LazyPattern(r'\s*Logical volume "(?P<name>[\w.+-]+)" successfully removed')
+_SPARED_VOLUME = LazyPattern(r"ignore deletion of '(?P<volume>[\w.-]+:[^'\s]+)', CT \d+ isn't the owner")
 _RESTORED = ("error after data was restored", "rescan volumes...")
 
 
@@ -64,6 +65,11 @@ def stage_of_restore(lines: Sequence[str]) -> str:
     if any(line.startswith(_RESTORED) for line in lines):
         return "copied"
     return "copying" if any(map(_WRITING_DISKS.match, lines)) else ""
+
+
+def spared_volumes(lines: Sequence[str]) -> str:
+    """Return the volumes that the removal of a container kept because they belong to another ID, separated by spaces."""
+    return " ".join(found["volume"] for found in map(_SPARED_VOLUME.match, lines) if found)
 
 
 def removed_volumes(lines: Sequence[str]) -> str:

@@ -76,14 +76,16 @@ _STATE_STEP = LazyPattern(
     rf"|Backup started at (?P<began>{_DATE})|status = (?P<status>running|stopped))"
 )
 _ARCHIVE = LazyPattern(
-    r"(?<=[ '])/[\w./-]{1,200}/vzdump-(?:lxc|qemu)-\d+-[\d_-]{1,20}\.(?:tar|tgz|vma)(?:\.(?:bz2|gz|lzo|zst))?(?![\w.-])"
+    r"(?<=[ '])(?:/[\w./-]{1,200}|[\w.-]{1,100}:backup)/vzdump-(?:lxc|qemu)-\d+-[\d_-]{1,20}"
+    r"\.(?:tar|tgz|vma)(?:\.(?:bz2|gz|lzo|zst))?(?![\w.-])"
 )
 _SNAPSHOT = LazyPattern(r"\b(?:vm|ct)/\d{1,9}/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ")
 _EXCLUDED_VOLUME = LazyPattern(
     r"INFO: (?:excluding volume mount point (?P<mount>mp\d+) "
-    r"|exclude disk '(?P<disk>[a-z]+\d+)' '[\w.-]+:[^']+' \(backup=no\))"
+    r"|exclude disk '(?P<disk>[a-z]+\d+)' '(?P<volume>[\w.-]+:[^'\s]+)' \(backup=no\))"
 )
 """Bind mounts and passed-through devices are excluded too, but nothing deletes them with their guest."""
+_INCLUDED_MOUNT = LazyPattern(r"INFO: including mount point (?P<mount>rootfs|mp\d+) ")
 _STANDARD_DUMP_DIRECTORY = LazyPattern(r"(?:/var/lib/vz|/mnt/pve/[\w.-]+)/dump")
 _MOST_START_LINES = 200
 _LONGEST_START_LINE = 2000
@@ -460,13 +462,16 @@ def read_backup_states(lines: Sequence[str], node: str) -> Iterator[UndatedSnaps
     """Yield a snapshot of whether each guest was running when its backup began: `guest`, `status` and local `at`.
 
     `excluded` has the keys of the volumes that the backup left out, and `excluded_line` and `excluded_text` cite one.
+    The key of a VM's disk is followed by `=` and its volume. `included` has the saved mount points of a container.
     """
     rows: list[dict[str, str]] = []
     guest = began = ""
     for number, line in enumerate(lines, 1):
         if rows and (volume := _EXCLUDED_VOLUME.match(line)):
-            keys = [*rows[-1].get("excluded", "").split(), volume["mount"] or volume["disk"]]
+            keys = [*rows[-1].get("excluded", "").split(), volume["mount"] or f"{volume['disk']}={volume['volume']}"]
             rows[-1].update(excluded=" ".join(keys), excluded_line=str(number), excluded_text=line.strip()[:300])
+        elif rows and (saved := _INCLUDED_MOUNT.match(line)):
+            rows[-1]["included"] = f"{rows[-1].get('included', '')} {saved['mount']}".lstrip()
         step = _STATE_STEP.match(line)
         if step is None:
             continue
