@@ -13,6 +13,7 @@ from pveforensics.resources import read_table
 
 _ALWAYS_SAFE = "pvesr disable "
 _ANY_PROCEDURE = "*"
+_WITHDRAWN_GOAL = "Analyze the bundle again, because this repair was withdrawn."
 _FIRST_WITH_REPAIRS = (0, 2, 1)
 """A build between two releases has the number of the earlier one, but a report with repairs is newer than 0.2.0."""
 
@@ -61,7 +62,9 @@ def withdraw_unsafe_repairs(document: schema.Document) -> schema.Document:
 
 def _withdraw(repair: schema.Repair, note: str) -> schema.Repair:
     safe = (step for step in repair.steps if (step.command or "").startswith(_ALWAYS_SAFE))
-    return replace(repair, steps=[*safe, schema.RepairStep(role="protect", text=f"Stop here. {note}")], afterward=[])
+    stop = schema.RepairStep(role="protect", text=f"Stop here. {note}")
+    # The goal is printed as the next step, and can be that advice in short.
+    return replace(repair, goal=_WITHDRAWN_GOAL, steps=[*safe, stop], afterward=[])
 
 
 def _withdraw_copies(steps: Sequence[schema.AdvisedStep], notes: Mapping[str, str]) -> Iterator[schema.AdvisedStep]:
@@ -117,7 +120,8 @@ def _note_for_repair(repair: schema.Repair, withdrawals: Iterable[_Withdrawal]) 
     """Return the note that replaces a stored repair, or an empty string if the repair is still valid."""
     for entry in withdrawals:
         is_concerned = not entry.procedures.isdisjoint((repair.procedure, _ANY_PROCEDURE))
-        if is_concerned and any(re.search(entry.pattern, f"{step.text} {step.command}") for step in repair.steps):
+        texts = (text for step in repair.steps for text in (f"{step.text} {step.command}", step.expect))
+        if is_concerned and any(re.search(entry.pattern, text) for text in texts):
             return write_note(entry.before, entry.flaw)
     return ""
 

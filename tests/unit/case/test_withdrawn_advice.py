@@ -224,3 +224,55 @@ def test_a_rename_on_an_invented_node_is_withdrawn(nodes: str, *, is_withdrawn: 
     text = f"Rename the leftover disks of VM 122 on {nodes} with the prefix `old-`"
     (step,) = parse_document(stored("foreign-copy-would-start", {"text": text}, "0.12.0")).steps
     assert (NOTE in step.remedy.text) == is_withdrawn
+
+
+def stored_repair(procedure: str, goal: str, step: dict[str, str]) -> dict[str, Any]:
+    steps = [{"role": "change", **step}]
+    repair = {"id": "r-1", "goal": goal, "procedure": procedure, "requires": [], "steps": steps}
+    return stored("vanished", {"text": "Check it"}, "0.13.0") | {"repairs": [repair]}
+
+
+@pytest.mark.parametrize(
+    ("procedure", "key", "words"),
+    [
+        ("corosync-down", "text", "Copy /etc/corosync/authkey from a working node or a backup to alpha, and make it"),
+        ("corosync-setup", "text", "Copy /etc/corosync/authkey from beta. An existing file is kept as a numbered"),
+        ("corosync-setup", "text", "Copy /etc/corosync/authkey to alpha from a node on which corosync works, or from"),
+        ("stale-lock", "expect", "The failed rollback is listed, and no later start has ended with `OK`."),
+        ("incomplete-guest", "expect", "and no later creation, restore, rollback or start has ended with `OK`."),
+        ("restore-erased-guest", "expect", "No restore or start has ended with `OK` since the failed restore."),
+        ("restore-lost-volume", "text", "If an older backup includes it, protect that backup and restore it under"),
+    ],
+)
+def test_the_harmful_repairs_of_0_13_are_withdrawn_with_their_goals(procedure: str, key: str, words: str) -> None:
+    goal = "Copy the corosync authkey from a working node to alpha, and then start corosync."
+    (repair,) = parse_document(stored_repair(procedure, goal, {"text": "Check it.", key: words})).repairs
+    assert [NOTE in step.text for step in repair.steps] == [True]
+    assert repair.goal != goal
+
+
+@pytest.mark.parametrize(
+    ("procedure", "step"),
+    [
+        ("corosync-down", {"text": "Start corosync, unless it was stopped for work that is still in progress."}),
+        ("stale-lock", {"text": "Check that the lock of VM 100 is unchanged.", "expect": "a `lock:` line."}),
+        ("repeat-migration", {"text": "Verify the migration.", "expect": "each new migration task ends with `OK`."}),
+    ],
+)
+def test_the_other_repairs_of_0_13_stay(procedure: str, step: dict[str, str]) -> None:
+    (repair,) = parse_document(stored_repair(procedure, "Repair it.", step)).repairs
+    assert (repair.goal, repair.steps[0].text) == ("Repair it.", step["text"])
+
+
+@pytest.mark.parametrize(
+    ("rule", "text"),
+    [
+        ("corosync-crashed", "Copy /etc/corosync/authkey from another node of the cluster to alpha, readable only by"),
+        ("corosync-key-unusable", "Copy /etc/corosync/authkey from a working node to alpha, make it readable only by"),
+        ("corosync-key-differs", "Copy /etc/corosync/authkey from a quorate node to alpha, and then restart corosync"),
+        ("cluster-file-system-local", "Stop the local pmxcfs process (`killall pmxcfs`), then start pve-cluster"),
+    ],
+)
+def test_the_unguarded_rejoins_of_0_13_are_withdrawn(rule: str, text: str) -> None:
+    (step,) = parse_document(stored(rule, {"text": text}, "0.13.0")).steps
+    assert NOTE in step.remedy.text
