@@ -24,7 +24,7 @@ EXCEPTIONS = {
         passed-device-stuck programs-crash-on-one-core zfs-panic card-hung
     """,
     "The guest is meant to stay stopped.": """
-        memory-nearly-exhausted memory-short no-process-started swap-not-usable pci-in-use
+        memory-nearly-exhausted memory-short no-process-started swap-not-usable pci-in-use started-after-failed-restore
     """,
     "The administrator has already decided on the stop, and the advice only makes it clean.": """
         lock-holder leftover-pve-guests start-unblocked-units shutdown-hung shutdown-blocked-without-lock
