@@ -66,7 +66,9 @@ class IncidentSteps:
         self._leading = _find_leading(case)
         self._lists = {sequence.incident: sequence.rows for sequence in case.sequences}
         self._rows = group_by_key((row.incident, row) for row in case.story)
-        self._ends = group_by_key((row.incident, row.end) for row in case.outages if row.end and not row.is_reported)
+        # An outage that lasted at least until some time is not known to have ended then.
+        ended = (row for row in case.outages if not row.is_reported and row.end_bound != "earliest")
+        self._ends = group_by_key((row.incident, row.end) for row in ended if row.end)
         self._explanations = {entry.incident: entry.explanation for entry in case.summary.incidents}
         self._findings = {finding.id: finding for finding in case.findings}
         self._members = {incident.id: incident.findings for incident in case.incidents}
