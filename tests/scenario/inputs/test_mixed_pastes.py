@@ -3,6 +3,7 @@
 import pytest
 from support.bundles.collected_state import PACK
 from support.checks.case_facts import headline_rules, printed_headline
+from support.command_line import run
 
 from pveforensics.model import BootManner
 from pveforensics.pipeline import analyze
@@ -42,6 +43,15 @@ def test_a_table_of_resources_shows_paused_vms_without_its_header(tmp_path, prom
     assert names == {"vm:210": "2fa", "vm:212": "mail.example.org"}
     nodes = {guest: finding.nodes for finding in case.findings for guest in finding.guests}
     assert nodes == {"vm:210": ("elm",), "vm:212": ("ash",)}
+
+
+def test_a_redacted_report_has_no_name_from_a_table_of_resources(tmp_path):
+    row = resource_row("qemu/210", "ledger", "elm", "io-error", pool="harvest")
+    (tmp_path / "pasted.txt").write_text(f"│ {' │ '.join(row)} │\n")
+    run("analyze", "pasted.txt", "--redact", "-o", "report.html", "--json", "report.json", cwd=tmp_path)
+    text = (tmp_path / "report.html").read_text() + (tmp_path / "report.json").read_text()
+    assert "io-error" in text
+    assert [name for name in ("ledger", "harvest") if name in text] == []
 
 
 HARMLESS = stamped(*(f"09:{minute:02}:00 pmxcfs[16]: [status] notice: received log" for minute in range(40)))

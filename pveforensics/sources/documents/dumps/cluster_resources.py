@@ -6,7 +6,7 @@ A filter such as grep removes the header, and the columns differ between release
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.documents.cut_lists import mark_cut
-from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, score_by_lines
+from pveforensics.sources.documents.dumps.command_output import CommandOutput, DumpDraft, cite_line, score_by_lines
 from pveforensics.sources.documents.dumps.dates import time_in_file_name
 from pveforensics.sources.documents.page import DocumentPage, DocumentReader
 from pveforensics.sources.readings import DocumentReading
@@ -30,7 +30,9 @@ def _read(page: DocumentPage) -> DocumentReading:
     for text in output.printed():
         if found := _ROW.match(text):
             row = {column: found[column] for column in ("vmid", "guest", "status")}
-            rows.append(((found["node"], _KINDS[found["type"]]), row | output.line_and_text()))
+            # The full row has a name, a pool and tags, which `--redact` could not tell apart without the header.
+            quoted = f"{found['type']}/{found['vmid']}: {found['status']}"
+            rows.append(((found["node"], _KINDS[found["type"]]), row | cite_line(output.number, quoted)))
     at = time_in_file_name(page.path)
     dumps = (DumpDraft(node=node, rows=own).finish(kind, at) for (node, kind), own in group_by_key(rows).items())
     return mark_cut(DocumentReading(snapshots=tuple(dumps)))
