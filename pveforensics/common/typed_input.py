@@ -6,7 +6,7 @@ Outputs get this through `masking.mask_secrets`.
 
 import functools
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 
 from pveforensics.common.command_lines import is_composed_command, shorten_command
 from pveforensics.common.lazy_pattern import LazyPattern
@@ -17,6 +17,9 @@ from pveforensics.resources import read_table
 _TABLE = read_table(__file__, "typed_input.toml")
 TYPED_INPUT_HINTS: tuple[str, ...] = tuple(_TABLE["hints"])
 
+_Form = tuple[list[str], LazyPattern, Callable[[re.Match[str]], str]]
+"""The strings of which a line must have one, the expression, and what replaces a match."""
+
 
 def may_hold_typed_input(lowercase: str) -> bool:
     """Return whether a lowercase text may have a command or a failed login."""
@@ -25,9 +28,18 @@ def may_hold_typed_input(lowercase: str) -> bool:
 
 def omit_typed_input(text: str) -> str:
     """Return a log line or its message with a mask in place of typed input. Doing this twice changes nothing more."""
+    return _omit(text, _FORMS)
+
+
+def omit_failed_logins(text: str) -> str:
+    """Return a log line with a mask in place of the name of a failed login, which can be a password."""
+    return _omit(text, _FORMS_BY_LIST["failed_logins"])
+
+
+def _omit(text: str, forms: Iterable[_Form]) -> str:
     if not may_hold_typed_input(text.lower()):
         return text
-    for needed, pattern, change in _FORMS:
+    for needed, pattern, change in forms:
         if any(map(text.__contains__, needed)):
             text = pattern.sub(change, text)
     return text
@@ -55,8 +67,11 @@ _SHOW_BY_LIST: Mapping[str, Callable[[str], str]] = {
     "withheld": lambda _: WITHHELD,
     "failed_logins": _shown_login,
 }
-_FORMS = tuple(
-    (needed.split("|"), LazyPattern(expression, re.MULTILINE), functools.partial(_with_shown_value, show))
+_FORMS_BY_LIST = {
+    name: [
+        (needed.split("|"), LazyPattern(expression, re.MULTILINE), functools.partial(_with_shown_value, show))
+        for needed, expression in _TABLE[name]
+    ]
     for name, show in _SHOW_BY_LIST.items()
-    for needed, expression in _TABLE[name]
-)
+}
+_FORMS = [form for forms in _FORMS_BY_LIST.values() for form in forms]

@@ -11,6 +11,7 @@ import numpy as np
 from pveforensics.common.log_masking import LogMasker
 from pveforensics.common.masking import UNIT
 from pveforensics.common.raw_lines import CONTINUATION
+from pveforensics.common.typed_input import omit_failed_logins
 from pveforensics.errors import UsageError
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.line import ParsedLine
@@ -197,7 +198,7 @@ class SpooledLog(NumberedFile):
         for entry in entries:
             self.writers.add(entry.host)
             self.hosts.setdefault(entry.host, len(self.hosts))
-            masked = self._masker.mask(entry.message)
+            masked = omit_failed_logins(self._masker.mask(entry.message))
             if masked != entry.message:
                 entry.logged, entry.message = entry.message, masked
         if entries:

@@ -194,3 +194,15 @@ def test_options_that_do_not_fit_are_refused(tmp_path, options, advice):
     done = run("timeline", str(bundle_of(tmp_path, {JOURNAL: written(ODD)})), *options, cwd=tmp_path)
     assert done.returncode == 2
     assert advice in done.stderr
+
+
+@pytest.mark.parametrize("options", [[], ["--redact"]])
+def test_a_password_that_was_typed_as_a_name_is_masked(tmp_path, options):
+    messages = [
+        "Invalid user Xk7pLtulip9 from 192.0.2.50 port 50000",
+        "authentication failure; rhost=::ffff:192.0.2.50 user=Xk7pLdaisy9@pam msg=Authentication failure",
+        "Failed password for root from 192.0.2.50 port 50001 ssh2",
+    ]
+    journal = written([entry(number, "sshd", text) for number, text in enumerate(messages)])
+    shown = export(bundle_of(tmp_path, {JOURNAL: journal}), *options)
+    assert re.findall(r"(?:user[ =]|password for )(\S+)", shown) == ["********", "********", "root"]
