@@ -268,7 +268,8 @@ Guest = Annotated[
     typer.Option(
         "--guest",
         metavar="GUEST",
-        help="Show only what happened to this guest, given as 105, vm:105, ct:200 or its name.",
+        help="Follow one guest, given as 105, vm:105, ct:200 or its name. "
+        "Only the brief leaves out other guests and accounts, so send only that to the owner.",
     ),
 ]
 Accept = Annotated[

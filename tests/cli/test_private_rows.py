@@ -98,11 +98,13 @@ def test_a_brief_has_the_rows_without_accounts_and_clients(plain):
     assert find_leaks({"brief": plain["brief.html"]}, *ACCOUNTS, *CLIENTS) == []
 
 
-def test_a_brief_about_one_guest_names_no_other(tmp_path):
+def test_a_brief_about_one_guest_names_no_other(plain, tmp_path):
     outputs = analyze(tmp_path, "--guest", "103")
     assert "An administrator stopped" in outputs["brief.html"]
     assert find_leaks({"brief": outputs["brief.html"]}, *ACCOUNTS, *CLIENTS, *OTHER_GUEST) == []
     assert {guest for row in rows_of(outputs) for guest in row["guests"]} == {"vm:103"}
+    warning = "Only the brief is for the guest's owner."
+    assert [warning in each[OUTPUTS[1]] for each in (outputs, plain)] == [True, False]
 
 
 def test_redaction_keeps_each_row_and_replaces_its_names(plain, redacted):
