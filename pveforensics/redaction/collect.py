@@ -60,6 +60,8 @@ class Collector:
         self.node_of_address: dict[str, str] = {}
         self.guests: dict[str, str] = {}
         self.networks: set[addresses.Network] = set()
+        self.names_by_row: defaultdict[str, set[str]] = defaultdict(set)
+        """The ordinary words that a reader found in the name fields of a row, by the text of that row."""
         self._already_read: set[Hashable] = set()
         self._readers: dict[str, Callable[[str], None]] = {
             "ip": self._add_address,

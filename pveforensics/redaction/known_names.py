@@ -10,12 +10,16 @@ from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
 from pveforensics.redaction.collect import KIND_OF_FIELD, Collector
 from pveforensics.redaction.forms import FORMS
 from pveforensics.redaction.values import collect_names
+from pveforensics.redaction.words import is_ordinary
 from pveforensics.sources.documents.dumps.queries import QUERY_COLUMNS
 from pveforensics.sources.read import Sources
 from pveforensics.sources.readings import Document, NodeNames, ScannedLog, Setting, UndatedSnapshot
 
 _SECTION = re.compile(r"(\w+)\.[\w-]+:(.+)")
 _ABSOLUTE_PATH = re.compile(r"(?<![\w/])/[\w./-]+")
+
+_KINDS_IN_ROWS = frozenset({"name", "guest", "host", "user", "storage", "pool", "group", "net", "mapping", "cluster"})
+_NAME_IN_CELL = re.compile(r"[\w.-]+")
 
 _GUEST_LISTS = {"qm_list": "vm", "pct_list": "ct"}
 _QUERY_FILE = re.compile(r"\bcommands/([a-z-]+)\.txt$")
@@ -144,6 +148,7 @@ def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> N
     for row in (snapshot.fields, *snapshot.rows):
         collect_from_columns(snapshot.kind, row, collector)
         _collect_from_section(snapshot.kind, row, collector)
+        _note_names_in_row(snapshot.kind, row, collector)
         name = row.get("name", "")
         if snapshot.kind in _GUEST_LISTS:
             collector.add_guest(row.get("guest", ""), f"{_GUEST_LISTS[snapshot.kind]}:{row.get('vmid')}")
@@ -159,6 +164,16 @@ def _collect_from_snapshot(snapshot: UndatedSnapshot, collector: Collector) -> N
         # Except for two built-in ones, the sections of a guest configuration are snapshots, which a person named.
         if snapshot.kind == "guest_config" and row.get("section", "").lower() not in ("pending", "special:cloudinit"):
             collector.add("text", row.get("section", ""))
+
+
+def _note_names_in_row(kind: str, row: Mapping[str, str], collector: Collector) -> None:
+    """Note the ordinary words in the columns that hold names, which identifies them in any layout of the row."""
+    declared = _KINDS_BY_SOURCE.get(kind, {})
+    columns = (each for each in row if declared.get(each, KIND_OF_FIELD.get(each, each)) in _KINDS_IN_ROWS)
+    names = _NAME_IN_CELL.findall(" ".join(row[column] for column in columns).lower())
+    text = row.get("_text") or row.get("text")
+    if text and (ordinary := set(filter(is_ordinary, names))):
+        collector.names_by_row[mask_secrets(text)] |= ordinary
 
 
 def _collect_from_section(kind: str, row: Mapping[str, str], collector: Collector) -> None:

@@ -51,7 +51,7 @@ def _by_field(declared: Mapping[str, str]) -> dict[str, TextOrigin]:
 
 _TABLE = read_table(__file__, "origins.toml")
 REPORT_ORIGINS = {name: _by_field(declared) for name, declared in _TABLE["report"].items()}
-_BY_CLASS = REPORT_ORIGINS | {name: _by_field(declared) for name, declared in _TABLE["whatif"].items()}
+_BY_CLASS = REPORT_ORIGINS | {name: _by_field(declared) for name, declared in _TABLE["other"].items()}
 _BY_NAME = _by_field(_TABLE["by_name"])
 
 

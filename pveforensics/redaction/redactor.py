@@ -202,7 +202,8 @@ class Redactor:
     @functools.cached_property
     def _replacer(self) -> Replacer:
         assign_pseudonyms(self.collector, self.name_map)
-        return Replacer(self.name_map, self.collector.found["text"], self.collector.spellings)
+        collector = self.collector
+        return Replacer(self.name_map, collector.found["text"], collector.spellings, collector.names_by_row)
 
     @functools.cached_property
     def _leak_check(self) -> LeakCheck:

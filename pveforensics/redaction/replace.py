@@ -5,7 +5,7 @@ import functools
 import re
 import urllib.parse
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
@@ -28,6 +28,7 @@ class Context(enum.Enum):
 
     QUOTE = enum.auto()  # A line of a file: only where its place says so.
     SENTENCE = enum.auto()  # A sentence of the program whose names are unknown: wherever it may be one.
+    TYPED = enum.auto()  # A note or an option, in which a person can have named anything: wherever it may be one.
     NAME = enum.auto()  # A field that holds names, or a path: wherever it stands alone.
     OUTPUT = enum.auto()  # A finished output: only where nothing else can stand.
 
@@ -88,7 +89,14 @@ def any_of(texts: Iterable[str]) -> re.Pattern[str]:
 class Replacer:
     """Replaces in one pass, the longest original first, so that no pseudonym is taken for an original."""
 
-    def __init__(self, name_map: NameMap, free_texts: Iterable[str] = (), spellings: Iterable[str] = ()) -> None:
+    def __init__(
+        self,
+        name_map: NameMap,
+        free_texts: Iterable[str] = (),
+        spellings: Iterable[str] = (),
+        names_by_row: Mapping[str, Container[str]] | None = None,
+    ) -> None:
+        self._names_by_row = names_by_row or {}
         self._spellings_of_names = frozenset(spellings)
         self._originals: defaultdict[str, list[Original]] = defaultdict(list)
         self._domains = tuple(f".{domain}" for domain in name_map.names.get("domain", {}))
@@ -172,25 +180,38 @@ class Replacer:
     def _is_name(self, text: str, hit: Hit, context: Context) -> bool:
         """Return whether a private name that is also an ordinary word, such as a node `backup`, is used as a name here.
 
-        In a finished output, only surrounding text that leaves no doubt counts. Elsewhere, likely surroundings, a known
-        domain after the word, or a form from which such a name is learned are enough. In a field that holds names, the
-        word always counts. In a sentence of this program, the name of a host, storage, pool, cluster or user is also
-        judged by the words next to it.
+        In a finished output, only surrounding text that leaves no doubt counts. In a field that holds names, the word
+        always counts. Elsewhere, its position must identify it. In a sentence of this program, the name of a host,
+        storage, pool, cluster or user is also judged by the words next to it, and so is any name in a note.
         """
         start, end, kind = hit.start, hit.end, hit.original.kind
         if context is Context.OUTPUT:
             return words.is_place_of_name(kind, text, start, end, only_certain=True)
-        has_domain = text[end : end + 256].lower().startswith(self._domains)
-        if (has_domain and kind in ("host", "guest")) or words.is_place_of_name(kind, text, start, end):
+        if context is Context.NAME or self._is_identified(kind, text, start, end):
             return True
-        if context is Context.NAME or (kind in ("host", "name") and words.is_short_name(text, start, end)):
-            return True
-        if any(first <= start and end <= last for first, last in self._places(text, kind)):
-            return True
+        if context is Context.TYPED:
+            return words.is_name_in_note(text, start, end)
         # A capital letter marks a word, unless the name is written that way.
         is_written_as_name = text[start:end].islower() or text[start:end] in self._spellings_of_names
         is_named_in_sentences = kind in ("host", "storage", "pool", "cluster", "user") and is_written_as_name
         return context is Context.SENTENCE and is_named_in_sentences and words.is_name_in_sentence(text, start, end)
+
+    def _is_identified(self, kind: str, text: str, start: int, end: int) -> bool:
+        """Return whether a reader, a known domain, the surrounding text or a form shows that a word is a name."""
+        if text[start:end].lower() in self._names_by_row.get(text, ()):
+            return True
+        if kind in ("host", "guest") and text[end : end + 256].lower().startswith(self._domains):
+            return True
+        if words.is_place_of_name(kind, text, start, end) or _is_only_short(kind, text, start, end):
+            return True
+        return any(first <= start and end <= last for first, last in self._places(text, kind))
+
+
+def _is_only_short(kind: str, text: str, start: int, end: int) -> bool:
+    """Return whether a name counts as a word only for its length, such as `ola`, and can mean nothing else here."""
+    if kind in ("host", "name"):
+        return words.is_short_name(text, start, end)
+    return kind in ("guest", "user") and not words.is_public_word(text[start:end].lower())
 
 
 def _stands_apart(text: str, hit: Hit) -> bool:

@@ -10,6 +10,7 @@ from msgspec.structs import astuple, replace
 
 from pveforensics import model
 from pveforensics.case import schema
+from pveforensics.collector.script import find_collected_file
 from pveforensics.model.changes import SECTION_KEY
 from pveforensics.redaction.collect import (
     KIND_OF_FIELD,
@@ -36,6 +37,7 @@ _FIELD_OF_ORIGIN = {
 }
 """The origins that are names of a known kind, each with the field of an event that holds the same kind."""
 _NAMES = frozenset({*_FIELD_OF_ORIGIN, TextOrigin.NAME, TextOrigin.GUEST_NAME, TextOrigin.CLUSTER})
+_CONTEXT_OF_ORIGIN = {TextOrigin.QUOTE: Context.QUOTE, TextOrigin.TYPED: Context.TYPED}
 _NAME_FIELDS = frozenset(KIND_OF_FIELD) | {"name", "target", "source", "from", "to", "left", "joined", "by"}
 WORD_FIELDS = frozenset({"type", "kind", "class", "mode", "verb", "action", "operation", "role", "state", "content"})
 _SENTENCE_FIELDS = frozenset({"why"})
@@ -73,7 +75,7 @@ def _context(origin: TextOrigin, text: str) -> Context:
         return Context.SENTENCE  # A realm or a word in the name of a job may also be the name of a node.
     if origin in _NAMES:
         return Context.NAME
-    return Context.QUOTE if origin is TextOrigin.QUOTE else Context.SENTENCE
+    return _CONTEXT_OF_ORIGIN.get(origin, Context.SENTENCE)
 
 
 def _is_fixed(origin: TextOrigin, text: str) -> bool:
@@ -212,6 +214,8 @@ class Rewriter:
             return dict(sorted((self.text(name, None, ""), self.value(each)) for name, each in mapping.items()))
         if key in ("timezones", "clock_offsets"):
             return dict(sorted((self.text(node, None, "node"), each) for node, each in mapping.items()))
+        if origin_of(owner, key) is TextOrigin.TYPED:  # Of the stored options, only --guest takes a name.
+            return {name: self.value(each, owner, key if name == "guest" else name) for name, each in mapping.items()}
         return {name: self.value(each, owner, name) for name, each in mapping.items()}
 
     def _struct(self, value: Struct) -> Struct:
@@ -231,7 +235,7 @@ class Rewriter:
 
     def _path(self, path: str) -> str:
         """Return a path in which the folders that people have named are names, and those of the system are not."""
-        standard = _STANDARD_PATH.search(path)
+        standard = _STANDARD_PATH.search(path) or find_collected_file(path)
         border = standard.start() if standard else len(path)
         return self._replacer.replace(path[:border], Context.NAME) + self.quote(path[border:])
 

@@ -18,6 +18,7 @@ _BEFORE_WORDS = frozenset(_TABLE["before_words"].split())
 _BEFORE_NAMES = frozenset(_TABLE["before_names"].split())
 _BEFORE_CLAUSES = (", which ", *(f"{verb} that " for verb in _TABLE["before_clauses"].split()))
 _AFTER_WORDS = frozenset(_TABLE["after_words"].split())
+_NAMED_THINGS = frozenset(_TABLE["named_things"].split())
 _TWO_LETTER_WORDS = frozenset(_TABLE["two_letter_words"].split())
 _STANDARD_UNITS = frozenset(_TABLE["standard_units"].split())
 _UNIT_FAMILIES = frozenset(_TABLE["unit_families"].split())
@@ -186,7 +187,8 @@ def is_public_domain(name: str) -> bool:
 @functools.cache
 def _places(kind: str, *, only_certain: bool) -> list[tuple[re.Pattern[str], re.Pattern[str]]]:
     """Return the pairs of patterns that come before and after a name of this kind, from `words.toml`."""
-    places = _TABLE["certain"].get(kind, []) + ([] if only_certain else _TABLE["likely"].get(kind, []))
+    likely = [*_TABLE["likely"].get(kind, []), *_TABLE["likely"]["any"]]
+    places = _TABLE["certain"].get(kind, []) + ([] if only_certain else likely)
     return [(re.compile(rf"(?:{before})\Z"), re.compile(after)) for before, after in places]
 
 
@@ -230,8 +232,7 @@ def is_name_in_sentence(text: str, start: int, end: int) -> bool:
     is_in_quotation = before.rfind("“") > before.rfind("”")
     if is_part_of_term or is_in_quotation:
         return False
-    previous = "".join(re.findall(r"(\w+) \Z", before.lower()))
-    following = "".join(re.findall(r"\A (\w+)", after.lower()))
+    previous, following = _neighbors(before, after)
     is_determined = previous in _BEFORE_WORDS and not before.lower().endswith(_BEFORE_CLAUSES)
     if is_determined or following in _AFTER_WORDS:
         return False
@@ -239,6 +240,26 @@ def is_name_in_sentence(text: str, start: int, end: int) -> bool:
         return True
     # If the program's own texts have the same three words in a row, the word is part of that wording.
     return not (previous and following and _is_own_phrase(f" {previous} {text[start:end].lower()} {following} "))
+
+
+def is_name_in_note(text: str, start: int, end: int) -> bool:
+    """Return whether a word that a person has typed may be a name.
+
+    People also write "the accounting VM", so the word stays only where it is plainly a common noun, as in "the backup
+    ran late", or a part of a fixed term such as `pve-cluster`.
+    """
+    before, after = text[max(0, start - _REACH) : start], text[end : end + _REACH]
+    term_start = "".join(re.findall(r"[\w/.-]+\Z", before))
+    term_end = "".join(re.findall(r"\A(?:[/.-]\w+)+", after))
+    if term_start or term_end:
+        return not is_own_text(f"{term_start}{text[start:end]}{term_end}".lower())
+    previous, following = _neighbors(before, after)
+    return following in _NAMED_THINGS or (previous not in _BEFORE_WORDS and following not in _AFTER_WORDS)
+
+
+def _neighbors(before: str, after: str) -> tuple[str, str]:
+    """Return the words that one space separates from a word, in lowercase. A missing one is empty."""
+    return "".join(re.findall(r"(\w+) \Z", before.lower())), "".join(re.findall(r"\A (\w+)", after.lower()))
 
 
 @functools.lru_cache(maxsize=2**12)

@@ -24,6 +24,15 @@ MESSAGES = {
         "       105 {}                 running    2048              32.00 1234",
     ],
     "ct201": ["201 running {}", "201        stopped    snapshot     {}   "],
+    "guest1": [
+        "pve-vm-9.0/100:28873:{}:running:0:1799507814:1:0:134217728",
+        "pve2.3-vm/103:0:{}:stopped:0:1798362443:1:U:134217728",
+    ],
+    "user1": [
+        "Started session-c6.scope - Session c6 of User {}.",
+        "account {} has password changed in future",
+        "pam_unix(passwd:chauthtok): password changed for {}",
+    ],
     "host1": [
         "got crm command: relocate vm:121 {}",
         "command 'ha-manager migrate ct:301 {}' failed: exit code 255",
@@ -87,6 +96,8 @@ def test_a_line_alone_reveals_its_name(pseudonym, line):
         "migrate vm:100 failed because the guest is locked",
         "cluster [WRN] mon.2 clock skew 0.31s > max 0.05s",
         "Node is not online",
+        "pve-vm-9.0/200:86:CT200:running:0:1799507814:1:0:134217728",
+        "find run/lock -name 'lock-*' -o -name 'pve-config-*.lock'",
         f"{UPID}:srvrestart:corosync:root@pam:",
         f"{UPID}:download:debian-12-standard.tar.zst:root@pam:",
     ],
