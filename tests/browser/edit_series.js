@@ -25,6 +25,7 @@ function editAtRandom(seed, count, text) {
     field.dispatchEvent(new Event("input", { bubbles: true }));
   };
   const seen = new Set();
+  window.confirm = () => true;
   for (let number = 0; number < count; number++) {
     for (const words of document.querySelectorAll("main .words")) seen.add(words.textContent);
     if (random() < 0.2) {
@@ -32,7 +33,7 @@ function editAtRandom(seed, count, text) {
       version.value = pick(["report", "brief"]);
       version.dispatchEvent(new Event("change"));
     }
-    pick(usable(random() < 0.6 ? ".control" : ".tasks button, .notices button, [data-do=undo]")).click();
+    pick(usable(random() < 0.6 ? ".control" : ".tasks button, .notices button, [data-do$=do]")).click();
     for (const field of usable("dialog :is(textarea, input:not([type=date]), select)")) {
       if (random() < 0.6 || (field.required && !field.value)) fill(field, number);
     }

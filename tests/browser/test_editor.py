@@ -95,6 +95,10 @@ def test_leaving_asks_until_the_report_with_the_edits_is_saved(edit, tmp_path):
     field(page, "Note").fill("Call the customer.")
     assert page.evaluate(IS_UNSAVED)
     answer(page)
+    page.get_by_role("button", name="Undo").dblclick()
+    assert "Call the customer." not in shown(page)
+    press(page, "Redo")
+    assert "Call the customer." in shown(page)
     show_version(page, "brief")
     save(page, tmp_path / "brief.html")
     assert "Save the report too" in shown(page, ".bar")
@@ -104,7 +108,7 @@ def test_leaving_asks_until_the_report_with_the_edits_is_saved(edit, tmp_path):
     assert not page.evaluate(IS_UNSAVED)
 
 
-@pytest.mark.parametrize("leave", ["Escape", "Back"])
+@pytest.mark.parametrize("leave", ["Escape", "Back", "Cancel"])
 def test_a_dialog_with_typed_text_is_left_only_after_a_question(edit, leave):
     page = edit(small())
     press(page, "Ticket and note")
@@ -114,6 +118,8 @@ def test_a_dialog_with_typed_text_is_left_only_after_a_question(edit, leave):
         page.evaluate(f"() => {{ window.asked = {asked}; }}")
         if leave == "Escape":
             page.keyboard.press("Escape")
+        elif leave == "Cancel":
+            answer(page, "Cancel")
         else:
             page.evaluate("history.back()")
         page.evaluate("asked")

@@ -29,6 +29,18 @@ test("edits are unsaved until their own outage is saved, and again after an Undo
   assert.deepEqual(history.edits.texts, { s1: { Text: "New words." } });
 });
 
+test("Redo brings back each undone edit, until another edit is made", () => {
+  const history = editedHistory();
+  history.edit(edits => setText(edits, "s2", "More words."));
+  for (const step of ["undo", "undo", "undo", "redo", "redo", "redo"]) history[step]();
+  assert.deepEqual([Object.keys(history.edits.texts), history.canRedo], [["s1", "s2"], false]);
+  history.undo();
+  history.edit(() => undefined);
+  assert.ok(history.canRedo);
+  history.edit(edits => setText(edits, "s3", "Other words."));
+  assert.ok(!history.canRedo);
+});
+
 test("the ticket and the note follow to another outage, and the other edits wait", () => {
   const history = editedHistory();
   history.edit(edits => setText(edits, "note", "Call the customer."));

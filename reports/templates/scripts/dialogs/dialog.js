@@ -82,6 +82,10 @@ export function openDialog(task, apply) {
     dialog.remove();
     apply(change);
   };
+  /** @param {Change} [change] */
+  const discardFields = change => {
+    if (!keepsDialog()) finish(change);
+  };
   /** @param {Change[]} further */
   const confirmFields = (...further) => {
     problem.textContent = findProblem(dialog, task);
@@ -90,16 +94,17 @@ export function openDialog(task, apply) {
   };
   const buttons = [
     ...task.store ? [makeButton("OK", () => confirmFields(), "primary")] : [],
-    ...Object.entries(task.answers ?? {}).map(([label, change]) => makeButton(label, () => finish(change))),
+    ...Object.entries(task.answers ?? {}).map(([label, change]) => makeButton(label, () => discardFields(change))),
     ...Object.entries(task.alsoStoring ?? {}).map(([label, change]) => makeButton(label, () => confirmFields(change))),
+    makeButton("Cancel", () => discardFields()),
   ];
-  dialog.append(make("p", { className: "answers" }, problem, ...buttons, makeButton("Cancel", () => finish())));
+  dialog.append(make("p", { className: "answers" }, problem, ...buttons));
   // A browser lets a page refuse the `cancel` event only once, so Escape is handled before that.
   dialog.addEventListener("keydown", event => {
     if (event.key !== "Escape" && !isConfirmation(event)) return;
     event.preventDefault();
     if (event.key === "Enter") confirmFields();
-    else if (!keepsDialog()) finish();
+    else discardFields();
   });
   dialog.addEventListener("cancel", event => {
     if (keepsDialog()) event.preventDefault();

@@ -101,8 +101,8 @@ class Editor {
     if (name === "close") this.close();
     else if (name === "print") print();
     else if (name === "save") this.#save(view);
-    else if (name === "undo") {
-      this.history.undo();
+    else if (name === "undo" || name === "redo") {
+      this.history[name]();
       this.redraw();
       this.#focusTool(control);
     } else if (name === "restore") {
@@ -175,6 +175,7 @@ class Editor {
     const { toolbar } = this;
     this.outageField.value = this.history.outage;
     oneOf(toolbar, "[data-do=undo]", HTMLButtonElement).disabled = !this.history.canUndo;
+    oneOf(toolbar, "[data-do=redo]", HTMLButtonElement).disabled = !this.history.canRedo;
     one(toolbar, "[data-do=restore]").hidden = !listLosses(view).length;
     for (const button of all(toolbar, "[data-needs-outage]")) button.hidden = !hasOutage(view.story);
     const label = hasOutage(view.story) ? "State another outage" : "State the outage";

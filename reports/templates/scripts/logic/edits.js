@@ -64,6 +64,8 @@ export function addItem(edits, addition) {
 export class EditHistory {
   /** @type {{ outage: string, edits: Record<string, Edits> }[]} */
   #states;
+  /** @type {{ outage: string, edits: Record<string, Edits> }[]} */
+  #undone = [];
   /** @type {Map<string, Edits>} */
   #saved = new Map();
 
@@ -86,6 +88,10 @@ export class EditHistory {
 
   get canUndo() {
     return this.#states.length > 1;
+  }
+
+  get canRedo() {
+    return this.#undone.length > 0;
   }
 
   // Each outage has its own edits, and a saved report has only one outage.
@@ -126,10 +132,15 @@ export class EditHistory {
     const edits = structuredClone(this.edits);
     change(edits);
     if (isSame(edits, this.edits)) return;
+    this.#undone = [];
     this.#states.push({ outage: this.outage, edits: { ...this.#state.edits, [this.outage]: edits } });
   }
 
   undo() {
-    if (this.canUndo) this.#states.pop();
+    if (this.canUndo) this.#undone.push(...this.#states.splice(-1));
+  }
+
+  redo() {
+    this.#states.push(...this.#undone.splice(-1));
   }
 }
