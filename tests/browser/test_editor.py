@@ -190,7 +190,7 @@ def test_the_brief_and_both_copies_follow_the_edits_without_accounts(edit, tmp_p
         for form in (brief, *copy(editor), "".join(pdf_text(editor.pdf(display_header_footer=True)))):
             assert found_in(form.lower(), ["kofi", "root@pam", CLIENT, LOGIN, BACKUP.lower()]) == []
             assert found_in(form, gone) == []
-            assert found_in(form, ["An administrator disabled the start at boot"])
+            assert found_in(form, ["[account] disabled the start at boot, as [account] confirms"])
         assert re.findall(r"<script|<button|<template| hidden=", brief) == []
         assert is_saved_by_editor(brief.encode())
 
@@ -202,7 +202,7 @@ def test_an_edit_in_the_brief_keeps_the_names_of_the_report_and_brings_none_into
     show_version(page, "brief")
     control(page.locator("[data-key=cause]"))
     answer(page, What_caused=f"{field(page, 'What caused').input_value()} Twice.")
-    assert "An administrator and an administrator changed it from [address]. Twice." in shown(page)
+    assert "[account] and [account] changed it from [address]. Twice." in shown(page)
     show_version(page, "report")
     assert f"{ACCOUNT} and helpdesk@pve changed it from {CLIENT}. Twice." in shown(page)
 

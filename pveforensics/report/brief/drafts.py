@@ -17,6 +17,7 @@ from pveforensics.report.story.reading import StoryReading
 
 _NAME = LazyPattern(r"\b(?:VM|CT) \d+|\w[\w.@!:+-]*\w")
 _PART_OF_NAME = LazyPattern(r"\w[\w.-]*\w")
+_WITH_REALM = LazyPattern(r"(?<![\w./-])\w[\w.-]*@[\w.-]*\w")
 
 
 class BriefDrafts:
@@ -45,10 +46,18 @@ class BriefDrafts:
         for page in self._pages:
             for statement in page.story.statements:
                 self._anonymize(statement)
-        replaced = {name: role for name in sorted(self._hidden) if (role := self._private.stand_in(name)) != name}
+        candidates = sorted(self._hidden.union(self._accounts_in_logs()))
+        replaced = {name: role for name in candidates if (role := self._private.stand_in(name)) != name}
         without_realm = {name.partition("@")[0]: role for name, role in replaced.items()}
         names = {name.lower(): role for name, role in (without_realm | replaced).items()}
         return {name: role for name, role in names.items() if name not in WORDS_OF_REPORTS}
+
+    def _accounts_in_logs(self) -> Iterator[str]:
+        """Yield what can be an account in the log lines, because not everybody there has a row."""
+        doc = self._report.doc
+        texts = [line.text for excerpt in doc.log_excerpts for line in excerpt.lines]
+        texts += [line.text for line in doc.evidence.values()]
+        return (name for text in texts if "@" in text for name in _WITH_REALM.findall(text))
 
     def _anonymize(self, statement: schema.StoryStatement) -> str:
         text = self._private.word(self._report.private_names.mark(statement))

@@ -15,7 +15,7 @@ from pveforensics.report.story.statements import split_sentences
 from pveforensics.report.story.viewpoint import NUMBER
 from pveforensics.report.subject_choices import guests_in
 
-_ADDRESS, _OTHER_GUEST = "[address]", "[another guest]"
+_ACCOUNT, _ADDRESS, _OTHER_GUEST = "[account]", "[address]", "[another guest]"
 _PERSON, _PEOPLE, _API_CLIENT = "an administrator", "administrators", "an API token"
 _STAND_INS = {
     MentionRole.PERSON.value: _PERSON,
@@ -81,9 +81,9 @@ class Anonymizer:
         return _without_addresses(text, self._private.foreign_addresses(text))
 
     def stand_in(self, name: str) -> str:
-        """Return what a brief has in place of a name or an address, which is the name itself if it may be shown."""
-        whole = (each for each in self._accounts.find_people(name) if each.end - each.start == len(name))
-        return next((_STAND_INS[each.role.value] for each in whole), None) or self.log_line(name) or _OTHER_GUEST
+        """Return what a quotation has in place of a name or an address, which is the name itself if it may be shown."""
+        is_account = any(each.end - each.start == len(name) for each in self._accounts.find_people(name))
+        return _ACCOUNT if is_account else self.log_line(name) or _OTHER_GUEST
 
     def _own_words(self, text: str) -> str:
         text = self._accounts.hide_in_own_words(text)

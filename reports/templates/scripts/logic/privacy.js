@@ -1,7 +1,9 @@
 // Keeps accounts and addresses out of the brief, also in what the administrator types.
 import { anyPhrase } from "./words.js";
 
-const PERSON = "an administrator";
+// As in a quotation, because typed text can be a command, in which a role would change the meaning.
+const HIDDEN_ACCOUNT = "[account]";
+const ROLE = /an administrator|an API token/gi;
 const TOKEN = /\w[\w.@!:+-]*\w|\S/g;
 // A path is no account, and neither is a snapshot or a numbered unit.
 const ACCOUNT = /(?<![\p{L}\p{N}_./+-])[\p{L}\p{N}_][\p{L}\p{N}_.+-]*@[a-z][\w.-]*\w(![\w.-]*\w)?/giu;
@@ -74,9 +76,7 @@ function replaceNames(text, pattern, standIn) {
     result += text.slice(position, found.index);
     position = found.index + found[0].length;
     const words = standIn(found[0]);
-    const opensSentence = /(^|[.!?]\s+|\n)$/.test(result) && words !== found[0];
-    if (!words) result = result.trimEnd();
-    result += opensSentence ? words.charAt(0).toUpperCase() + words.slice(1) : words;
+    result = words ? result + words : result.trimEnd();
   }
   return (result + text.slice(position)).trim();
 }
@@ -93,11 +93,11 @@ export function hideNames(text, rewordings, standIns, harmless) {
   const hide = (name, words) => (harmless.includes(name.toLowerCase()) || TIME.test(name) ? name : words);
   /** @type {[RegExp, (found: string) => string][]} */
   const passes = [
-    [anyPhrase([...rewordings.keys()]), phrase => rewordings.get(phrase) ?? phrase],
-    [ACCOUNT, name => hide(name, name.includes("!") ? "an API token" : PERSON)],
+    [anyPhrase([...rewordings.keys()]), phrase => (rewordings.get(phrase) ?? phrase).replace(ROLE, HIDDEN_ACCOUNT)],
+    [ACCOUNT, name => hide(name, HIDDEN_ACCOUNT)],
     [anyPhrase(Object.keys(standIns)), name => standIns[name.toLowerCase()]],
     [ADDRESS, name => hide(name, "[address]")],
-    [ROOT, () => PERSON],
+    [ROOT, () => HIDDEN_ACCOUNT],
   ];
   let hidden = text;
   for (const [pattern, standIn] of passes) hidden = replaceNames(hidden, pattern, standIn);
