@@ -53,3 +53,10 @@ test("a label is wrapped without losing a word, and a search takes its words in 
   assert.ok(hasAllWords("osk-n1 watchdog-mux", " Watchdog  osk-n1"));
   assert.ok(!hasAllWords("osk-n2 watchdog-mux", "watchdog osk-n1"));
 });
+
+test("a line that was copied with its process ID is found in the pane, which has none", () => {
+  const row = "08:57:03 pmx3 watchdog-mux client (PID 362) watchdog expired";
+  assert.ok(hasAllWords(row, "08:57:03 pmx3 watchdog-mux[97]: client (PID 362) watchdog expired"));
+  assert.ok(hasAllWords("08:57:03 pmx3 kernel eno1: Link is Down", "kernel: eno1: Link is Down"));
+  for (const other of ["corosync[97]:", "[97]:", "57:03:"]) assert.ok(!hasAllWords(row, other), other);
+});

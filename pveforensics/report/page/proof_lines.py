@@ -16,7 +16,7 @@ from pveforensics.report.page.quotes import has_own_timestamp
 from pveforensics.report.phrases import time_us
 from pveforensics.report.story.proofs import TASK_FOLDER, common_time_us
 from pveforensics.summary.citations import MOST_CITED
-from pveforensics.timebase import SECOND, rfc3339
+from pveforensics.timebase import FOREVER_US, SECOND, rfc3339
 
 _LONGEST_LINE = 600
 _EPOCH_OF_ROW = LazyPattern(r"(?:time|changed)=(\d{10})(?= )")
@@ -34,13 +34,15 @@ class ProofLine(NamedTuple):
     note: str
     row: str
     location: str
+    us: int | None
 
 
 class OpenedProof(NamedTuple):
-    """The lines of one statement, the best first, and the number of further ones."""
+    """The lines of one statement in order of time, the one that shows it best, and the number of further ones."""
 
     anchor: str
     lines: list[ProofLine]
+    best: ProofLine
     left_out: int
 
 
@@ -66,7 +68,8 @@ class ProofWriter:
         lines = [max(equal, key=lambda line: bool(line.row)) for equal in copies.values()]
         if not lines:
             return None
-        return OpenedProof(next(self._anchors), lines[:most], len(lines[most:]))
+        in_order = sorted(lines[:most], key=lambda line: FOREVER_US if line.us is None else line.us)
+        return OpenedProof(next(self._anchors), in_order, lines[0], len(lines[most:]))
 
     def _note_on(self, line: schema.Evidence, us: int | None, note_in_pane: str) -> str:
         if line.written and us and (f"node:{line.node}", us) in self._log_ends:
@@ -89,7 +92,7 @@ class ProofWriter:
         row = self._pane.row_of(line) if self._pane else None
         note = self._note_on(line, us, row.line.note if row else "")
         node = "" if line.node == UNKNOWN_NODE else line.node
-        return ProofLine(time, utc, node, _without_middle(text), note, row.anchor if row else "", location_of(line))
+        return ProofLine(time, utc, node, _without_middle(text), note, row.anchor if row else "", location_of(line), us)
 
 
 def _without_middle(text: str) -> str:

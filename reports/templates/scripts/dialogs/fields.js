@@ -1,6 +1,6 @@
 // The fields of the dialogs. They hold plain text, so no markup can get into the page.
 import { make } from "../dom.js";
-import { findTimes, readWall, zoneAt } from "../logic/times.js";
+import { findTimes, isInFuture, readWall, zoneAt } from "../logic/times.js";
 import { oneLine } from "../logic/words.js";
 
 /** @import { Clock } from "../logic/times.js" */
@@ -96,7 +96,11 @@ export class TimeField {
   // Returns why what was typed is no time, or nothing.
   get problem() {
     const time = typedText(this.time);
-    if (!time || this.value !== null) return "";
+    if (!time) return "";
+    if (this.value !== null) {
+      const isImpossible = this.value !== this.#initial && isInFuture(this.#clock, this.value, Date.now() / 1000);
+      return isImpossible ? `${this.date.value} is in the future. Check the date.` : "";
+    }
     if (!TIME.test(time)) return `“${time}” is no time. Enter one such as 14:05 or 14:05:30.`;
     return this.date.value && this.date.validity.valid ? `The clocks skipped ${time} on that day.` : "Enter a date.";
   }

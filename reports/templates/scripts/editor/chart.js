@@ -6,6 +6,7 @@ import { findTicks, positionIn, spreadMarks, windowAround } from "../logic/scale
 import { MINUTE, writeTime } from "../logic/times.js";
 import { wrapText } from "../logic/words.js";
 import { findItem, keyOf, textOf, timeIn } from "../page/items.js";
+import { inBothZones } from "./marks.js";
 import { markOf } from "./rows.js";
 import { IMPACT_ROWS, periodOf } from "./tables.js";
 
@@ -143,7 +144,9 @@ export function drawBars(page, clock, endOfLogs) {
     chart.append(...makeLane(name, 22, grid, own.flatMap(({ row, spans }) => makeBars(row, spans, window))));
   }
   if (marked.length) chart.append(...makeLane("Events", 34, grid, makeMarks(marked, window)));
-  const labels = ticks.map((time, at) => makeShape("text", { x: `${grid[at]}%`, y: 14 }, writeTime(clock, time)));
+  const labels = ticks.map((time, at) => {
+    return inBothZones(clock, each => writeTime(each, time), makeShape("text", { x: `${grid[at]}%`, y: 14 }));
+  });
   chart.append(...makeLane("", 18, [], labels));
   return chart;
 }

@@ -13,7 +13,7 @@ import { addControls } from "./controls.js";
 import { clockOf } from "./marks.js";
 import { listConflicts, listLosses, listRemainingNames } from "./notices.js";
 import { saveFile } from "./save.js";
-import { keepSettings, rememberControl, replacePage, useStyle } from "./screen.js";
+import { keepSettings, rememberControl, replacePage, scrollBelow, useStyle } from "./screen.js";
 
 /** @import { Change, View } from "../dialogs/dialog.js" */
 /** @import { Version } from "./compose.js" */
@@ -254,6 +254,7 @@ export function startEditor(setUpPage) {
   const editor = new Editor(setUpPage);
   offerEditor(editor);
   setUpChoices(editor);
+  scrollBelow(one(editor.toolbar, ".bar"));
   addEventListener("click", ({ target }) => {
     const start = closest(target, "[data-prepare]")?.dataset;
     const control = findControl(target);

@@ -11,10 +11,12 @@ export function clockOf(story) {
   return { zones: SETTINGS.zones, day: timeIn(story, "day") ?? Math.floor(Date.now() / 1000) };
 }
 
-/** @param {Clock} clock @param {(clock: Clock) => string} write */
-export function inBothZones(clock, write) {
+/** @param {Clock} clock @param {(clock: Clock) => string} write @param {Element} element It gets the time. */
+export function inBothZones(clock, write, element = make("span")) {
   const [local, utc] = [write(clock), write(inUtc(clock))];
-  return withData(make("span", {}, local), utc === local ? {} : { utc });
+  element.textContent = local;
+  if (utc !== local) element.setAttribute("data-utc", utc);
+  return element;
 }
 
 export function makeSourceNote(text = SETTINGS.stated) {

@@ -16,6 +16,15 @@ export function useStyle(version) {
   REPORT_STYLE.disabled = version === "brief";
 }
 
+/**
+ * The bar grows with its notices, and must not cover the control that has the focus.
+ * @param {HTMLElement} bar
+ */
+export function scrollBelow(bar) {
+  const measure = () => document.documentElement.style.setProperty("--bar-height", `${bar.offsetHeight}px`);
+  new ResizeObserver(measure).observe(bar);
+}
+
 /** @param {HTMLElement} before @param {HTMLElement} page */
 function keepFolds(before, page) {
   /** @param {HTMLDetailsElement} fold */

@@ -39,6 +39,14 @@ export function findTimes(clock, date, time) {
   return clock.zones.filter(zone => zoneAt(clock, wall - zone.offset) === zone).map(zone => wall - zone.offset);
 }
 
+/**
+ * A day of leeway covers a wrong clock or time zone of the browser.
+ * @param {Clock} clock @param {number} time @param {number} now
+ */
+export function isInFuture(clock, time, now) {
+  return time > Math.max(now, clock.day) + DAY;
+}
+
 /** @param {Clock} clock @param {number} time */
 export function isOtherDay(clock, time) {
   return readWall(clock, time).date !== readWall(clock, clock.day).date;

@@ -16,12 +16,14 @@ export function countWords(count, noun) {
 }
 
 /**
- * Returns whether a text has all words of a search, in any order.
+ * Returns whether a text has all words of a search, in any order. In a pasted log line, the process ID and the colon
+ * after the program are optional, because the log pane has neither.
  * @param {string} text @param {string} search
  */
 export function hasAllWords(text, search) {
   const searched = text.toLowerCase();
-  return search.toLowerCase().split(/\s+/).every(word => searched.includes(word));
+  const words = search.toLowerCase().split(/\s+/).map(word => word.replace(/(?<=^[a-z(]\S*?)(\[\d+\])?:$/, ""));
+  return words.every(word => searched.includes(word));
 }
 
 /**

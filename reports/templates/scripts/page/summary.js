@@ -17,7 +17,7 @@ const MOST_COPIED_LINES = 4;
  */
 function citedLines(page) {
   const links = all(storyIn(page), "h1 .cite, .sequence li:has(.mark) .cite");
-  const lines = links.map(link => clone(one(page, `[id="${targetOf(link)}"] > span`)));
+  const lines = links.map(link => clone(one(page, `[id="${targetOf(link)}"] > .best`)));
   for (const line of lines) removeAll(line, "a, .u");
   return [...new Set(lines.map(lineOf))].slice(0, MOST_COPIED_LINES);
 }
@@ -64,6 +64,7 @@ function closeReport(copy, lines) {
 function summarize(page) {
   const copy = clone(page);
   removeAll(copy, NOT_COPIED);
+  removeAll(copy, ".other-downtime:not(:has(table))");
   const about = one(copy, ".about");
   about.textContent = [...about.children].map(part => `${lineOf(part)}.`).join(" ");
   one(copy, "header").append(about);
