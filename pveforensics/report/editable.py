@@ -3,8 +3,7 @@
 A time is in whole seconds since 1970. `reports/templates/scripts/` has the editor itself.
 """
 
-import json
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import pairwise
 
 from msgspec.structs import replace
@@ -18,7 +17,7 @@ from pveforensics.report.drawing.event_labels import EventLabel
 from pveforensics.report.guest_groups import MOST_UNGROUPED
 from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.phrases import time_us
-from pveforensics.report.prose import plain_prose, times_in
+from pveforensics.report.prose import times_in
 from pveforensics.report.repairs import CAUTIONS_ABOUT_STEPS, DisplayedRepair, DisplayedStep
 from pveforensics.report.safe_text import as_one_line
 from pveforensics.report.story.compose import StoryReport
@@ -181,33 +180,11 @@ def list_periods(excerpts: Iterable[schema.LogExcerpt]) -> str:
     return _join(f"{start // SECOND}/{end // SECOND}" for start, end in periods if start and end) or ""
 
 
-def title_attributes(reading: StoryReading, word: Callable[[str], str] = str) -> Attributes:
-    """Return the attributes of the headline, with shorter wordings for when the administrator denies one of its claims.
-
-    `word` prepares a text for the readers of the page.
-    """
-    report, incident = reading.report, reading.report.summaries.get(reading.story.incident)
-    if incident is None:
-        return {"data-key": "title"}
-    title, bare = report.story.statements[0].text, report.summary.without_cause
-    times = times_in(title, reading.clock)
-    cause = ["cause"] if incident.without_status != incident.without_both else []
-    # A title that is more than the onset says how long the failure lasted.
-    claims = ["status", "start", *(["figures"] if times and bare != incident.without_both else [])]
-    forms: Sequence[tuple[str, list[str]]] = (
-        (title, claims if report.summary.headline.startswith(bare) else ["cause", *claims]),
-        (bare, claims),
-        (incident.without_status, [*cause, "start"]),
-        (incident.without_both, ["start"]),
-        (incident.without_time, cause),
-        (f"{incident.title}.", []),
-    )
-    written = [
-        {"text": as_one_line(plain_prose(word(text), reading.headline_clock, reading.near)), "claims": own}
-        for text, own in forms
-        if text
-    ]
-    return {"data-key": "title", "data-at": _write_time(next(iter(times), None)), "data-forms": json.dumps(written)}
+def title_attributes(reading: StoryReading) -> Attributes:
+    """Return the attributes of the headline. A cause that the administrator states can contradict its reason."""
+    summary = reading.report.summary
+    has_reason = not summary.headline.startswith(summary.without_cause)
+    return {"data-key": "title", "data-reason": _flag(is_set=has_reason)}
 
 
 def _key_of(reading: StoryReading, statement: schema.StoryStatement) -> str:

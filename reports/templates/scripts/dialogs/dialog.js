@@ -14,6 +14,7 @@ import { typedText } from "./fields.js";
  * @property {HTMLElement} story Its story.
  * @property {HTMLElement} original That story as it was delivered.
  * @property {Edits} edits
+ * @property {Edits[]} steps The edits at each step so far, from none to the current ones.
  */
 
 /** @typedef {(edits: Edits) => void} Change */

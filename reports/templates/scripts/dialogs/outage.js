@@ -3,7 +3,7 @@ import { all, make } from "../dom.js";
 import { isListed, markOf } from "../editor/rows.js";
 import { periodOf, readRow } from "../editor/tables.js";
 import { OWN_ROW, isSame, setText } from "../logic/edits.js";
-import { followPeriod, proposeHeadline } from "../logic/headline.js";
+import { proposeHeadline } from "../logic/headline.js";
 import { refusePeriod } from "../logic/periods.js";
 import { MINUTE, writeTime } from "../logic/times.js";
 import { anyPhrase } from "../logic/words.js";
@@ -135,16 +135,6 @@ function outageFields(story, course, before, about) {
   return { element, subject, status, read, check };
 }
 
-/**
- * The headline is proposed until the administrator rewords it. Its times still follow.
- * @param {HTMLTextAreaElement} headline @param {Clock} clock @param {Row} before @param {Row} row
- */
-function followInHeadline(headline, clock, before, row) {
-  const isProposal = [proposeHeadline(clock, before, before.period), ""].includes(headline.value);
-  if (!isProposal) headline.value = followPeriod(headline.value, clock, before, row.period);
-  else headline.value = row.what ? proposeHeadline(clock, row, row.period) : "";
-}
-
 /** @param {View} view @returns {Task} */
 export function outageTask(view) {
   const course = readCourse(view);
@@ -162,7 +152,9 @@ export function outageTask(view) {
     if (!stated && outage.subject.value) activity.propose(outage.subject.value, row.period);
     // A time that is being typed passes through values that are none.
     if (outage.check()) return;
-    followInHeadline(headline, clock, latest, row);
+    // The headline is proposed until the administrator rewords it.
+    const isProposal = [proposeHeadline(clock, latest, latest.period), ""].includes(headline.value);
+    if (isProposal) headline.value = row.what ? proposeHeadline(clock, row, row.period) : "";
     latest = row;
   };
   return {

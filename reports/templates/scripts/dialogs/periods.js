@@ -2,18 +2,17 @@
 import { all, find, make } from "../dom.js";
 import { clockOf } from "../editor/marks.js";
 import { statusOf } from "../editor/statements.js";
-import { IMPACT_ROWS, describeLength, periodOf, readRow } from "../editor/tables.js";
+import { IMPACT_ROWS, readRow } from "../editor/tables.js";
 import { OWN_ROW, addItem, isSame, noEdits, setText } from "../logic/edits.js";
-import {
-  NO_PERIOD, refusePeriod, refuseStatus, rowsUnderStatus, setPeriod, setStatus, useLoggedTimes,
-} from "../logic/periods.js";
+import { recount } from "../logic/figures.js";
+import { NO_PERIOD, refuseStatus, rowsUnderStatus, setPeriod, setStatus, useLoggedTimes } from "../logic/periods.js";
 import { findItem, hasOutage, itemOf, nameOf, textOf, wordsOf } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
 import { TimeField, checkbox, hint, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
+import { periodFields } from "./period_fields.js";
 import { commonAnswers, wordFields } from "./texts.js";
 
-/** @import { Course, Period, Row, Status } from "../logic/periods.js" */
-/** @import { Clock } from "../logic/times.js" */
+/** @import { Course, Row, Status } from "../logic/periods.js" */
 /** @import { Change, Task, View } from "./dialog.js" */
 
 export const OUTAGE_STATUSES = ["recovered", "ongoing", "unknown"];
@@ -22,7 +21,7 @@ const TIME_CELLS = ["From", "Until", "Duration"];
 /** @param {View} view @returns {Course} */
 export function readCourse({ story }) {
   const title = itemOf(story, "title");
-  const isTyped = find(title, ".edited") !== null && !title.dataset.forms;
+  const isTyped = find(title, ".edited") !== null;
   const rows = all(story, IMPACT_ROWS).map(readRow);
   return { clock: clockOf(story), status: statusOf(story), rows, title: isTyped ? textOf(title) : "" };
 }
@@ -30,32 +29,6 @@ export function readCourse({ story }) {
 /** @param {string} key @returns {Row} */
 export function blankRow(key, effect = "") {
   return { key, what: "", effect, period: NO_PERIOD, isPlanned: false };
-}
-
-/** @param {Clock} clock @param {HTMLElement | null} row */
-function periodFields(clock, row) {
-  const before = row ? periodOf(row) : NO_PERIOD;
-  const [start, end] = [new TimeField(clock, "From", before.start), new TimeField(clock, "Until", before.end)];
-  const ongoing = checkbox("Still ongoing", before.isOngoing);
-  const duration = shortField(row ? textOf(row, "Duration") : "");
-  const element = make("div", {}, start.element, ongoing.element, end.element);
-  const isOngoing = () => ongoing.field.checked;
-  /** @returns {Period} */
-  const read = () => ({ ...before, start: start.value, end: isOngoing() ? null : end.value, isOngoing: isOngoing() });
-  const logged = duration.value;
-  const computed = () => (isSame(read(), before) ? logged : describeLength(row, read()));
-  end.follow(start);
-  end.element.hidden = isOngoing();
-  element.oninput = () => {
-    end.element.hidden = isOngoing();
-    duration.value = computed();
-  };
-  return {
-    elements: [element, labeled("Duration", duration)],
-    read,
-    check: () => start.problem || (isOngoing() ? "" : end.problem) || refusePeriod(read()),
-    typedDuration: () => (typedText(duration) === computed() ? null : typedText(duration)),
-  };
 }
 
 /** @param {HTMLElement | null} row @param {"impact" | "downtime"} kind */
@@ -67,6 +40,21 @@ function cellInputs(row, kind) {
     if (name === "What") field.setAttribute("list", "subjects");
     if (name === "Effect") field.placeholder = "Down";
     return { name, label: name, field };
+  });
+}
+
+/**
+ * Words such as "Down 5 times" count the periods, until the administrator rewords them.
+ * @param {HTMLInputElement} field @param {ReturnType<typeof periodFields>} period
+ */
+function followCount(field, period) {
+  const count = () => period.read().pauses.length + 1;
+  const [words, before] = [field.value, count()];
+  let proposed = words;
+  period.element.addEventListener("input", () => {
+    const isUntouched = field.value === proposed;
+    proposed = recount(words, before, count());
+    if (isUntouched) field.value = proposed;
   });
 }
 
@@ -89,7 +77,9 @@ export function tableRowTask(view, key, kind) {
   const course = readCourse(view);
   const inputs = cellInputs(row, kind);
   const cells = wordFields(inputs);
-  const period = periodFields(course.clock, row);
+  const period = periodFields(course.clock, row, findItem(view.original, key));
+  const counting = inputs.find(({ name }) => name === "Effect" || name === "Reason");
+  if (row && counting) followCount(counting.field, period);
   const names = make("datalist", { id: "subjects" }, ...Object.values(SETTINGS.subjects).map(name => new Option(name)));
   /** @type {Change} */
   const store = edits => {
@@ -98,12 +88,15 @@ export function tableRowTask(view, key, kind) {
     const before = row ? readRow(row) : blankRow(own);
     const duration = period.typedDuration();
     cells.store(edits, own);
-    if (!row || !isSame(period.read(), before.period)) edits.periods[own] = period.read();
+    if (!row || !isSame(period.read(), before.period)) {
+      edits.periods[own] = period.read();
+      delete edits.texts[own]?.Duration;
+    }
     if (kind === "impact") setPeriod(edits, course, before, period.read());
     if (duration !== null) setText(edits, own, duration, "Duration");
   };
   const title = row ? "Edit" : `Add ${kind === "impact" ? "an impact" : "other downtime"}`;
-  const fields = [...cells.elements, names, ...period.elements];
+  const fields = [...cells.elements, names, period.element, period.duration];
   /** @type {Change} */
   const moveToImpact = edits => {
     const own = addItem(edits, { kind: "impact" });
@@ -183,14 +176,13 @@ export function statusTask(view) {
   const rows = rowsField(course);
   const title = textOf(itemOf(view.story, "title"));
   const headline = sentenceField(title, true);
-  const headlineLabel = labeled("Headline", headline);
+  const headlineLabel = labeled("Headline, which must agree with the status", headline);
   const read = () => ({ name: name.value, at: name.value === "recovered" ? time.value : null });
   let proposed = title;
   const adapt = () => {
     time.element.hidden = name.value !== "recovered";
     rows.offer(name.value, !isSame(read(), before));
-    // The words of a typed headline can contradict any status, and those of the analysis "Nothing failed".
-    headlineLabel.hidden = !course.title && name.value !== "no_failure";
+    headlineLabel.hidden = isSame(read(), before) && name.value !== "no_failure";
     const isUntouched = headline.value === proposed;
     proposed = proposeTitle(course, title, read(), rows.chosen(name.value));
     if (isUntouched) headline.value = proposed;

@@ -1,6 +1,5 @@
 // The dialogs that change only words. They show and change those of the report, also while the brief is on the screen.
 import { all, lineOf } from "../dom.js";
-import { formsOf } from "../editor/top.js";
 import { OWN_ROW, addItem, setShown, setText } from "../logic/edits.js";
 import { findItem, itemOf, keyOf, nameOf, textOf, wordsOf } from "../page/items.js";
 import { checkbox, hint, labeled, linesField, sentenceField, shortField, typedText } from "./fields.js";
@@ -110,21 +109,21 @@ export function causeFields(view) {
 /** @param {View} view @returns {Task} */
 export function causeTask(view) {
   const { elements: [cause, fix], store } = causeFields(view);
-  const title = itemOf(view.original, "title");
-  const keep = checkbox(`Keep the reason in the headline: ${textOf(title)}`, Boolean(view.edits.shown.title));
-  const hasReason = formsOf(title).at(0)?.claims.includes("cause") && !view.edits.texts.title;
+  const title = itemOf(view.story, "title");
+  const label = "Headline, which also gives a reason";
+  const headline = wordFields([{ name: "Text", label, field: sentenceField(textOf(title), true) }]);
+  const headlineFields = "reason" in title.dataset ? headline.elements : [];
   const [suggested] = all(view.story, ".sequence [data-fix]:has(.what > .mark)");
   const confirmed = checkbox(`The fix is this row: ${suggested ? textOf(suggested) : ""}`, true);
   const note = hint("An answer replaces the one that the logs suggest. A blank field keeps that one.");
   return {
     title: "Cause and fix",
-    fields: [note, cause, ...hasReason ? [keep.element] : [], fix, ...suggested ? [confirmed.element] : []],
+    fields: [note, cause, ...headlineFields, fix, ...suggested ? [confirmed.element] : []],
     store(edits) {
       store(edits);
       if (suggested && !confirmed.field.checked) edits.marks[keyOf(suggested)] = "";
       else if (suggested && edits.texts.fix?.Text) edits.marks[keyOf(suggested)] = "Fix";
-      if (keep.field.checked) edits.shown[keyOf(title)] = true;
-      else delete edits.shown[keyOf(title)];
+      headline.store(edits, "title");
     },
   };
 }

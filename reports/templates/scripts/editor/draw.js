@@ -1,16 +1,16 @@
 // Applies the edits to a copy of a story, for the report or for the brief. Whatever they withdraw is deleted from it.
 import { all, closest, find, make, one, removeAll } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
-import { findItem, itemOf, keyOf, listIn, nameOf, textOf, wordsOf } from "../page/items.js";
+import { findItem, keyOf, listIn, nameOf, textOf, wordsOf } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
 import { completeStep, tidySteps } from "./additions.js";
 import { drawBars, followLabels, followSteps, placeBars } from "./chart.js";
 import { endOf, makeSourceNote, markEdited } from "./marks.js";
 import { findEmptyFrames, findLocked } from "./repairs.js";
 import { tidyGroups } from "./sections.js";
-import { findDeniedClaims, isWarning, isWithdrawn } from "./statements.js";
+import { isWarning, isWithdrawn } from "./statements.js";
 import { IMPACT_ROWS, drawPeriods } from "./tables.js";
-import { drawStatus, raiseAnswers, restateFigures, shortenTitle } from "./top.js";
+import { drawStatus, raiseAnswers } from "./top.js";
 
 /** @import { Edits } from "../logic/edits.js" */
 /** @import { Clock } from "../logic/times.js" */
@@ -50,10 +50,7 @@ export class Drawing {
     const { clock, stated, loggedOutcome, nameEndOfLogs } = this.plan;
     drawPeriods(page, edits, clock);
     if (edits.status) drawStatus(page, edits.status, clock, loggedOutcome, nameEndOfLogs);
-    this.#drawTitle();
     this.#drawItems();
-    const addsImpact = Object.values(edits.added).some(({ kind }) => kind === "impact");
-    if ((stated.changedRows.length || addsImpact) && !stated.ownOutage) this.#drawFigures();
     findEmptyFrames(page).forEach(frame => this.#withdraw(frame));
     this.#drawFollowers();
     raiseAnswers(page, edits);
@@ -67,21 +64,17 @@ export class Drawing {
     const { clock, stated, endOfLogs, changed } = this.plan;
     const chart = findItem(page, "chart");
     if (chart && stated.changedRows.length && !edits.shown.chart) this.#withdraw(chart);
-    const hasTypedRows = Boolean(find(page, `${IMPACT_ROWS}[data-stated-edges]`)) || stated.changedRows.length > 0;
+    const hasTypedTimes = all(page, IMPACT_ROWS).some(row => keyOf(row) in edits.periods);
+    const hasTypedRows = hasTypedTimes || stated.changedRows.length > 0;
     const wantsBars = edits.shown.chart === undefined && !findItem(page, "chart") && !changed.has("bars");
     const hadBars = findItem(page, "bars") !== null;
     findItem(page, "bars")?.remove();
     const bars = wantsBars && (hadBars || hasTypedRows) ? drawBars(page, clock, endOfLogs) : null;
-    if (bars) this.#drawItem(placeBars(page, bars));
+    const frame = bars && placeBars(page, bars);
+    if (frame && edits.shown.bars === false) this.#withdraw(frame);
     if (!findItem(page, "bars")) followSteps(page);
     followLabels(page, changed);
     tidyGroups(page);
-  }
-
-  #drawTitle() {
-    const title = itemOf(this.page, "title");
-    if ("title" in this.edits.texts) delete title.dataset.forms;
-    else shortenTitle(title, findDeniedClaims(title, this.edits, this.plan.stated), this.plan.clock);
   }
 
   #drawItems() {
@@ -97,22 +90,6 @@ export class Drawing {
       if (key in edits.periods || key in edits.times) this.plan.changed.add(key);
       if (unwanted.includes(item)) this.#withdraw(item);
     }
-  }
-
-  #drawFigures() {
-    const hasLostFigures = this.withdrawn.some(item => "figures" in item.dataset);
-    this.withdrawn = this.withdrawn.filter(item => keyOf(item) !== "figures");
-    const sentence = restateFigures(this.page, hasLostFigures, this.plan.clock);
-    if (sentence) this.#drawItem(sentence);
-  }
-
-  /**
-   * Draws an item that the editor has just made.
-   * @param {HTMLElement} item
-   */
-  #drawItem(item) {
-    if (keyOf(item) in this.edits.texts) this.#reword(item);
-    if (this.edits.shown[keyOf(item)] === false) this.#withdraw(item);
   }
 
   // What repeats an item goes when that item changes, unless it was restored or reworded itself.
@@ -149,7 +126,9 @@ export class Drawing {
     const isOwnTitle = key === "title" && findItem(this.page, OWN_ROW) !== null;
     markEdited(item, changed, this.plan.clock, isOwnTitle ? SETTINGS.stated : "edited");
     if ("stated" in item.dataset) item.hidden = !textOf(item);
-    if (item.matches(IMPACT_ROWS) && "Duration" in texts) item.dataset.statedEdges ||= "length";
+    // A later edit of the saved file must not take these words for those of the analysis.
+    delete item.dataset.reason;
+    delete item.dataset.figures;
     this.plan.changed.add(key);
   }
 

@@ -1,7 +1,7 @@
 // Opens and closes the editor, shows the drawn page with its controls, and runs what they ask for.
 import { hasUnfinishedDialog, keepsDialog, openDialog } from "../dialogs/dialog.js";
 import { TASKS } from "../dialogs/tasks.js";
-import { all, clone, closest, find, make, makeButton, one, oneOf, removeAll } from "../dom.js";
+import { all, clone, closest, find, make, makeButton, one, oneOf, removeAll, withData } from "../dom.js";
 import { EditHistory, OWN_ROW, hasEdits, setShown } from "../logic/edits.js";
 import { writeDate } from "../logic/times.js";
 import { findItem, hasOutage, itemOf, keyOf, storyIn, textOf } from "../page/items.js";
@@ -29,6 +29,8 @@ class Editor {
   view = null;
   /** @type {HTMLElement | null} */
   opener = null;
+  /** @type {Set<string>} */
+  dismissed = new Set();
 
   /** @param {(page: HTMLElement) => void} setUpPage */
   constructor(setUpPage) {
@@ -71,17 +73,18 @@ class Editor {
   }
 
   redraw() {
-    const { outage, edits } = this.history;
+    const { outage, edits, steps } = this.history;
     const drawn = this.#compose();
     const { page, withdrawn } = drawn[this.version];
     const report = drawn.report.page;
     const { scrollY } = window;
-    this.view = { page, withdrawn, report, story: storyIn(report), original: originalStory(outage), edits };
+    this.view = { page, withdrawn, report, story: storyIn(report), original: originalStory(outage), edits, steps };
     addControls(page);
     useStyle(this.version);
     this.#show(page);
     this.#updateToolbar(this.view);
-    this.#say(`Editing the ${this.version}`);
+    const conflicts = this.#listOpenConflicts();
+    this.#say(conflicts.length ? "Check this:" : `Editing the ${this.version}`, conflicts);
     scrollTo(0, scrollY);
   }
 
@@ -105,11 +108,16 @@ class Editor {
       this.history[name]();
       this.redraw();
       this.#focusTool(control);
+    } else if (name === "dismiss") {
+      for (const { text } of listConflicts(view)) this.dismissed.add(text);
+      this.#say(`Editing the ${this.version}`);
+      this.#focusTool(control);
     } else if (name === "restore") {
       this.#say("Removed or replaced:", listLosses(view));
       one(this.toolbar, ".notices button").focus();
     } else if (name === "copy") {
-      this.#say(copyStory(this.#compose()[this.version].page) ? "Copied." : "Not copied.");
+      const isCopied = copyStory(this.#compose()[this.version].page);
+      this.#say(isCopied ? "Copied." : "Not copied.", this.#listOpenConflicts());
       control.focus();
     }
   }
@@ -119,12 +127,12 @@ class Editor {
     saveFile(this.#compose(), this.version);
     if (this.version === "report") {
       this.history.markSaved();
-      this.#say("Saved the report.", [...listRemainingNames(view), ...listConflicts(view)]);
+      this.#say("Saved the report.", [...this.#listOpenConflicts(), ...listRemainingNames(view)]);
       return;
     }
     // A brief cannot be edited again, and lacks part of the edits.
     const reminder = this.history.isUnsaved ? " Save the report too, to keep your edits." : "";
-    this.#say(`Saved the brief.${reminder}`);
+    this.#say(`Saved the brief.${reminder}`, this.#listOpenConflicts());
   }
 
   /** @param {HTMLElement} control @param {Change} change @param {Notice[]} shown These stay while they hold. */
@@ -134,7 +142,8 @@ class Editor {
     this.history.edit(change);
     this.redraw();
     const isNews = (/** @type {Notice} */ { text, isRequested }) => !isRequested && !known.includes(text);
-    const notices = this.#listNotices().filter(notice => isNews(notice) || kept.includes(notice.text));
+    const others = this.#listNotices().filter(notice => isNews(notice) || kept.includes(notice.text));
+    const notices = [...this.#listOpenConflicts(), ...others];
     const areLosses = notices.every(notice => notice.button === "Restore");
     const heading = shown.length ? "Removed or replaced:" : "This edit also removed:";
     if (notices.length) this.#say(areLosses ? heading : "Check this:", notices);
@@ -153,19 +162,24 @@ class Editor {
 
   #listNotices() {
     const { view } = this;
-    return view ? [...listRemainingNames(view), ...listConflicts(view), ...listLosses(view)] : [];
+    return view ? [...listRemainingNames(view), ...listLosses(view)] : [];
+  }
+
+  // Unlike the other notices, these stay until they are resolved or dismissed.
+  #listOpenConflicts() {
+    return this.view ? listConflicts(this.view).filter(({ text }) => !this.dismissed.has(text)) : [];
   }
 
   /** @param {string} text @param {Notice[]} notices */
   #say(text, notices = []) {
     one(this.toolbar, "[role=status]").textContent = text;
-    const list = one(this.toolbar, ".notices");
-    list.hidden = !notices.length;
-    list.replaceChildren(...notices.map(notice => {
-      const { button: label, change } = notice;
-      if (!label || !change) return make("li", {}, notice.text);
-      const button = makeButton(label, () => this.#edit(button, change, notices));
-      button.ariaLabel = `${label}: ${notice.text}`;
+    one(this.toolbar, ".notices").hidden = !notices.length;
+    one(this.toolbar, ".notices ul").replaceChildren(...notices.map(notice => {
+      const { button: label, change, task } = notice;
+      if (!label) return make("li", {}, notice.text);
+      const button = make("button", { type: "button", ariaLabel: `${label}: ${notice.text}` }, label);
+      if (task) withData(button, task);
+      if (change) button.onclick = () => this.#edit(button, change, notices);
       return make("li", {}, button, " ", notice.text);
     }));
   }

@@ -1,21 +1,25 @@
-// What the administrator must know after an edit: what else it removed, and where a removed name still appears.
+// What the administrator must know after an edit: what else it removed, what it outdated, and where a name remains.
 import { all, find, lineOf } from "../dom.js";
 import { setShown } from "../logic/edits.js";
 import { findNames } from "../logic/privacy.js";
 import { anyPhrase, countWords } from "../logic/words.js";
 import { findItem, itemOf, keyOf, textOf } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
+import { listOutdated } from "./outdated.js";
 import { findLocked } from "./repairs.js";
 import { isListed } from "./rows.js";
 import { IMPACT_ROWS } from "./tables.js";
-import { formsOf } from "./top.js";
 
 /** @import { Edits } from "../logic/edits.js" */
 /** @import { Change, View } from "../dialogs/dialog.js" */
 
 /**
- * `isRequested` is set for what the administrator removed directly, which is no news.
- * @typedef {{ text: string, button?: string, change?: Change, isRequested?: boolean }} Notice
+ * @typedef {object} Notice
+ * @property {string} text
+ * @property {string} [button] The label of the button that makes the `change`, or opens the dialog of the `task`.
+ * @property {Change} [change]
+ * @property {{ do: string, for: string }} [task]
+ * @property {boolean} [isRequested] Set for what the administrator removed directly, which is no news.
  */
 
 const NAMES_OF_PARTS = new Map([
@@ -58,11 +62,7 @@ function listWithdrawn({ withdrawn, edits }) {
 }
 
 /** @param {View} view @returns {Notice[]} */
-function listReplaced({ story, original, edits }) {
-  const title = itemOf(original, "title");
-  const hasCause = formsOf(title).at(0)?.claims.includes("cause");
-  const losesReason = hasCause && edits.texts.cause?.Text && !edits.texts.title && !edits.shown.title;
-  const reasons = losesReason ? [offerRestore(`The reason in the headline: ${textOf(title)}`, ["title"], edits)] : [];
+function listReplaced({ story, edits }) {
   const alarms = all(story, "[data-alarm]").filter(row => !isListed(row) && !(keyOf(row) in edits.listed));
   /** @param {HTMLElement} row @returns {Notice} */
   const offerListing = row => ({
@@ -70,7 +70,7 @@ function listReplaced({ story, original, edits }) {
     button: "Restore",
     change: changed => Object.assign(changed.listed, { [keyOf(row)]: true }),
   });
-  return [...reasons, ...alarms.map(offerListing)];
+  return alarms.map(offerListing);
 }
 
 /**
@@ -125,13 +125,15 @@ export function listRemainingNames(view) {
  * Returns what an edit could not do, or has left in doubt.
  * @param {View} view @returns {Notice[]}
  */
-export function listConflicts({ report, story, original, edits }) {
+export function listConflicts(view) {
+  const { report, story, original, edits } = view;
   const setAside = [...findLocked(report)].filter(key => key in edits.texts).map(key => nameItem(itemOf(report, key)));
   /** @param {HTMLElement} page */
   const guestsIn = page => all(page, IMPACT_ROWS).flatMap(row => textOf(row, "What").match(/\b(VM|CT) \d+/g) ?? []);
   const unlisted = new Set(guestsIn(original)).difference(new Set(guestsIn(story)));
   const named = textOf(itemOf(story, "title")).match(anyPhrase([...unlisted])) ?? [];
   return [
+    ...listOutdated(view),
     ...setAside.map(text => ({ text: `A restored step needs the original words of this one: ${text}` })),
     ...named.map(guest => ({ text: `The headline still names ${guest}, which has no row under Impact.` })),
   ];

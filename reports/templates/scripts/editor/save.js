@@ -15,11 +15,8 @@ function makeHead(page) {
 /** @param {HTMLElement} brief */
 function writeBrief(brief) {
   removeAll(brief, "[hidden]");
-  // Only the editor needs the marks, and they name subjects and other wordings.
-  for (const element of all(brief, "[data-forms], [data-about]")) {
-    delete element.dataset.forms;
-    delete element.dataset.about;
-  }
+  // Only the editor needs these marks, and they name subjects.
+  for (const element of all(brief, "[data-about]")) delete element.dataset.about;
   const [start, middle, end] = SETTINGS.frame.split(/<title><\/title>|<main><\/main>/);
   const head = makeHead(brief).map(element => element.outerHTML).join("\n");
   return `${start}${head}${middle}${brief.outerHTML}${end}\n`;

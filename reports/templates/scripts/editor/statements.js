@@ -2,10 +2,9 @@
 // It is decided once, from the report, so that the brief agrees.
 import { all, find } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
-import { MINUTE } from "../logic/times.js";
 import { findItem, hasOutage, itemOf, keyOf, timeIn } from "../page/items.js";
 import { isRow } from "./rows.js";
-import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
+import { GUEST_ROWS, IMPACT_ROWS, isDuring } from "./tables.js";
 
 /** @import { Edits } from "../logic/edits.js" */
 /** @import { Period, Status } from "../logic/periods.js" */
@@ -19,6 +18,7 @@ import { IMPACT_ROWS, isDuring, periodOf } from "./tables.js";
  * @property {boolean} endsRepair
  * @property {boolean} contradictsStatus
  * @property {HTMLElement[]} changedRows The rows of the Impact table whose subject, effect or times are gone.
+ * @property {boolean} losesGuests Whether a row of guests was removed, or names something else.
  * @property {boolean} changesDowntime Whether the sums of the downtime no longer hold.
  */
 
@@ -88,6 +88,7 @@ export function findStatements(story, edits) {
     endsRepair: isOver(stated) && found !== "recovered" && (hasOutage(story) || deniesAlarm),
     contradictsStatus: isDecided && isOver(found) !== isOver(stated),
     changedRows: all(story, IMPACT_ROWS).filter(row => isChangedRow(row, edits)),
+    losesGuests: all(story, GUEST_ROWS).map(keyOf).some(key => edits.shown[key] === false || edits.texts[key]?.What),
     changesDowntime: deniesAlarm || addsDowntime || all(story, "tr[data-key]").some(row => isChangedRow(row, edits)),
   };
 }
@@ -129,8 +130,7 @@ function isEndedAdvice(item) {
 
 /** @param {HTMLElement} item @param {Statements} stated */
 function isOutdated(item, stated) {
-  const hasOldFigures = "figures" in item.dataset && stated.changedRows.length > 0;
-  return hasOldFigures
+  return ("figures" in item.dataset && stated.losesGuests)
     || ("sums" in item.dataset && stated.changesDowntime)
     || (item.dataset.kind === "remark" && stated.contradictsStatus)
     || (item.dataset.kind === "fix" && stated.contradictsStatus && !stated.endsRepair)
@@ -144,7 +144,7 @@ function isOutdated(item, stated) {
  */
 function isAdministrators(item, edits) {
   const isReworded = keyOf(item) in edits.texts || find(item, ".edited")?.closest("[data-key]") === item;
-  return "stated" in item.dataset || (isReworded && !item.matches("[data-key=figures], [data-part]"));
+  return "stated" in item.dataset || (isReworded && !item.matches("[data-part]"));
 }
 
 /** @param {HTMLElement} item @param {Edits} edits @param {Statements} stated */
@@ -161,23 +161,4 @@ export function isWithdrawn(item, edits, stated) {
     || (stated.deniesAlarm && item.matches(OF_ALARM))
     || (stated.endsRepair && isEndedAdvice(item))
     || isOutdated(item, stated);
-}
-
-/**
- * Returns the claims of the headline that the edits deny. `editable.py` lists those of each of its wordings.
- * @param {HTMLElement} title @param {Edits} edits @param {Statements} stated
- */
-export function findDeniedClaims(title, edits, stated) {
-  const retimed = stated.changedRows.filter(row => keyOf(row) in edits.periods);
-  const movesOnset = retimed.some(row => {
-    const { start } = periodOf(row);
-    return start !== edits.periods[keyOf(row)].start && Math.abs((start ?? 0) - (timeIn(title) ?? 0)) < MINUTE;
-  });
-  const denied = {
-    cause: stated.answers.has("cause") && !edits.shown.title,
-    status: stated.contradictsStatus,
-    figures: retimed.length > 0 || stated.changedRows.some(row => edits.texts[keyOf(row)]?.Duration),
-    start: movesOnset,
-  };
-  return Object.entries(denied).filter(([, isDenied]) => isDenied).map(([claim]) => claim);
 }

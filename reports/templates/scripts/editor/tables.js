@@ -1,8 +1,8 @@
 // The Impact table and the table of other downtime, whose rows have their periods as values.
 import { all, allOf, clone, find, make, one, withData } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
-import { spansOf } from "../logic/periods.js";
-import { MINUTE, isOtherDay, writeDuration, writeTime } from "../logic/times.js";
+import { splitPeriod, writeTotal } from "../logic/periods.js";
+import { MINUTE, isOtherDay, writeTime } from "../logic/times.js";
 import { findItem, findWords, keyOf, listIn, textOf, timeIn } from "../page/items.js";
 import { markRows } from "../page/source.js";
 import { inBothZones, makeWords, markEdited } from "./marks.js";
@@ -13,13 +13,16 @@ import { findOrMakeSection, makeGroup } from "./sections.js";
 /** @import { Clock } from "../logic/times.js" */
 
 export const IMPACT_ROWS = ".impact tr[data-key]";
+export const GUEST_ROWS = `${IMPACT_ROWS}:not([data-tone=supporting])`;
 const IMPACT_COLUMNS = ["What", "Effect", "From", "Until", "Duration"];
 const DOWNTIME_COLUMNS = ["What", "From", "Duration", "Reason"];
 
 /** @param {HTMLElement} row @returns {Period} */
 export function periodOf(row) {
   /** @type {Span[]} */
-  const pauses = listIn(row, "pauses").map(pause => pause.split("/").map(Number)).map(([from, until]) => [from, until]);
+  const gaps = listIn(row, "pauses").map(pause => pause.split("/").map(Number)).map(([from, until]) => [from, until]);
+  // In a row of several subjects, one period can reach into the next.
+  const pauses = gaps.filter(([from, until]) => from <= until);
   return { start: timeIn(row, "start"), end: timeIn(row, "end"), isOngoing: "ongoing" in row.dataset, pauses };
 }
 
@@ -81,18 +84,20 @@ export function otherDowntimeTable(page) {
   return findOrMakeTable(findOrMakeSection(page, "other-downtime"), "downtime", DOWNTIME_COLUMNS);
 }
 
+/** @param {HTMLElement} row @param {Period} period */
+function keepsLoggedEdge(row, period) {
+  const logged = splitPeriod(periodOf(row)).flat();
+  return splitPeriod(period).flat().some(edge => edge !== null && logged.includes(edge));
+}
+
 /**
- * Returns the words of the Duration cell for a new period.
- * @param {HTMLElement | null} row @param {Period} period
+ * Returns the words of the Duration cell for a new period. It stays a bound while it rests on an inexact time.
+ * @param {HTMLElement | null} row As it was delivered. @param {Period} period
  */
 export function describeLength(row, period) {
-  const spans = spansOf(period);
-  if (!spans.length) return period.isOngoing ? "" : "Unknown";
-  const before = row && periodOf(row);
-  const keepsLoggedEdge = before?.start === period.start || before?.end === period.end;
-  const seconds = spans.reduce((sum, [from, until]) => sum + until - from, 0);
-  const length = writeDuration(seconds, keepsLoggedEdge && row?.dataset.estimate !== undefined);
-  return spans.length > 1 ? `${length} in all` : length;
+  const isInexact = row && "estimate" in row.dataset && keepsLoggedEdge(row, period);
+  const bound = isInexact ? textOf(row, "Duration").match(/^(up to|at least)/)?.[0] ?? "about" : "";
+  return writeTotal(period, bound) || (period.isOngoing ? "" : "Unknown");
 }
 
 /**
@@ -126,11 +131,9 @@ function drawPeriod(row, period, clock, hasDates) {
     changed.push(words);
   }
   markEdited(row, changed, clock);
-  const before = periodOf(row);
-  const stated = new Set(listIn(row, "statedEdges"));
-  if (period.start !== before.start) stated.add("start");
-  if (period.end !== before.end || period.isOngoing !== before.isOngoing) stated.add("end");
-  withData(row, { start: `${period.start ?? ""}`, end: `${period.end ?? ""}`, statedEdges: [...stated].join(" ") });
+  if (!keepsLoggedEdge(row, period)) delete row.dataset.estimate;
+  const pauses = period.pauses.map(pause => pause.join("/")).join(" ");
+  withData(row, { start: `${period.start ?? ""}`, end: `${period.end ?? ""}`, pauses });
   row.toggleAttribute("data-ongoing", period.isOngoing);
 }
 

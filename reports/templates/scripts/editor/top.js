@@ -1,73 +1,15 @@
-// The headline, the lead and the status, which follow what the administrator has stated below them.
+// The status and the stated answers at the top of a page.
 import { all, find, make, one, removeAll, withData } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
-import { describeRow, keepTrueForms } from "../logic/headline.js";
 import { writeMoment } from "../logic/times.js";
-import { findItem, hasOutage, itemOf, keyOf, listIn, textOf, timeIn } from "../page/items.js";
+import { hasOutage, itemOf, timeIn } from "../page/items.js";
 import { SETTINGS } from "../page/source.js";
-import { inBothZones, makeSourceNote, makeWords, markEdited } from "./marks.js";
-import { makeGroup } from "./sections.js";
+import { inBothZones, makeSourceNote, makeWords } from "./marks.js";
 import { isOver, statusOf } from "./statements.js";
-import { IMPACT_ROWS, periodOf } from "./tables.js";
 
 /** @import { Edits } from "../logic/edits.js" */
-/** @import { TitleForm } from "../logic/headline.js" */
 /** @import { Status } from "../logic/periods.js" */
 /** @import { Clock } from "../logic/times.js" */
-
-const MOST_DESCRIBED_ROWS = 3;
-
-/** @param {HTMLElement} title @returns {TitleForm[]} */
-export function formsOf(title) {
-  return JSON.parse(title.dataset.forms ?? "[]");
-}
-
-/**
- * Uses the fullest wording that is still true, and keeps only those that a later edit can need.
- * @param {HTMLElement} title @param {string[]} denied @param {Clock} clock
- */
-export function shortenTitle(title, denied, clock) {
-  const forms = formsOf(title);
-  const kept = keepTrueForms(forms, denied);
-  if (!kept.length) return;
-  title.dataset.forms = JSON.stringify(kept);
-  if (kept[0].text === forms[0].text) return;
-  const words = one(title, ".words");
-  words.textContent = kept[0].text;
-  markEdited(title, [words], clock);
-}
-
-/** @param {HTMLElement} row @param {Clock} clock */
-function describeImpact(row, clock) {
-  const period = periodOf(row);
-  const edges = listIn(row, "statedEdges");
-  const [start, end] = [edges.includes("start") ? period.start : null, edges.includes("end") ? period.end : null];
-  const name = textOf(row, "What");
-  // Only the label of a guest is a name. The others would need an article.
-  const subject = /^(VM|CT) \d/.test(name) || row.dataset.tone === "down" ? `of ${name}` : `(${name})`;
-  const duration = period.end === null ? "" : textOf(row, "Duration").replace(/^Unknown$/, "");
-  return describeRow(clock, subject, duration, { ...period, start, end });
-}
-
-/**
- * Gives the lead the figures of the changed and the added rows, and those that it has lost.
- * @param {HTMLElement} page @param {boolean} hasLostFigures @param {Clock} clock
- */
-export function restateFigures(page, hasLostFigures, clock) {
-  findItem(page, "figures")?.remove();
-  const rows = all(page, IMPACT_ROWS).filter(row => keyOf(row) !== OWN_ROW);
-  const retimed = rows.filter(row => listIn(row, "statedEdges").length > 0);
-  const withGuests = rows.filter(row => retimed.includes(row) || (hasLostFigures && row.dataset.tone === "down"));
-  const described = [withGuests, retimed].find(each => each.length <= MOST_DESCRIBED_ROWS) ?? [];
-  const text = described.map(row => describeImpact(row, clock)).filter(Boolean).join(" ");
-  if (!text) return null;
-  const words = makeWords("", text);
-  const sentence = withData(make("span", {}, words), { key: "figures", figures: "" });
-  markEdited(sentence, [words], clock);
-  if (!find(page, ".lead[data-group]")) one(page, ".status").before(makeGroup("p", "lead"));
-  one(page, ".lead[data-group]").prepend(sentence, " ");
-  return sentence;
-}
 
 /** @param {HTMLElement} story @param {Clock} clock */
 export function nameEndOfLogs(story, clock) {

@@ -86,6 +86,11 @@ export class EditHistory {
     return this.#state.edits[this.outage] ?? noEdits();
   }
 
+  // The edits of this outage at each step so far, from none to the current ones.
+  get steps() {
+    return this.#states.map(state => state.edits[this.outage] ?? noEdits());
+  }
+
   get canUndo() {
     return this.#states.length > 1;
   }

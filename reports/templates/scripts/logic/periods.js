@@ -1,12 +1,13 @@
-// Keeps the status, the periods of the Impact table and a typed headline in agreement when one of them is edited.
+// Keeps the status, the periods of the Impact table and a proposed headline in agreement when one is edited.
 import { OWN_ROW, isSame, setText } from "./edits.js";
-import { followPeriod } from "./headline.js";
-import { MINUTE } from "./times.js";
+import { proposeHeadline } from "./headline.js";
+import { MINUTE, writeBounded } from "./times.js";
 
 /** @import { Edits } from "./edits.js" */
 /** @import { Clock } from "./times.js" */
 
 /** @typedef {[number, number]} Span */
+/** @typedef {[number | null, number | null]} Stretch */
 /** @typedef {{ start: number | null, end: number | null, isOngoing: boolean, pauses: Span[] }} Period */
 /** @typedef {{ name: string, at: number | null }} Status */
 /** @typedef {{ key: string, what: string, effect: string, period: Period, isPlanned: boolean }} Row */
@@ -20,25 +21,55 @@ import { MINUTE } from "./times.js";
 export const NO_PERIOD = { start: null, end: null, isOngoing: false, pauses: [] };
 
 /**
+ * Returns the start and the end of each time that a subject was out. Only the first and the last edge can be unknown.
+ * @param {Period} period @returns {Stretch[]}
+ */
+export function splitPeriod({ start, end, pauses }) {
+  const ends = [...pauses.map(([from]) => from), end];
+  return [start, ...pauses.map(([, until]) => until)].map((from, at) => [from, ends[at]]);
+}
+
+/**
+ * The reverse of `splitPeriod`.
+ * @param {Stretch[]} stretches @param {boolean} isOngoing @returns {Period}
+ */
+export function joinPeriod(stretches, isOngoing) {
+  const edges = stretches.flat();
+  /** @type {Span[]} */
+  const pauses = stretches.slice(1).map(([from], at) => [stretches[at][1] ?? 0, from ?? 0]);
+  return { start: edges[0], end: isOngoing ? null : edges[edges.length - 1], isOngoing, pauses };
+}
+
+/**
  * Returns the parts of a period in which its subject was out. One that is ongoing is drawn until `now`.
  * @param {Period} period @param {number | null} now @returns {Span[]}
  */
-export function spansOf({ start, end, isOngoing, pauses }, now = null) {
-  const last = isOngoing ? now : end;
-  if (start === null || last === null) return [];
-  const edges = [-Infinity, ...pauses.flat(), Infinity];
-  /** @type {Span[]} */
-  const spans = [];
-  for (let at = 0; at < edges.length; at += 2) spans.push([Math.max(edges[at], start), Math.min(edges[at + 1], last)]);
-  return spans.filter(([from, until]) => from < until);
+export function spansOf(period, now = null) {
+  const end = period.isOngoing ? now : period.end;
+  if (period.start === null || end === null) return [];
+  const spans = /** @type {Span[]} */ (splitPeriod({ ...period, end }));
+  return spans.filter(([from, until]) => from <= until);
 }
 
 /**
  * Returns why a period is impossible, or nothing.
  * @param {Period} period
  */
-export function refusePeriod({ start, end }) {
-  return start !== null && end !== null && end < start ? "The end is before the start. Check the time and date." : "";
+export function refusePeriod(period) {
+  const isReversed = (/** @type {Stretch} */ [from, until]) => from !== null && until !== null && until < from;
+  if (splitPeriod(period).some(isReversed)) return "The end is before the start. Check the time and date.";
+  return period.pauses.some(isReversed) ? "Two periods overlap. Check their times and dates." : "";
+}
+
+/**
+ * Returns the duration of a period, or nothing while an edge is unknown.
+ * @param {Period} period @param {string} bound `up to`, `at least`, `about` or "".
+ */
+export function writeTotal(period, bound = "") {
+  const spans = spansOf(period);
+  if (!spans.length) return "";
+  const length = writeBounded(spans.reduce((sum, [from, until]) => sum + until - from, 0), bound);
+  return spans.length > 1 ? `${length} in all` : length;
 }
 
 /** @param {number | null} first @param {number | null} second */
@@ -68,7 +99,7 @@ export function refuseStatus(course, { at }, rows) {
   const starts = course.rows.flatMap(row => row.period.start ?? []);
   if (starts.length && at < Math.min(...starts)) return "That is before the outage began. Check the time and date.";
   const later = rows.find(row => refusePeriod({ ...row.period, end: at }));
-  return later ? `That is before the start of the row “${later.what}”. Check the time and date.` : "";
+  return later ? `That is before the last start in the row “${later.what}”. Check the time and date.` : "";
 }
 
 /** @param {Edits} edits @param {Course} course @param {Row} row @param {Period} period */
@@ -76,9 +107,7 @@ function changePeriod(edits, { clock, title }, row, period) {
   if (isSame(period, row.period)) return;
   edits.periods[row.key] = period;
   delete edits.texts[row.key]?.Duration;
-  const before = edits.texts.title?.Text ?? title;
-  const followed = followPeriod(before, clock, row, period);
-  if (followed !== before) setText(edits, "title", followed);
+  if (title === proposeHeadline(clock, row, row.period)) setText(edits, "title", proposeHeadline(clock, row, period));
 }
 
 /** @param {Edits} edits @param {Course} course @param {Status} status @param {Row[]} rows */
@@ -114,7 +143,9 @@ export function setPeriod(edits, course, row, period) {
   changePeriod(edits, course, row, period);
   const hasOtherEnd = period.end !== row.period.end || period.isOngoing !== row.period.isOngoing;
   const status = hasOtherEnd && !row.isPlanned ? statusAfter(course, row, period) : course.status;
-  if (!isSame(status, course.status)) edits.status = status;
+  // The status has no seconds, so it stays that of the logs while its words would be the same.
+  const asShown = (/** @type {Status} */ { name, at }) => [name, at && Math.floor(at / MINUTE)];
+  if (!isSame(asShown(status), asShown(course.status)) || row.key === OWN_ROW) edits.status = status;
 }
 
 /**

@@ -124,3 +124,16 @@ export function writeDuration(seconds, isEstimate = false) {
   const isRough = isEstimate || Math.abs(shown - seconds) > NEGLIGIBLE_SHARE * seconds;
   return joinWords(isRough ? "about" : "", writeLength(shown));
 }
+
+/**
+ * Returns a duration with its bound, which is rounded so that it remains true.
+ * @param {number} seconds @param {string} bound `up to`, `at least`, `about` or "".
+ */
+export function writeBounded(seconds, bound) {
+  // Times are usually typed without seconds.
+  if (seconds === 0) return "under 1 min";
+  if (bound !== "up to" && bound !== "at least") return writeDuration(seconds, bound === "about");
+  const unit = seconds < 2 * DAY ? MINUTE : HOUR;
+  const round = bound === "up to" ? Math.ceil : Math.floor;
+  return `${bound} ${writeLength(seconds < FEWEST_MINUTES * MINUTE ? seconds : unit * round(seconds / unit))}`;
+}

@@ -1,0 +1,78 @@
+// Finds the sentences that an edit may have made false. Only the administrator rewords them.
+import { all } from "../dom.js";
+import { figuresOfRow, findDurations, findFigures } from "../logic/figures.js";
+import { NO_PERIOD } from "../logic/periods.js";
+import { findItem, hasOutage, keyOf, textOf, timeIn } from "../page/items.js";
+import { clockOf } from "./marks.js";
+import { statusOf } from "./statements.js";
+import { GUEST_ROWS, IMPACT_ROWS, describeLength, periodOf } from "./tables.js";
+
+/** @import { View } from "../dialogs/dialog.js" */
+/** @import { Edits } from "../logic/edits.js" */
+/** @import { Notice } from "./notices.js" */
+
+const SENTENCES = ":is(header, .impact, .events, .notes, .follow-up) [data-key]:not(tr, [hidden], [data-key=logged])";
+
+/**
+ * Returns the figures that a row of a table or of the list has under some edits.
+ * @param {HTMLElement} original @param {string} key @param {Edits} edits
+ */
+function readFigures(original, key, edits) {
+  const [row, clock] = [findItem(original, key), clockOf(original)];
+  const logged = (/** @type {string} */ name) => (row ? textOf(row, name) : "");
+  const period = edits.periods[key] ?? (row ? periodOf(row) : NO_PERIOD);
+  const computed = key in edits.periods ? describeLength(row, period) : logged("Duration");
+  const { Effect: effect = logged("Effect"), Duration: duration = computed } = edits.texts[key] ?? {};
+  const at = edits.times[key] ?? (row && timeIn(row));
+  return figuresOfRow(clock, `${effect} ${duration}`, [period.start, period.end, at]);
+}
+
+/**
+ * Returns the figures that each edited row had at any step, and no longer has.
+ * @param {View} view
+ */
+function findLostFigures({ original, edits, steps }) {
+  const keys = new Set(steps.flatMap(step => [step.periods, step.times, step.texts].flatMap(Object.keys)));
+  return new Map([...keys].map(key => {
+    const former = new Set(steps.flatMap(step => [...readFigures(original, key, step)]));
+    return [key, [...former.difference(readFigures(original, key, edits))]];
+  }));
+}
+
+/**
+ * Returns why the headline may contradict a stated cause or status, or nothing.
+ * @param {View} view @param {HTMLElement} title
+ */
+function doubtTitle({ original, edits, steps }, title) {
+  if ("reason" in title.dataset && edits.texts.cause?.Text) return "may not agree with your cause";
+  if (!hasOutage(original) && !edits.texts.title) return "";
+  const atWriting = steps.find(step => step.texts.title?.Text === edits.texts.title?.Text) ?? edits;
+  const [former, current] = [atWriting, edits].map(step => (step.status ?? statusOf(original)).name);
+  return former === "unknown" || former === current ? "" : "was written for another status";
+}
+
+/**
+ * Returns why the duration in a sentence of the analysis may be outdated, or nothing. It can be a range of several rows.
+ * @param {View} view @param {HTMLElement} sentence @param {Map<string, string[]>} lost
+ */
+function doubtSum({ original, edits }, sentence, lost) {
+  const isTitle = keyOf(sentence) === "title";
+  const isSum = isTitle ? !edits.texts.title : "figures" in sentence.dataset;
+  if (!isSum || !findDurations(textOf(sentence)).length) return "";
+  const figures = all(original, isTitle ? IMPACT_ROWS : GUEST_ROWS).flatMap(row => lost.get(keyOf(row)) ?? []);
+  return findDurations(figures.join(", ")).length ? "may not agree with the new duration" : "";
+}
+
+/** @param {View} view @returns {Notice[]} */
+export function listOutdated(view) {
+  const lost = findLostFigures(view);
+  const allLost = new Set([...lost.values()].flat());
+  return all(view.story, SENTENCES).flatMap(sentence => {
+    const [key, words] = [keyOf(sentence), textOf(sentence)];
+    const old = [...findFigures(words).intersection(allLost)];
+    const ofFigures = old.length ? `still has ${old.join(" and ")}` : doubtSum(view, sentence, lost);
+    const doubts = [key === "title" ? doubtTitle(view, sentence) : "", ofFigures].filter(Boolean);
+    const text = `${key === "title" ? "The headline" : "This sentence"} ${doubts.join(", and ")}: ${words}`;
+    return doubts.length ? [{ text, button: "Edit", task: { do: "edit", for: key } }] : [];
+  });
+}
