@@ -1,15 +1,14 @@
 // The outage that the administrator states. One dialog gives its headline, status, impact, cause, fix and rows.
 import { all, make } from "../dom.js";
 import { isListed, markOf } from "../editor/rows.js";
-import { periodOf, readRow } from "../editor/tables.js";
+import { ANY_SUBJECT, IMPACT_ROWS, isSameOutage, namesSubject, periodOf, readRow } from "../editor/tables.js";
 import { OWN_ROW, isSame, setText } from "../logic/edits.js";
 import { proposeHeadline } from "../logic/headline.js";
 import { refusePeriod } from "../logic/periods.js";
 import { MINUTE, writeTime } from "../logic/times.js";
-import { anyPhrase } from "../logic/words.js";
-import { findItem, keyOf, listIn, textOf, timeIn } from "../page/items.js";
-import { SETTINGS } from "../page/source.js";
-import { TimeField, checkbox, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
+import { findItem, itemOf, keyOf, listIn, textOf, timeIn } from "../page/items.js";
+import { SETTINGS, STORIES } from "../page/source.js";
+import { TimeField, checkbox, hint, labeled, selectField, sentenceField, shortField, typedText } from "./fields.js";
 import { OUTAGE_STATUSES, blankRow, readCourse, statusField } from "./periods.js";
 import { causeFields } from "./texts.js";
 
@@ -20,17 +19,6 @@ import { causeFields } from "./texts.js";
 // A wrong proposal costs more than a missing one, so only the rows of the period itself are proposed.
 const MARGIN = MINUTE;
 const ASSUMED_LENGTH = 5 * MINUTE;
-const ANY_SUBJECT = "*";
-
-/**
- * A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
- * @param {HTMLElement} row @param {string} subject
- */
-function namesSubject(row, subject) {
-  const wanted = subject.replace(/^web:/, "node:");
-  const name = wanted.slice(wanted.indexOf(":") + 1);
-  return subject === ANY_SUBJECT || listIn(row, "about").includes(wanted) || anyPhrase([name]).test(textOf(row));
-}
 
 /**
  * As in the analysis, a row belongs because of its object. Its time alone is not enough, and neither is a login.
@@ -71,7 +59,11 @@ function activityField(story, clock) {
   };
   /** @param {string} subject @param {Period} period */
   const propose = (subject, period) => {
-    for (const box of boxes.filter(each => !each.isChosen)) box.field.checked = isProposed(box.row, subject, period);
+    // The list of the outage that was found has its cause and its fix, which need not name the subject.
+    const keepsList = isSameOutage(story, subject, period);
+    for (const { row, field } of boxes.filter(each => !each.isChosen)) {
+      field.checked = keepsList ? isListed(row) : isProposed(row, subject, period);
+    }
     arrange(subject);
   };
   return { elements: [own, others], boxes, arrange, propose };
@@ -96,6 +88,18 @@ function loggedPeriodsField(story, use) {
   return { element, offer };
 }
 
+/**
+ * Returns the pointer to the other pages about a subject, which have its rows and its logs.
+ * @param {HTMLElement} story @param {string} subject
+ */
+function pointToPages(story, subject) {
+  const others = [...STORIES.values()].filter(other => other.dataset.story !== story.dataset.story);
+  const named = others.filter(other => all(other, IMPACT_ROWS).some(row => namesSubject(row, subject)));
+  if (!named.length || !(subject in SETTINGS.subjects)) return "";
+  const titles = named.map(other => `“${textOf(itemOf(other, "title"))}”`).join(" ");
+  return `If you mean an outage that has its own page, cancel, and select it in the list “Outage”: ${titles}`;
+}
+
 /** @param {HTMLElement} story @param {Course} course @param {Row} before @param {string} about */
 function outageFields(story, course, before, about) {
   const { clock } = course;
@@ -108,7 +112,8 @@ function outageFields(story, course, before, about) {
   const end = new TimeField(clock, "End", before.period.end);
   const status = statusField(OUTAGE_STATUSES, about ? course.status.name : "recovered");
   const isRecovered = () => status.value === "recovered";
-  const element = make("div", {}, labeled("What was out", subject), labeled("Name", what, "short"));
+  const pointer = hint("");
+  const element = make("div", {}, labeled("What was out", subject), pointer, labeled("Name", what, "short"));
   const logged = loggedPeriodsField(story, period => {
     start.value = period.start;
     end.value = period.end;
@@ -121,6 +126,7 @@ function outageFields(story, course, before, about) {
   subject.oninput = () => {
     what.value = SETTINGS.subjects[subject.value] ?? "";
     logged.offer(subject.value);
+    pointer.textContent = pointToPages(story, subject.value);
   };
   element.addEventListener("input", () => {
     end.element.hidden = !isRecovered();
@@ -163,10 +169,11 @@ export function outageTask(view) {
     check: outage.check,
     store(edits) {
       const { what, effect, period } = outage.read();
+      const keepsMarks = stated || isSameOutage(view.story, outage.subject.value, period);
       for (const { row, field } of activity.boxes) {
         if (field.checked !== isListed(row)) edits.listed[keyOf(row)] = field.checked;
         // The analysis marked the trigger and the fix of another outage.
-        if (!stated && markOf(row) && !(keyOf(row) in edits.marks)) edits.marks[keyOf(row)] = "";
+        if (!keepsMarks && markOf(row) && !(keyOf(row) in edits.marks)) edits.marks[keyOf(row)] = "";
       }
       edits.added[OWN_ROW] = { kind: "impact", about: outage.subject.value };
       edits.texts[OWN_ROW] = { What: what, Effect: effect };

@@ -189,7 +189,7 @@ export function statusTask(view) {
   };
   const fields = make("div", { oninput: adapt }, labeled("Status", name), time.element, rows.element);
   adapt();
-  const note = hint("The state at the end of the logs, the cautions and the steps that protect data stay on the page.");
+  const note = hint("The state at the end of the logs stays on the page. After a recovery, so does the repair.");
   return {
     title: "Status",
     fields: [note, fields, headlineLabel],

@@ -1,5 +1,5 @@
 // The dialogs for the steps of a repair, and for removing a whole part of the page.
-import { all, clone, make, one } from "../dom.js";
+import { all, clone, find, make, one } from "../dom.js";
 import { completeStep } from "../editor/additions.js";
 import { findLocked } from "../editor/repairs.js";
 import { addItem, setShown } from "../logic/edits.js";
@@ -70,5 +70,7 @@ export function removeRepairTask(view, key) {
 
 /** @param {View} view @param {string} name The class of the section. */
 export function removeSectionTask(view, name) {
-  return removalTask(view, "Remove this whole part", one(view.page, `section.${name}`));
+  // The brief has no section for the repair.
+  const section = find(view.page, `section.${name}`) ?? one(view.story, `section.${name}`);
+  return removalTask(view, "Remove this whole part", section);
 }

@@ -137,7 +137,7 @@ function drawReport(report, plan, mask) {
     row.dataset.outside = mask(textOf(row), keyOf(row), "Text");
   }
   numberSteps(story);
-  if (stated.endsRepair) dateRepair(story, plan.nameEndOfLogs());
+  if (stated.endsOutage || stated.isOtherOutage) dateRepair(story, plan.nameEndOfLogs());
   if (stated.ownOutage) delete story.dataset.noOutage;
   if (edits.status) delete story.dataset.outcome;
   removeLostEvidence(report, edits);

@@ -28,6 +28,11 @@ const NAMES_OF_PARTS = new Map([
   ["sources", "The list of sources"],
   ["totals", "The totals of all guests"],
 ]);
+const KEPT_REPAIR = {
+  text: "The report keeps the repair. Remove it if it is no longer due.",
+  button: "Remove",
+  task: { do: "removeSection", for: "to-do" },
+};
 // Each has its key, the place of its text, the opening of its notice, and the label of its button.
 const QUOTING_PARTS = [
   ["logs", ".proof samp, .pane samp, .log :is(pre, samp)", "Quoted log lines still name", "Remove the logs"],
@@ -134,6 +139,7 @@ export function listConflicts(view) {
   const named = textOf(itemOf(story, "title")).match(anyPhrase([...unlisted])) ?? [];
   return [
     ...listOutdated(view),
+    ...find(story, ".to-do:not([hidden]) .dated") && !find(original, ".dated") ? [KEPT_REPAIR] : [],
     ...setAside.map(text => ({ text: `A restored step needs the original words of this one: ${text}` })),
     ...named.map(guest => ({ text: `The headline still names ${guest}, which has no row under Impact.` })),
   ];

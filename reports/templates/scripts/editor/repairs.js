@@ -53,7 +53,7 @@ export function numberSteps(story) {
 }
 
 /**
- * What is left of the repair was advised for a state that is over. It moves down, unless it protects data.
+ * The repair was advised for a state that may be over. It moves down, unless it protects data.
  * @param {HTMLElement} story @param {(Node | string)[]} endOfLogs
  */
 export function dateRepair(story, endOfLogs) {

@@ -4,7 +4,7 @@ import { all, find } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
 import { findItem, hasOutage, itemOf, keyOf, timeIn } from "../page/items.js";
 import { isRow } from "./rows.js";
-import { GUEST_ROWS, IMPACT_ROWS, isDuring } from "./tables.js";
+import { GUEST_ROWS, IMPACT_ROWS, isDuring, isSameOutage } from "./tables.js";
 
 /** @import { Edits } from "../logic/edits.js" */
 /** @import { Period, Status } from "../logic/periods.js" */
@@ -12,10 +12,11 @@ import { GUEST_ROWS, IMPACT_ROWS, isDuring } from "./tables.js";
 /**
  * @typedef {object} Statements
  * @property {Period | null} ownOutage The period of an outage that replaces the one that was found.
+ * @property {boolean} isOtherOutage Whether that one has another subject or another time.
  * @property {Set<string>} answers The values of `data-replaced-by` that no longer apply.
  * @property {boolean} wasRecovered Whether the outage that the analysis found is over.
  * @property {boolean} deniesAlarm
- * @property {boolean} endsRepair
+ * @property {boolean} endsOutage Whether an outage is said to be over, although the logs do not show that.
  * @property {boolean} contradictsStatus
  * @property {HTMLElement[]} changedRows The rows of the Impact table whose subject, effect or times are gone.
  * @property {boolean} losesGuests Whether a row of guests was removed, or names something else.
@@ -30,6 +31,8 @@ const OF_ALARM = `.lead > [data-key], [data-replaced-by], [data-no-outage] > [da
   [data-kind=still_affected], .impact [data-key]:not([data-tone=planned]), [data-key=chart]`;
 // The brief has only the goals of the repair.
 const OF_REPAIR = ".to-do [data-key], [data-kind=next_step], [data-in-repair]";
+// Only the administrator knows whether a repair is still due, whatever outage or recovery is stated.
+const LEFT_TO_DO = "[data-part], [data-in-repair], .follow-up [data-repair]";
 const CHARTED = ["What", "Effect", "Duration"];
 
 /** @param {HTMLElement} story @returns {Status} */
@@ -79,13 +82,14 @@ export function findStatements(story, edits) {
   const isNewOutage = OWN_ROW in edits.added && !findItem(story, OWN_ROW);
   const addsDowntime = Object.keys(edits.periods).some(key => edits.shown[key] !== false);
   const isDecided = stated !== undefined && found !== "unknown" && hasOutage(story);
+  const ownOutage = isNewOutage ? edits.periods[OWN_ROW] : null;
   return {
-    ownOutage: isNewOutage ? edits.periods[OWN_ROW] : null,
+    ownOutage,
+    isOtherOutage: ownOutage !== null && !isSameOutage(story, edits.added[OWN_ROW].about ?? "", ownOutage),
     answers: findAnswers(story, edits),
     wasRecovered: found === "recovered",
     deniesAlarm,
-    // What is left to do after a logged recovery is still due.
-    endsRepair: isOver(stated) && found !== "recovered" && (hasOutage(story) || deniesAlarm),
+    endsOutage: isOver(stated) && found !== "recovered" && (hasOutage(story) || deniesAlarm),
     contradictsStatus: isDecided && isOver(found) !== isOver(stated),
     changedRows: all(story, IMPACT_ROWS).filter(row => isChangedRow(row, edits)),
     losesGuests: all(story, GUEST_ROWS).map(keyOf).some(key => edits.shown[key] === false || edits.texts[key]?.What),
@@ -94,7 +98,7 @@ export function findStatements(story, edits) {
 }
 
 /**
- * A stated recovery or another outage leaves every repair with a protecting step, unless it is only an alternative.
+ * Even a false alarm leaves every repair with a protecting step, unless it is only an alternative.
  * @param {HTMLElement} item
  */
 function outlastsOutage(item) {
@@ -118,7 +122,8 @@ function isNowImpact(item, { added, periods, shown }) {
 function isOfOtherOutage(item, stated) {
   // "All 5 affected guests are running" would seem to be about the stated outage.
   if (item.matches("[data-kind=state]")) return stated.wasRecovered;
-  if (item.matches("[data-part]")) return !outlastsOutage(item) && !item.matches("[data-protects] > div > .dont");
+  if (item.matches(LEFT_TO_DO)) return false;
+  if (item.matches(".follow-up li")) return stated.isOtherOutage;
   return !item.matches(OF_ANY_OUTAGE);
 }
 
@@ -133,7 +138,8 @@ function isOutdated(item, stated) {
   return ("figures" in item.dataset && stated.losesGuests)
     || ("sums" in item.dataset && stated.changesDowntime)
     || (item.dataset.kind === "remark" && stated.contradictsStatus)
-    || (item.dataset.kind === "fix" && stated.contradictsStatus && !stated.endsRepair)
+    || (item.dataset.kind === "fix" && stated.contradictsStatus && !stated.endsOutage)
+    || (item.dataset.kind === "next_step" && stated.endsOutage)
     || stated.answers.has(item.dataset.replacedBy ?? "");
 }
 
@@ -158,7 +164,6 @@ export function isWithdrawn(item, edits, stated) {
   if (isAdministrators(item, edits)) return false;
   return (ownOutage !== null && isOfOtherOutage(item, stated))
     || isNowImpact(item, edits)
-    || (stated.deniesAlarm && item.matches(OF_ALARM))
-    || (stated.endsRepair && isEndedAdvice(item))
+    || (stated.deniesAlarm && (item.matches(OF_ALARM) || (stated.endsOutage && isEndedAdvice(item))))
     || isOutdated(item, stated);
 }

@@ -3,6 +3,7 @@ import { all, allOf, clone, find, make, one, withData } from "../dom.js";
 import { OWN_ROW } from "../logic/edits.js";
 import { splitPeriod, writeTotal } from "../logic/periods.js";
 import { MINUTE, isOtherDay, writeTime } from "../logic/times.js";
+import { anyPhrase } from "../logic/words.js";
 import { findItem, findWords, keyOf, listIn, textOf, timeIn } from "../page/items.js";
 import { markRows } from "../page/source.js";
 import { inBothZones, makeWords, markEdited } from "./marks.js";
@@ -13,6 +14,7 @@ import { findOrMakeSection, makeGroup } from "./sections.js";
 /** @import { Clock } from "../logic/times.js" */
 
 export const IMPACT_ROWS = ".impact tr[data-key]";
+export const ANY_SUBJECT = "*";
 export const GUEST_ROWS = `${IMPACT_ROWS}:not([data-tone=supporting])`;
 const IMPACT_COLUMNS = ["What", "Effect", "From", "Until", "Duration"];
 const DOWNTIME_COLUMNS = ["What", "From", "Duration", "Reason"];
@@ -159,6 +161,25 @@ export function isDuring(row, stated) {
   const statedLast = statedEnd % MINUTE === 0 ? statedEnd + MINUTE - 1 : statedEnd;
   const last = isOngoing ? Infinity : end ?? start ?? Infinity;
   return (start ?? -Infinity) <= statedLast && statedStart <= last;
+}
+
+/**
+ * A row can name a guest without being about it, as that of a clone does. The web interface has the rows of its node.
+ * @param {HTMLElement} row @param {string} subject
+ */
+export function namesSubject(row, subject) {
+  const wanted = subject.replace(/^web:/, "node:");
+  const name = wanted.slice(wanted.indexOf(":") + 1);
+  return subject === ANY_SUBJECT || listIn(row, "about").includes(wanted) || anyPhrase([name]).test(textOf(row));
+}
+
+/**
+ * Returns whether a stated outage is the one that the analysis found.
+ * @param {HTMLElement} story @param {string} subject @param {Period} stated
+ */
+export function isSameOutage(story, subject, stated) {
+  const rows = subject === ANY_SUBJECT ? [] : all(story, IMPACT_ROWS);
+  return rows.some(row => namesSubject(row, subject) && isDuring(row, stated));
 }
 
 /**
