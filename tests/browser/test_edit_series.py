@@ -42,11 +42,6 @@ def run_series(browser, folder):
     return zip(series, json.loads(done.stdout), strict=True)
 
 
-def without_forms(source):
-    """A headline that nobody has reworded keeps the shorter wordings that a later edit needs."""
-    return re.sub(r' data-forms="[^"]*"', "", source)
-
-
 @pytest.mark.parametrize("browser", BROWSERS)
 def test_the_saved_files_say_what_the_screen_showed_and_have_nothing_that_was_removed(browser, tmp_path):
     removed, typed = set(), set()
@@ -63,7 +58,7 @@ def test_the_saved_files_say_what_the_screen_showed_and_have_nothing_that_was_re
             sentences.update(text for text in result["seen"] if text.endswith(".") and len(text) > 15)
             on_screen = "".join(result[version]["screen"]["whole"] for version in ("report", "brief"))
             gone = [text for text in sentences if "".join(text.split()) not in "".join(on_screen.split())]
-            assert found_in(without_forms(report.partition("<script>")[0]) + brief, gone) == [], series
+            assert found_in(report.partition("<script>")[0] + brief, gone) == [], series
             assert found_in(brief.lower(), ["kofi", CLIENT]) == [], series
             assert "<img" not in report + brief
             assert POLICY.search(report)[1] == policy

@@ -23,6 +23,7 @@ from editing import (
     open_activity,
     press,
     remove,
+    report_of,
     save,
     show_version,
     shown,
@@ -50,7 +51,7 @@ def test_a_corrected_report_is_saved_reopened_and_edited_again(edit, open_report
     answer(page, "Move to Other activity", What_happened=row)
     include(page, CHANGE)
     press(page, "Cause and fix")
-    answer(page, What_caused=f"A cable was pulled. {MARKUP}")
+    answer(page, What_caused=f"A cable was pulled. {MARKUP}", Headline="The node restarted itself.")
     press(page, "Add an event")
     answer(page, Time="7:30", What_happened="The rack was moved.", Mark="Cause")
     press(page, "Ticket and note")
@@ -269,6 +270,25 @@ def test_restore_lists_what_earlier_edits_removed(edit):
     assert text in notices(page)
     page.locator(":focus").press("Enter")
     assert text in shown(page, ".lead")
+
+
+def test_a_link_opens_its_lines_in_order_of_time_and_the_search_finds_a_copied_one(open_report):
+    page = open_report(fenced())
+    for link in page.locator(f"{STORY} :is(h1, .impact) .cite").all():
+        link.click()
+    for proof in page.locator(".proof:visible").all():
+        times = re.findall(r"(?m)^\d\d:\d\d:\d\d", proof.inner_text())
+        assert times == sorted(times)
+    lines = page.locator(".proof:visible span:has(> a)").all_inner_texts()
+    copied = next(line for line in lines if re.search(r"\[\d+\]: ", line)).removesuffix("In the logs")
+    page.locator(f"{STORY} .pane").get_by_label("Filter the log lines").fill(copied)
+    assert "Showing 1 of" in page.locator(f"{STORY} .shown").inner_text()
+
+
+def test_the_copy_has_no_heading_for_other_downtime_without_a_row(open_report):
+    page = open_report(report_of("too-many-vcpus"))
+    assert shown(page, f"{STORY} .other-downtime").startswith("Other downtime")
+    assert "OTHER DOWNTIME" not in copy(page, "Copy summary")[0]
 
 
 def test_the_log_filter_outlasts_a_dialog(edit):

@@ -20,11 +20,15 @@ from editing import (
     open_activity,
     press,
     remove,
+    report_of,
     save,
     shown,
     small,
     words_of,
 )
+from small_cases import several_outages
+
+from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
 
@@ -184,10 +188,41 @@ def test_the_status_dialog_shows_a_typed_headline_because_its_words_cannot_follo
     answer(page, What_was_out="*", Name="Shop", Start="3:33", End="3:35", Headline="Out until 03:35 (2 min).")
     press(page, "Status")
     field(page, "Time").fill("3:50")
-    assert field(page, "Headline").input_value() == "Out until 03:50 (17 min)."
+    assert field(page, "Headline").input_value() == "Out until 03:35 (2 min)."
+    answer(page)
+    assert "The headline still has 03:35 and 2 min" in notices(page)
+    press(page, "Status")
     assert "Nothing failed" not in field(page, "Status").inner_text()
     answer(page, Status="ongoing", Headline="Still out.")
     assert shown(page, "h1").startswith("Still out.")
+    assert "The headline" not in notices(page)
+
+
+def test_stating_the_outage_that_was_found_keeps_its_list_its_marks_and_its_advice(edit):
+    page = edit(report_of("too-many-vcpus"))
+    kept = ".sequence :is(.words, .mark), .follow-up"
+    before, row = shown(page, kept), page.locator(".impact tbody tr").first
+    guest = words_of(row)
+    control(row)
+    day, start, end = (field(page, label).input_value() for label in ("Date", "From", "Until"))
+    answer(page, "Cancel")
+    press(page, "State another outage")
+    field(page, "What was out").select_option(label=guest)
+    answer(page, Start=start, Date=day, End=end)
+    assert "Likely fix" in before
+    assert shown(page, kept) == before
+
+
+def test_the_dialog_points_to_the_page_that_a_subject_already_has(edit):
+    page = edit(make_document(several_outages()))
+    titles = [text.partition(": ")[2] for text in page.locator("[name=outage] option").all_text_contents()]
+    press(page, "State another outage")
+    pointed = set()
+    for position in range(1, field(page, "What was out").locator("option").count()):
+        field(page, "What was out").select_option(index=position)
+        pointed.update(found_in(page.locator("dialog .hint").inner_text(), titles))
+    assert pointed
+    assert page.title() not in pointed
 
 
 def test_a_logged_stop_becomes_the_outage_with_its_times_and_the_other_stops_stay(edit):

@@ -120,14 +120,20 @@ def test_a_protecting_step_only_takes_a_comment_until_what_it_guards_is_gone(edi
     assert "A restored step needs the original words" in notices(page)
 
 
-def test_a_stated_recovery_keeps_the_cautions_and_the_repair_that_protects_data(edit):
+@pytest.mark.parametrize("task", ["Status", "State another outage"])
+def test_a_repair_outlasts_a_stated_recovery_or_outage_until_it_is_removed(edit, task):
     page = edit(with_repairs())
-    control(step(page, "Start the guest"))
-    answer(page, Node="pve2")
-    press(page, "Status")
-    answer(page, Status="recovered")
-    kept = ["advised for the state at the end of the logs", CAUTION, "pvesr disable", "zfs rename", "Do not reboot"]
-    assert found_in(shown(page, "#repair"), [*kept, "qm start"]) == kept
+    repair = page.locator("#repair .words").all_text_contents()
+    press(page, task)
+    outage = {} if task == "Status" else {"What_was_out": "*", "Name": "The shop", "Start": "9:05", "End": "9:30"}
+    answer(page, Status="recovered", **outage)
+    assert found_in(shown(page, "#repair"), repair) == repair
+    assert "advised for the state at the end of the logs" in shown(page, "#repair")
+    show_version(page, "brief")
+    press(page, re.compile("^Remove: The report keeps the repair"))
+    answer(page, "Remove")
+    show_version(page, "report")
+    assert (shown(page, "#repair"), "keeps the repair" in notices(page)) == ("", False)
 
 
 def test_a_page_without_a_repair_gets_a_step_and_a_follow_up(edit, tmp_path):

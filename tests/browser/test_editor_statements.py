@@ -24,15 +24,19 @@ from editing import (
     small,
     words_of,
 )
+from msgspec.structs import replace
 from support.bundles.repair_logs import RepairLog
 from test_labels import faults
 
 from pveforensics.case.document import make_document
+from pveforensics.report.impact_table import time_cell
+from pveforensics.report.phrases import time_us
+from pveforensics.timebase import HOUR, MINUTE, rfc3339
 
 pytestmark = pytest.mark.browser
 
 
-def test_a_stated_status_changes_the_headline_the_table_and_the_labels(edit, tmp_path):
+def test_a_stated_status_changes_the_table_and_the_labels_and_points_to_the_headline(edit):
     page = edit(report_of("iso-deleted"))
     headline, state = words_of(page.locator("h1")), words_of(page.locator(".status [data-kind=state]").first)
     lasting = ["Ongoing", "Still affected"]
@@ -42,26 +46,24 @@ def test_a_stated_status_changes_the_headline_the_table_and_the_labels(edit, tmp
     answer(page, Status="recovered", Time="23:58")
     assert found_in(shown(page, ".impact, .alert"), lasting) == []
     assert "23:58" in shown(page, ".impact")
-    assert not page.locator("#repair").is_visible()
     status = shown(page, ".status")
     assert re.search(r"23:58 \S+\. \(stated by the administrator\) At the end of the logs \(.+\): Ongoing", status)
     assert state in status
-    reason = headline[headline.index(" because ") :]
-    assert words_of(page.locator("h1")).endswith(reason)
-    save(page, tmp_path / "saved.html")
+    assert shown(page, "h1") == headline
     remove(page, page.locator(".status > span", has_text="At the end of the logs"))
     assert "Ongoing" not in shown(page, ".status")
+    assert f"The headline was written for another status: {headline}" in notices(page)
+    press(page.locator(".notices"), re.compile("^Edit: The headline"))
+    answer(page, Text="The VM could not be started.")
+    assert "The headline" not in notices(page)
+    press(page, "Undo")
     press(page, "Undo")
     press(page, "Undo")
     assert found_in(shown(page, STORY), lasting) == lasting
-    page = edit(tmp_path / "saved.html")
-    press(page, "Cause and fix")
-    answer(page, What_caused="The image was deleted.")
-    assert re.search(r"\d:\d\d", page.title())
-    assert found_in(save(page, tmp_path / "again.html"), [reason]) == []
+    assert notices(page) == ""
 
 
-def test_a_changed_time_changes_the_duration_the_top_and_the_chart(edit, tmp_path):
+def test_a_changed_time_changes_the_duration_the_status_and_the_chart(edit, open_report, tmp_path):
     page = edit(fenced())
     old = words_of(page.locator(".lead > span", has_text="down for"))
     control(page.locator(".impact tbody tr").first)
@@ -72,15 +74,63 @@ def test_a_changed_time_changes_the_duration_the_top_and_the_chart(edit, tmp_pat
     answer(page, Until=f"{end}:{start:%S}")
     for version in ("brief", "report"):
         show_version(page, version)
-        assert re.search(rf"{end}:\d\d (about )?40 min", shown(page, ".impact tbody tr"))
-        assert re.search(rf"lasted (about )?40 min, until {end}.*Recovered at {end}", shown(page, "header"))
+        assert re.search(rf"{end}:\d\d (about |up to |at least )?40 min", shown(page, ".impact tbody tr"))
+        assert f"Recovered at {end}" in shown(page, "header")
+        assert old in notices(page)
         assert page.get_by_role("img", name="The rows of the Impact table over time").is_visible()
-        assert found_in(save(page, tmp_path / "saved.html"), [old]) == []
+    save(page, tmp_path / "saved.html")
+    saved = open_report(tmp_path / "saved.html")
+    ticks = shown(saved, ".bars svg:last-child text")
+    press(saved, "Show UTC")
+    assert set(shown(saved, ".bars svg:last-child text").split()).isdisjoint(ticks.split())
     page.locator(".impact tbody .words").first.click()
     assert field(page, "Until").input_value() == f"{end}:{start:%S}"
     answer(page, "Use the original")
-    assert old in shown(page, "header")
-    assert "stated by" not in shown(page, ".status")
+    assert ("stated by" in shown(page, ".status"), notices(page)) == (False, "")
+
+
+def flapping():
+    """Return a report whose headline counts three outages, which are the periods of its only row."""
+    report = report_of("too-many-vcpus")
+    row, (title, *others) = report.story.impact[0], report.story.statements
+    start_us = time_us(row.periods[0].start) // HOUR * HOUR
+    edges = [rfc3339(start_us + minutes * MINUTE) for minutes in range(0, 30, 5)]
+    periods = [
+        replace(row.periods[0], start=start, end=end) for start, end in zip(edges[::2], edges[1::2], strict=True)
+    ]
+    first, last = (time_cell(edge, "exact") for edge in (edges[0], edges[-1]))
+    row = replace(row, effect="Down 3 times", start=first, until=last, duration="15 min in all", periods=periods)
+    title = replace(title, text=f"VM 100 went down 3 times between {first} and {last}.", phrases=[], short="")
+    report.story = replace(report.story, impact=[row], statements=[title, *others])
+    return report
+
+
+def test_a_row_is_edited_period_by_period_and_the_headline_only_gets_a_notice(edit):
+    page = edit(flapping(), width=360)
+    row, dialog, headline = page.locator(".impact tbody tr").first, page.locator("dialog"), shown(page, "h1")
+    control(row)
+    end = dialog.get_by_label("Until").last.input_value()
+    assert not field(page, "Duration").is_editable()
+    dialog.get_by_label("Until").last.fill(f"{end}:01")
+    answer(page)
+    assert (shown(page, "h1"), "The headline" in notices(page)) == (headline, False)
+    control(row)
+    for number in (2, 3):
+        dialog.get_by_label(f"Period {number} of 3").uncheck()
+    answer(page)
+    assert re.search(r"Down \S+:00 \S+:05 5 min$", shown(row, "td"))
+    assert page.locator(".bars rect").count() == 1
+    assert shown(page, "h1") == headline
+    assert f"The headline still has {end} and 3 times" in notices(page)
+
+    page.locator(".activity summary").focus()
+    for _ in range(12):
+        page.keyboard.press("Shift+Tab")
+        assert page.locator(":focus").bounding_box()["y"] >= page.locator(".bar").bounding_box()["height"]
+    press(page, "Dismiss")
+    press(page, "Ticket and note")
+    answer(page, Note="Checked.")
+    assert notices(page) == ""
 
 
 def test_the_status_dialog_opens_with_the_logged_time_and_refuses_one_before_the_outage(edit):
@@ -90,6 +140,8 @@ def test_the_status_dialog_opens_with_the_logged_time_and_refuses_one_before_the
     assert field(page, "Time").input_value().startswith(logged)
     answer(page, Date="2020-01-01")
     assert "That is before the outage began" in shown(page, "dialog")
+    answer(page, Date="2999-01-01")
+    assert "2999-01-01 is in the future" in shown(page, "dialog")
 
 
 def test_an_event_that_is_marked_as_the_cause_ends_the_question_and_its_checks(edit):
@@ -109,14 +161,14 @@ def test_what_a_stated_cause_replaces_is_named_and_restored(edit):
     press(page, "Cause and fix")
     answer(page, What_caused="A cable was pulled.", What_fixed="It was plugged in.")
     assert shown(page, ".lead").startswith("Cause: A cable was pulled.")
-    assert "because" not in page.title()
+    assert page.title() == headline
+    assert "The headline may not agree with your cause" in notices(page)
     assert question not in shown(page)
-    for text in (question, headline):
-        page.locator(".notices li", has_text=text).get_by_role("button").click()
-        assert text in shown(page)
-    press(page, "Status")
-    answer(page, Status="ongoing")
-    assert "because" in page.title()
+    page.locator(".notices li", has_text=question).get_by_role("button").click()
+    assert question in shown(page)
+    press(page, "Cause and fix")
+    answer(page, Headline="The node was fenced.")
+    assert (page.title(), notices(page)) == ("The node was fenced. (edited)", "")
 
 
 def labels_of(page):
@@ -232,8 +284,8 @@ def test_a_stated_status_answers_the_doubts_about_the_outcome(edit, tmp_path):
             show_version(page, version)
             source = save(page, tmp_path / "saved.html")
             assert found_in(source, [*doubts, "Recovery not confirmed"]) == []
-            # This check also names the fix.
-            assert bool(found_in(source, [step])) == (status == "ongoing")
+        # This check also names the fix.
+        assert step in shown(page, "#repair")
 
 
 def test_nothing_failed_takes_the_false_alarm_and_its_day_off_the_page(edit, tmp_path):
@@ -266,21 +318,6 @@ def test_nothing_failed_keeps_a_page_that_found_no_failure(edit):
     press(page, "Status")
     answer(page, Status="no_failure")
     assert shown(page, ".words") == before
-
-
-def test_a_stated_cause_can_leave_the_reason_in_the_headline(edit):
-    page = edit(fenced())
-    headline = page.title()
-    press(page, "Cause and fix")
-    assert "A blank field keeps" in page.locator("dialog").inner_text()
-    page.get_by_label("Keep the reason in the headline").check()
-    answer(page, What_caused="A cable was pulled.")
-    assert page.title() == headline
-    press(page, "Cause and fix")
-    page.get_by_label("Keep the reason in the headline").uncheck()
-    answer(page)
-    assert "because" not in page.title()
-    assert headline in notices(page)
 
 
 def test_another_fix_replaces_the_suggested_one_but_a_confirmation_does_not(edit):
@@ -322,17 +359,18 @@ def test_a_stated_status_leaves_no_row_or_fix_that_contradicts_it(edit):
     assert shown(page, ".impact, .draw") == ""
 
 
-def test_a_typed_duration_reaches_the_lead_and_a_replaced_guest_is_noticed(edit):
+def test_a_duration_is_typed_only_without_a_time_and_a_replaced_guest_is_noticed(edit):
     page = edit(report_of("too-many-vcpus"))
     control(page.locator(".impact tbody tr").first)
-    answer(page, Duration="about 77 min")
-    assert re.findall(r"\d+ (?:s|min)\b", shown(page, "h1, .lead")) == ["77 min"]
+    answer(page, From="", Duration="about 77 min")
+    assert re.search(r"Unknown .* about 77 min", shown(page, ".impact"))
+    assert not page.locator(".draw").is_visible()
     control(page.locator(".impact tbody tr").first)
     answer(page, What="VM 999")
     assert "The headline still names" in notices(page)
 
 
-def test_a_row_of_the_other_downtime_moves_to_the_impact_and_reaches_the_lead(edit):
+def test_a_row_of_the_other_downtime_moves_to_the_impact(edit):
     page = edit(fenced())
     status = shown(page, ".status")
     page.locator(".other-downtime summary", has_text="requested stop").click()
@@ -341,7 +379,6 @@ def test_a_row_of_the_other_downtime_moves_to_the_impact_and_reaches_the_lead(ed
     control(row)
     answer(page, "Move to Impact")
     assert f"{what} (stated by the administrator) Down" in shown(page, ".impact")
-    assert what in shown(page, ".lead")
     assert before not in shown(page, ".downtime td")
     assert shown(page, ".status") == status
 

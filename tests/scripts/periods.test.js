@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { OWN_ROW, noEdits } from "../../reports/templates/scripts/logic/edits.js";
-import { describeRow, keepTrueForms, proposeHeadline } from "../../reports/templates/scripts/logic/headline.js";
+import { proposeHeadline } from "../../reports/templates/scripts/logic/headline.js";
 import {
-  refusePeriod, refuseStatus, rowsUnderStatus, setPeriod, setStatus, spansOf, useLoggedTimes,
+  joinPeriod, refusePeriod, refuseStatus, rowsUnderStatus, setPeriod, setStatus, spansOf, splitPeriod, useLoggedTimes,
+  writeTotal,
 } from "../../reports/templates/scripts/logic/periods.js";
 import { CLOCK, at, period } from "./examples.js";
 
@@ -40,21 +41,20 @@ test("another time of the recovery moves the row that had that time, and an unkn
 test("a recovery before the outage or before one of its rows is refused", () => {
   const before = course(ONGOING, [row("a", "03:33", "ongoing"), row("b", "03:45", "ongoing")]);
   assert.match(refuseStatus(before, recovered("03:10"), []), /before the outage began/);
-  assert.match(refuseStatus(before, recovered("03:40"), before.rows), /before the start of the row “b”/);
+  assert.match(refuseStatus(before, recovered("03:40"), before.rows), /before the last start in the row “b”/);
   assert.equal(refuseStatus(before, recovered("03:40"), before.rows.slice(0, 1)), "");
   assert.match(refusePeriod(period("03:33", "03:10")), /before the start/);
   assert.equal(refusePeriod(period(null, "03:10")), "");
 });
 
-test("a proposed headline follows the status, and a typed one keeps its words", () => {
+test("a proposed headline follows the status, and a typed one stays as it is", () => {
   const rows = [row(OWN_ROW, "03:33", "03:35")];
   const titleAfter = (title, status) => stateStatus(course(recovered("03:35"), rows, title), status).texts.title?.Text;
   const proposed = proposeHeadline(CLOCK, rows[0], rows[0].period);
   assert.equal(titleAfter(proposed, recovered("03:50")), `${OWN_ROW} was down from 03:33 until 03:50.`);
   assert.equal(titleAfter(proposed, ONGOING), `${OWN_ROW} has been down since 03:33.`);
   const typed = "It was out for 2 min, until 03:35, after 12 min of load.";
-  assert.equal(titleAfter(typed, recovered("03:50")), "It was out for 17 min, until 03:50, after 12 min of load.");
-  assert.equal(titleAfter("The shop was out.", recovered("03:50")), undefined);
+  assert.equal(titleAfter(typed, recovered("03:50")), undefined);
 });
 
 test("the status follows the row that decides it", () => {
@@ -63,6 +63,7 @@ test("the status follows the row that decides it", () => {
   assert.deepEqual(statePeriod(over, "03:00", "03:05").status, recovered("03:10"));
   assert.deepEqual(statePeriod(over, "03:00", "ongoing").status, ONGOING);
   assert.equal(statePeriod(over, "02:00", "03:35").status, null);
+  assert.equal(statePeriod(over, "03:00", "03:35:01").status, null);
   const lasting = course(ONGOING, [row("a", "03:00", "ongoing")]);
   assert.deepEqual(statePeriod(lasting, "03:00", "03:20").status, recovered("03:20"));
 });
@@ -90,21 +91,30 @@ test("the logged times return together, and an added row keeps its own", () => {
 test("the time between two outages is not counted", () => {
   const pauses = [[at("03:10"), at("03:20")]];
   assert.deepEqual(spansOf(period("03:00", "03:30", pauses)), [[at("03:00"), at("03:10")], [at("03:20"), at("03:30")]]);
-  assert.deepEqual(spansOf(period("03:00", "03:15", pauses)), [[at("03:00"), at("03:10")]]);
+  assert.equal(writeTotal(period("03:00", "03:30", pauses)), "20 min in all");
   assert.deepEqual(spansOf(period("03:00", "ongoing")), []);
 });
 
-test("any effect gives a sentence, and a row is described by what is known", () => {
+test("each period of a row can be changed or left out, but none can be reversed or overlap the next", () => {
+  const thrice = period("03:00", "03:50", [[at("03:10"), at("03:20")], [at("03:30"), at("03:40")]]);
+  const [first, second, third] = splitPeriod(thrice);
+  assert.deepEqual(joinPeriod([first, second, third], false), thrice);
+  assert.deepEqual(joinPeriod([second], true), period("03:20", "ongoing"));
+  assert.equal(writeTotal(joinPeriod([first, third], false)), "20 min in all");
+  assert.equal(refusePeriod(thrice), "");
+  assert.match(refusePeriod({ ...thrice, end: at("03:35") }), /before the start/);
+  assert.match(refusePeriod(joinPeriod([[at("03:00"), at("03:25")], second], false)), /overlap/);
+});
+
+test("two times always give a duration, and a bound remains true", () => {
+  assert.deepEqual([period("03:00", "03:00"), period("03:00", null)].map(each => writeTotal(each)), ["under 1 min", ""]);
+  const write = (end, bound) => writeTotal(period("03:00", end), bound);
+  assert.deepEqual([write("03:02:01", "up to"), write("03:02:59", "at least")], ["up to 3 min", "at least 2 min"]);
+  assert.deepEqual([write("03:01:31", "up to"), write("03:05", "about")], ["up to 91 s", "about 5 min"]);
+});
+
+test("any effect gives a sentence", () => {
   const propose = effect => proposeHeadline(CLOCK, { what: "It", effect }, period(null, null));
   assert.deepEqual(["Failed", "Packet loss"].map(propose), ["It was failing.", "It was affected (Packet loss)."]);
   assert.equal(propose("Unreachable on TCP port 80"), "It was unreachable on TCP port 80.");
-  const describe = (duration, start, end) => describeRow(CLOCK, "of VM 105", duration, period(start, end));
-  assert.equal(describe("17 min", null, "03:50"), "The outage of VM 105 lasted 17 min, until 03:50.");
-  assert.equal(describe("", "03:33", "ongoing"), "The outage of VM 105 has lasted since 03:33.");
-  assert.equal(describe("", null, null), "");
-});
-
-test("a headline loses only the claims that are denied", () => {
-  const forms = [["cause", "status"], ["status"], []].map(claims => ({ text: claims.join(), claims }));
-  assert.deepEqual(keepTrueForms(forms, ["cause"]).map(form => form.text), ["status", ""]);
 });

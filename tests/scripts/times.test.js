@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { findTicks, positionIn, spreadMarks, windowAround } from "../../reports/templates/scripts/logic/scale.js";
 import {
-  findTimes, inUtc, writeDay, writeDuration, writeMoment, writeTime,
+  findTimes, isInFuture, inUtc, writeDay, writeDuration, writeMoment, writeTime,
 } from "../../reports/templates/scripts/logic/times.js";
 import { hasAllWords, wrapText } from "../../reports/templates/scripts/logic/words.js";
 import { CLOCK, EXAMPLES, at } from "./examples.js";
@@ -33,6 +33,13 @@ test("a typed time has the offset of its own day, and can be in the repeated hou
   assert.deepEqual(inIso(findTimes(CLOCK, "2026-10-25", "02:30")), ["10-25T00:30", "10-25T01:30"]);
   const spring = { from: Date.parse("2027-03-28T01:00Z") / 1000, offset: 7200, name: "CEST" };
   assert.deepEqual(findTimes({ ...CLOCK, zones: [...CLOCK.zones, spring] }, "2027-03-28", "02:30"), []);
+});
+
+test("a time is in the future if it is after both the present and the day of the page", () => {
+  const [nextYear, yearBefore] = [365, -365].map(days => at("09:00") + days * 86_400);
+  assert.ok(isInFuture(CLOCK, nextYear, at("09:00")));
+  assert.ok(!isInFuture(CLOCK, nextYear, nextYear));
+  assert.ok(!isInFuture(CLOCK, at("23:59"), yearBefore));
 });
 
 test("a chart of any length has all of its times, and one to four ticks", () => {

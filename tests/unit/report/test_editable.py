@@ -1,67 +1,49 @@
 """What the report gives to its editor."""
 
 import json
-import re
 
 import pytest
 from msgspec.structs import replace
-from support.recordings.index import recording_path
 from support.shared_cases import recording_case
 
 from pveforensics.case import schema
 from pveforensics.case.document import document_json, make_document
 from pveforensics.migration.loading import load_document
-from pveforensics.model import Options
-from pveforensics.pipeline import analyze
+from pveforensics.report.brief.drafts import BriefDrafts
 from pveforensics.report.editable import item_attributes, step_attributes, story_attributes, title_attributes
 from pveforensics.report.repairs import DisplayedRepair, DisplayedStep
 from pveforensics.report.story.compose import StoryReport
 from pveforensics.report.story.reading import TeamReading
-from pveforensics.rulepack import load_pack
 from pveforensics.summary.missing_logs import MISSING_LOGS
 
 
-def titles_of(document):
-    """Return the headline, and what is left of it without its cause, its status, both, and its time."""
-    forms = json.loads(title_attributes(TeamReading(StoryReport(document))).get("data-forms", "[]"))
-    denials = (set(), {"cause"}, {"status"}, {"cause", "status"}, {"start"})
-    return [next((form["text"] for form in forms if denied.isdisjoint(form["claims"])), None) for denied in denials]
+@pytest.mark.parametrize(("recording", "has_reason"), [("iso-deleted", True), ("power-cut", False)])
+def test_a_headline_is_marked_if_it_gives_a_reason(recording, has_reason):
+    reading = TeamReading(StoryReport(make_document(recording_case(recording))))
+    assert (" because " in reading.title.text) == has_reason
+    assert title_attributes(reading)["data-reason"] == ("" if has_reason else None)
 
 
-def test_a_headline_has_a_form_without_its_cause_its_status_and_its_time():
-    document = make_document(recording_case("iso-deleted"))
-    title, without_cause, without_status, without_both, without_time = titles_of(document)
-    reason = title[title.index(" because ") :]
-    assert without_cause == title.replace(reason, ".")
-    assert without_status.endswith(reason)
-    assert without_both == without_status.replace(reason, ".")
-    assert re.search(r"could not be started .*\d:\d\d", without_both)
-    assert without_time == re.sub(r" at \d+:\d\d", "", without_status) != without_status
-
-
-def test_the_headline_about_one_guest_keeps_its_subject_without_its_cause():
-    path = str(recording_path("fenced-after-ifdown"))
-    guest = recording_case("fenced-after-ifdown").impact[0].guest
-    case = analyze([path], load_pack(examples=False), Options(logs=False, guest=guest))
-    title, without_cause, *_ = titles_of(make_document(case))
-    assert " because " in title
-    assert without_cause == f"{title.partition(' because ')[0]}."
-
-
-def test_a_headline_without_a_cause_needs_no_other_form():
-    title, without_cause, *_ = titles_of(make_document(recording_case("power-cut")))
-    assert title == without_cause is not None
-
-
-def test_a_stored_report_without_these_forms_uses_the_title_of_its_incident():
+def test_a_stored_report_without_the_shorter_headline_has_its_reason_marked():
     stored = json.loads(document_json(make_document(recording_case("iso-deleted"))))
     for summary in (stored["summary"], *stored["summary"]["incidents"]):
         for key in ("without_cause", "without_status", "without_both", "without_time"):
             summary.pop(key, None)
-    title, without_cause, without_status, *_ = titles_of(load_document(json.dumps(stored).encode()))
-    assert without_cause == without_status
-    assert "could not be started" in without_cause
-    assert ("because" in title, "because" in without_cause) == (True, False)
+    reading = TeamReading(StoryReport(load_document(json.dumps(stored).encode())))
+    assert title_attributes(reading)["data-reason"] == ""
+
+
+def test_an_account_that_only_a_log_line_names_is_hidden_in_typed_text_unless_it_is_an_ordinary_word():
+    document = make_document(recording_case("iso-deleted"))
+    excerpt = document.log_excerpts[0]
+    texts = (
+        "successful auth for user 'lena@pve'",
+        "successful auth for user 'backup@pbs'",
+        "Started getty@tty1.service",
+    )
+    lines = [replace(excerpt.lines[0], text=text) for text in texts]
+    stand_ins = BriefDrafts(StoryReport(replace(document, log_excerpts=[replace(excerpt, lines=lines)]))).stand_ins()
+    assert [stand_ins.get(name) for name in ("lena", "backup", "getty")] == ["[account]", None, None]
 
 
 @pytest.mark.parametrize("is_known", [False, True])

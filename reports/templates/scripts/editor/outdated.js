@@ -1,5 +1,6 @@
 // Finds the sentences that an edit may have made false. Only the administrator rewords them.
 import { all } from "../dom.js";
+import { noEdits } from "../logic/edits.js";
 import { figuresOfRow, findDurations, findFigures } from "../logic/figures.js";
 import { NO_PERIOD } from "../logic/periods.js";
 import { findItem, hasOutage, keyOf, textOf, timeIn } from "../page/items.js";
@@ -28,15 +29,12 @@ function readFigures(original, key, edits) {
 }
 
 /**
- * Returns the figures that each edited row had at any step, and no longer has.
- * @param {View} view
+ * Returns the figures that a row had at any of these steps, and no longer has.
+ * @param {HTMLElement} original @param {string} key @param {Edits[]} steps @param {Edits} edits
  */
-function findLostFigures({ original, edits, steps }) {
-  const keys = new Set(steps.flatMap(step => [step.periods, step.times, step.texts].flatMap(Object.keys)));
-  return new Map([...keys].map(key => {
-    const former = new Set(steps.flatMap(step => [...readFigures(original, key, step)]));
-    return [key, [...former.difference(readFigures(original, key, edits))]];
-  }));
+function findLostFigures(original, key, steps, edits) {
+  const former = new Set(steps.flatMap(step => [...readFigures(original, key, step)]));
+  return [...former.difference(readFigures(original, key, edits))];
 }
 
 /**
@@ -53,24 +51,26 @@ function doubtTitle({ original, edits, steps }, title) {
 
 /**
  * Returns why the duration in a sentence of the analysis may be outdated, or nothing. It can be a range of several rows.
- * @param {View} view @param {HTMLElement} sentence @param {Map<string, string[]>} lost
+ * @param {View} view @param {HTMLElement} sentence
  */
-function doubtSum({ original, edits }, sentence, lost) {
+function doubtSum({ original, edits }, sentence) {
   const isTitle = keyOf(sentence) === "title";
   const isSum = isTitle ? !edits.texts.title : "figures" in sentence.dataset;
   if (!isSum || !findDurations(textOf(sentence)).length) return "";
-  const figures = all(original, isTitle ? IMPACT_ROWS : GUEST_ROWS).flatMap(row => lost.get(keyOf(row)) ?? []);
-  return findDurations(figures.join(", ")).length ? "may not agree with the new duration" : "";
+  const keys = all(original, isTitle ? IMPACT_ROWS : GUEST_ROWS).map(keyOf);
+  const lost = keys.flatMap(key => findLostFigures(original, key, [noEdits()], edits));
+  return findDurations(lost.join(", ")).length ? "may not agree with the new duration" : "";
 }
 
 /** @param {View} view @returns {Notice[]} */
 export function listOutdated(view) {
-  const lost = findLostFigures(view);
-  const allLost = new Set([...lost.values()].flat());
+  const { original, edits, steps } = view;
+  const edited = new Set([edits.periods, edits.times, edits.texts].flatMap(Object.keys));
+  const lost = new Set([...edited].flatMap(key => findLostFigures(original, key, steps, edits)));
   return all(view.story, SENTENCES).flatMap(sentence => {
     const [key, words] = [keyOf(sentence), textOf(sentence)];
-    const old = [...findFigures(words).intersection(allLost)];
-    const ofFigures = old.length ? `still has ${old.join(" and ")}` : doubtSum(view, sentence, lost);
+    const old = [...findFigures(words).intersection(lost)];
+    const ofFigures = old.length ? `still has ${old.join(" and ")}` : doubtSum(view, sentence);
     const doubts = [key === "title" ? doubtTitle(view, sentence) : "", ofFigures].filter(Boolean);
     const text = `${key === "title" ? "The headline" : "This sentence"} ${doubts.join(", and ")}: ${words}`;
     return doubts.length ? [{ text, button: "Edit", task: { do: "edit", for: key } }] : [];

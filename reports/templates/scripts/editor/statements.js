@@ -32,7 +32,8 @@ const OF_ALARM = `.lead > [data-key], [data-replaced-by], [data-no-outage] > [da
 // The brief has only the goals of the repair.
 const OF_REPAIR = ".to-do [data-key], [data-kind=next_step], [data-in-repair]";
 // Only the administrator knows whether a repair is still due, whatever outage or recovery is stated.
-const LEFT_TO_DO = "[data-part], [data-in-repair], .follow-up [data-repair]";
+const LEFT_TO_DO = "[data-part], [data-in-repair], [data-repair], [data-kind=next_step]";
+const POINTER_TO_REPAIR = "[data-kind=next_step][data-in-repair]";
 const CHARTED = ["What", "Effect", "Duration"];
 
 /** @param {HTMLElement} story @returns {Status} */
@@ -139,7 +140,7 @@ function isOutdated(item, stated) {
     || ("sums" in item.dataset && stated.changesDowntime)
     || (item.dataset.kind === "remark" && stated.contradictsStatus)
     || (item.dataset.kind === "fix" && stated.contradictsStatus && !stated.endsOutage)
-    || (item.dataset.kind === "next_step" && stated.endsOutage)
+    || (item.matches(POINTER_TO_REPAIR) && (stated.endsOutage || stated.isOtherOutage))
     || stated.answers.has(item.dataset.replacedBy ?? "");
 }
 
