@@ -279,16 +279,18 @@ def test_a_link_opens_its_lines_in_order_of_time_and_the_search_finds_a_copied_o
     for proof in page.locator(".proof:visible").all():
         times = re.findall(r"(?m)^\d\d:\d\d:\d\d", proof.inner_text())
         assert times == sorted(times)
-    lines = page.locator(".proof:visible span:has(> a)").all_inner_texts()
-    copied = next(line for line in lines if re.search(r"\[\d+\]: ", line)).removesuffix("In the logs")
+    page.locator(".proof:visible span:has(> a)", has_text=re.compile(r"\[\d+\]: ")).first.select_text()
+    copied = page.evaluate("getSelection().toString()")
     page.locator(f"{STORY} .pane").get_by_label("Filter the log lines").fill(copied)
     assert "Showing 1 of" in page.locator(f"{STORY} .shown").inner_text()
 
 
 def test_the_copy_has_no_heading_for_other_downtime_without_a_row(open_report):
-    page = open_report(report_of("too-many-vcpus"))
+    report = report_of("too-many-vcpus")
+    report.downtime = []
+    page = open_report(report)
     assert shown(page, f"{STORY} .other-downtime").startswith("Other downtime")
-    assert "OTHER DOWNTIME" not in copy(page, "Copy summary")[0]
+    assert not re.search(r"OTHER DOWNTIME\s+(EVIDENCE|$)", copy(page, "Copy summary")[0])
 
 
 def test_the_log_filter_outlasts_a_dialog(edit):

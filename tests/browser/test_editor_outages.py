@@ -26,9 +26,6 @@ from editing import (
     small,
     words_of,
 )
-from small_cases import several_outages
-
-from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
 
@@ -190,7 +187,7 @@ def test_the_status_dialog_shows_a_typed_headline_because_its_words_cannot_follo
     field(page, "Time").fill("3:50")
     assert field(page, "Headline").input_value() == "Out until 03:35 (2 min)."
     answer(page)
-    assert "The headline still has 03:35 and 2 min" in notices(page)
+    assert "The headline still has “03:35” and “2 min”" in notices(page)
     press(page, "Status")
     assert "Nothing failed" not in field(page, "Status").inner_text()
     answer(page, Status="ongoing", Headline="Still out.")
@@ -214,7 +211,7 @@ def test_stating_the_outage_that_was_found_keeps_its_list_its_marks_and_its_advi
 
 
 def test_the_dialog_points_to_the_page_that_a_subject_already_has(edit):
-    page = edit(make_document(several_outages()))
+    page = edit(fenced())
     titles = [text.partition(": ")[2] for text in page.locator("[name=outage] option").all_text_contents()]
     press(page, "State another outage")
     pointed = set()

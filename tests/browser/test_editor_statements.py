@@ -116,12 +116,12 @@ def test_a_row_is_edited_period_by_period_and_the_headline_only_gets_a_notice(ed
     assert (shown(page, "h1"), "The headline" in notices(page)) == (headline, False)
     control(row)
     for number in (2, 3):
-        dialog.get_by_label(f"Period {number} of 3").uncheck()
+        dialog.get_by_label(f"Count period {number} of 3").uncheck()
     answer(page)
     assert re.search(r"Down \S+:00 \S+:05 5 min$", shown(row, "td"))
     assert page.locator(".bars rect").count() == 1
     assert shown(page, "h1") == headline
-    assert f"The headline still has {end} and 3 times" in notices(page)
+    assert f"The headline still has “{end}” and “3 times”" in notices(page)
 
     page.locator(".activity summary").focus()
     for _ in range(12):

@@ -12,11 +12,12 @@ import { TimeField, checkbox, labeled, shortField, typedText } from "./fields.js
 /** @param {Clock} clock @param {Stretch} stretch @param {number} position @param {Stretch[]} stretches */
 function stretchFields(clock, [from, until], position, stretches) {
   const [start, end] = [new TimeField(clock, "From", from), new TimeField(clock, "Until", until)];
-  const counted = checkbox(`Period ${position + 1} of ${stretches.length}`, true);
+  const counted = checkbox(`Count period ${position + 1} of ${stretches.length}`, true);
   const times = make("div", {}, start.element, end.element);
   counted.element.hidden = stretches.length === 1;
   end.follow(start);
-  return { start, end, times, counted: counted.field, element: make("div", {}, counted.element, times) };
+  const element = make("div", { className: "period" }, counted.element, times);
+  return { start, end, times, counted: counted.field, element };
 }
 
 /**

@@ -127,12 +127,12 @@ class Editor {
     saveFile(this.#compose(), this.version);
     if (this.version === "report") {
       this.history.markSaved();
-      this.#say("Saved the report.", [...this.#listOpenConflicts(), ...listRemainingNames(view)]);
+      this.#say("Saved the report.", [...listConflicts(view), ...listRemainingNames(view)]);
       return;
     }
     // A brief cannot be edited again, and lacks part of the edits.
     const reminder = this.history.isUnsaved ? " Save the report too, to keep your edits." : "";
-    this.#say(`Saved the brief.${reminder}`, this.#listOpenConflicts());
+    this.#say(`Saved the brief.${reminder}`, listConflicts(view));
   }
 
   /** @param {HTMLElement} control @param {Change} change @param {Notice[]} shown These stay while they hold. */

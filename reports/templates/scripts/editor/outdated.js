@@ -5,7 +5,7 @@ import { figuresOfRow, findDurations, findFigures } from "../logic/figures.js";
 import { NO_PERIOD } from "../logic/periods.js";
 import { findItem, hasOutage, keyOf, textOf, timeIn } from "../page/items.js";
 import { clockOf } from "./marks.js";
-import { statusOf } from "./statements.js";
+import { isWarning, statusOf } from "./statements.js";
 import { GUEST_ROWS, IMPACT_ROWS, describeLength, periodOf } from "./tables.js";
 
 /** @import { View } from "../dialogs/dialog.js" */
@@ -70,9 +70,10 @@ export function listOutdated(view) {
   return all(view.story, SENTENCES).flatMap(sentence => {
     const [key, words] = [keyOf(sentence), textOf(sentence)];
     const old = [...findFigures(words).intersection(lost)];
-    const ofFigures = old.length ? `still has ${old.join(" and ")}` : doubtSum(view, sentence);
+    const ofFigures = old.length ? `still has “${old.join("” and “")}”` : doubtSum(view, sentence);
     const doubts = [key === "title" ? doubtTitle(view, sentence) : "", ofFigures].filter(Boolean);
     const text = `${key === "title" ? "The headline" : "This sentence"} ${doubts.join(", and ")}: ${words}`;
-    return doubts.length ? [{ text, button: "Edit", task: { do: "edit", for: key } }] : [];
+    const [button, task] = isWarning(sentence) ? ["Comment", "comment"] : ["Edit", "edit"];
+    return doubts.length ? [{ text, button, task: { do: task, for: key } }] : [];
   });
 }
