@@ -2,6 +2,7 @@
 
 import datetime
 import re
+from pathlib import Path
 
 import pytest
 from axe_core import AXE, COLOR_RULES, needed, violations
@@ -26,8 +27,13 @@ from editing import (
     small,
     words_of,
 )
+from support.shared_cases import shared_case
+
+from pveforensics.case.document import make_document
 
 pytestmark = pytest.mark.browser
+
+EPISODES = Path(__file__).parents[1] / "drills/episodes/customers-3"
 
 
 def check_access(page):
@@ -211,15 +217,13 @@ def test_stating_the_outage_that_was_found_keeps_its_list_its_marks_and_its_advi
 
 
 def test_the_dialog_points_to_the_page_that_a_subject_already_has(edit):
-    page = edit(fenced())
-    titles = [text.partition(": ")[2] for text in page.locator("[name=outage] option").all_text_contents()]
+    page = edit(make_document(shared_case(EPISODES / "05-stop-mode-job-in-office-hours" / "cluster.tgz")))
     press(page, "State another outage")
-    pointed = set()
-    for position in range(1, field(page, "What was out").locator("option").count()):
-        field(page, "What was out").select_option(index=position)
-        pointed.update(found_in(page.locator("dialog .hint").inner_text(), titles))
-    assert pointed
-    assert page.title() not in pointed
+    pointer = page.locator("dialog .hint")
+    field(page, "What was out").select_option("ct:411")
+    assert "select it in the list “Outage”: “CT 411" in " ".join(pointer.inner_text().split())
+    field(page, "What was out").select_option("vm:402")
+    assert not pointer.is_visible()
 
 
 def test_a_logged_stop_becomes_the_outage_with_its_times_and_the_other_stops_stay(edit):

@@ -113,8 +113,10 @@ def test_the_link_of_each_statement_opens_all_of_its_lines(episode):
     assert len(cited) > 3
     for claim, proof in zip(cited, proofs, strict=False):
         shown = re.findall(r"<b>(.*?)</b> <samp>(.*?)</samp>", html.unescape(proof))
-        for line, (node, text) in zip(all_lines(report, claim), shown, strict=True):
-            assert (node, line.text.strip().endswith(text)) == (line.node, True)
+        lines = all_lines(report, claim)
+        assert len(shown) == len(lines)
+        for line in lines:
+            assert any(node == line.node and line.text.strip().endswith(text) for node, text in shown)
 
 
 def test_an_all_clear_says_what_was_not_found_and_in_which_logs():

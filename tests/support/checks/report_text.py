@@ -22,17 +22,17 @@ _UNSEEN = ("head", "script", "template", "button", "svg", "thead", "footer")
 """The footer changes with each version."""
 _EMPTY = ("br", "input", "meta")
 _DECORATIONS = ("legend", "break")
-_FIRST_LINE = re.compile(r'class="proof" id="([^"]+)".*?<b>(.*?)</b> <samp>(.*?)</samp>', re.DOTALL)
+_BEST_LINE = re.compile(r'class="proof" id="([^"]+)".*?class="best".*?<b>(.*?)</b> <samp>(.*?)</samp>', re.DOTALL)
 _LONGEST_LINE = 160
 _QUOTE = "\0"
 _MAY_HIDE = re.compile(r"<[a-z][^>]*>|</summary>")
 
 
 class _PageReader(HTMLParser):
-    def __init__(self, incident, first_lines):
+    def __init__(self, incident, best_lines):
         super().__init__()
         self._incident = incident
-        self._first_lines = first_lines
+        self._best_lines = best_lines
         self.text = []
         self._open = []
         """The tag of each open element, and whether it hides its content."""
@@ -64,7 +64,7 @@ class _PageReader(HTMLParser):
         self._open.append((tag, is_unseen or is_folded or is_other_log_line))
         if not self._is_hidden():
             self.text.append(self._opening(tag, classes))
-            if "cite" in classes and (line := self._first_lines.get(attributes["href"][1:])):
+            if "cite" in classes and (line := self._best_lines.get(attributes["href"][1:])):
                 self.text.insert(-1, f"{_QUOTE}{line}{_QUOTE}")
 
     def _is_closed(self, attributes):
@@ -107,9 +107,9 @@ def _find_end_tag(name, page, position):
 
 def report_text(page, incident=None, *, with_proofs=False):
     """Return the text of the first page, or that which a link to an incident opens."""
-    proofs = _FIRST_LINE.findall(page) if with_proofs else ()
-    first_lines = {key: " ".join(html.unescape(f"{node} {text}").split()) for key, node, text in proofs}
-    reader = _PageReader(incident, first_lines)
+    proofs = _BEST_LINE.findall(page) if with_proofs else ()
+    best_lines = {key: " ".join(html.unescape(f"{node} {text}").split()) for key, node, text in proofs}
+    reader = _PageReader(incident, best_lines)
     reader.read(page)
     lines = (line for marked in "".join(reader.text).splitlines() for line in _split_off_proofs(marked))
     return "".join(f"{line}\n" for line in lines if line).replace("\n## ", "\n\n## ")
