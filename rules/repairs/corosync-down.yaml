@@ -15,6 +15,7 @@ cautions:
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
+  limits: A rejoin after the local mode and a new key for a single node were not tested.
   stopped_when: corosync.conf was invalid
 steps:
   # With its key, the node rejoins at its next boot, so the guards come first.

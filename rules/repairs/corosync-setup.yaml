@@ -15,7 +15,7 @@ forbids: [pvecm expected]
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: Only a missing authkey and a stopped service were tested.
+  limits: Only a missing authkey and a stopped service were tested. A rejoin after the local mode was not.
   stopped_when: the node had rejoined the cluster
 steps:
   - {include: check-still-outside}
