@@ -15,6 +15,8 @@ _IMPORT = LazyPattern(r'(?m)^import (?P<names>\{[^}]*\}) from "(?P<path>[^"]+)";
 _EXPORT = LazyPattern(r"(?m)^export (?P<declaration>(?:async function|function|class|const) (?P<name>\w+))")
 # No string in a script depends on the indentation of a line or has a line that begins like a comment.
 _COMMENT_OR_INDENT = LazyPattern(r"(?m)^ *//.*\n|^ */\*\*(?s:.*?)\*/\n?|^ +|^\n")
+# Nor has one a line that ends like a statement or opens a block.
+_NEEDLESS_BREAK = LazyPattern(r"(?<=[;{])\n")
 
 
 @functools.cache
@@ -24,7 +26,8 @@ def inline_script(entry: str) -> str:
     imports = {path: _list_imports(path, source) for path, source in sources.items()}
     names = {path: f"module{number}" for number, path in enumerate(TopologicalSorter(imports).static_order())}
     modules = "".join(_write_module(path, sources[path], names) for path in names)
-    return f'\n"use strict";\n{{\n{modules}}}\n'
+    joined = _NEEDLESS_BREAK.sub("", modules)
+    return f'\n"use strict";\n{{\n{joined}}}\n'
 
 
 def _read_modules(entry: Path) -> dict[Path, str]:
