@@ -15,8 +15,8 @@ _IMPORT = LazyPattern(r'(?m)^import (?P<names>\{[^}]*\}) from "(?P<path>[^"]+)";
 _EXPORT = LazyPattern(r"(?m)^export (?P<declaration>(?:async function|function|class|const) (?P<name>\w+))")
 # No string in a script depends on the indentation of a line or has a line that begins like a comment.
 _COMMENT_OR_INDENT = LazyPattern(r"(?m)^ *//.*\n|^ */\*\*(?s:.*?)\*/\n?|^ +|^\n")
-# Nor has one a line that ends like a statement or opens a block.
-_NEEDLESS_BREAK = LazyPattern(r"(?<=[;{])\n")
+# Nor has one a line that ends like a statement or opens a block. A comment after code needs its line break.
+_NEEDLESS_BREAK = LazyPattern(r"(?m)^(?!.*//)(.*[;{])\n")
 
 
 @functools.cache
@@ -26,7 +26,7 @@ def inline_script(entry: str) -> str:
     imports = {path: _list_imports(path, source) for path, source in sources.items()}
     names = {path: f"module{number}" for number, path in enumerate(TopologicalSorter(imports).static_order())}
     modules = "".join(_write_module(path, sources[path], names) for path in names)
-    joined = _NEEDLESS_BREAK.sub("", modules)
+    joined = _NEEDLESS_BREAK.sub(r"\1", modules)
     return f'\n"use strict";\n{{\n{joined}}}\n'
 
 

@@ -30,6 +30,10 @@ def test_a_module_runs_once_before_its_users_and_shows_them_only_its_exports(lin
     assert [word for word in ("import", "export", "The unit", "@returns") if word in script] == []
 
 
+def test_lines_are_joined_unless_a_comment_would_swallow_the_next(link):
+    assert "one();two(); // Not three();\nfour();" in link(main="one();\ntwo(); // Not three();\nfour();\n")
+
+
 def test_modules_that_import_each_other_are_refused(link):
     with pytest.raises(graphlib.CycleError):
         link(main='import { b } from "./b.js";\n', b='import { a } from "./main.js";\n')
