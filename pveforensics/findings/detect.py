@@ -114,7 +114,7 @@ def _evaluate_rule(rule: Rule, run: RuleRun) -> Verdicts:
     findings, occurrences = write_findings(rule, drafts, FINDINGS_PER_RULE, index=run.index) if drafts else ([], 0)
     limits = [f"the rule {rule.id} examined only {PRIMARIES:,} matches on {node}" for node in primaries.cut]
     doubts += (CannotTell("there are too many related messages to examine all", node) for node in primaries.cut)
-    if occurrences > FINDINGS_PER_RULE:
+    if occurrences > FINDINGS_PER_RULE and not all(map(_has_row_anyway, findings)):
         reported = f"only the {FINDINGS_PER_RULE} newest and most severe are reported"
         limits.append(f"the rule {rule.id} found {occurrences} occurrences, and {reported}")
     checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
@@ -122,6 +122,11 @@ def _evaluate_rule(rule: Rule, run: RuleRun) -> Verdicts:
         return Verdicts(checks=(inconclusive,), limits=tuple(limits))
     rows = withhold_pass(rule, checks, run, has_matched=bool(primaries.matches))
     return Verdicts(tuple(findings), checks=rows, limits=tuple(limits))
+
+
+def _has_row_anyway(finding: Finding) -> bool:
+    """Return whether a finding is a requested stop that has ended. The downtime has those without their findings."""
+    return finding.class_ == "guest_stopped" and finding.end is not None
 
 
 def _explain_harmless_lines(rule: BenignRule, run: RuleRun) -> Verdicts:

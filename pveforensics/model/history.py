@@ -306,6 +306,8 @@ class Timeline(Struct, frozen=True):
     """The start and end of each hour that a log of an unknown time zone may have repeated or skipped."""
     guest_logs: tuple[GuestLog, ...] = ()
     omitted_activity: tuple[OmittedActivity, ...] = ()
+    lacks_guest_tasks: bool = False
+    """Whether a limit has left out lines that can start or stop a guest."""
 
 
 class Placement(Struct, frozen=True):

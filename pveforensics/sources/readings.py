@@ -178,6 +178,8 @@ class ScannedLog(Struct, frozen=True):
     """True if a limit made the scan skip events, so that the file is never `whole`."""
     has_thinned_backups: bool = False
     """True if only one successful backup per guest and day was kept."""
+    has_thinned_tasks: bool = False
+    """True if the tasks that start, stop or move the busiest guests were left out."""
     omitted: tuple[OmittedLines, ...] = ()
     has_most_hints: bool = False
     """True if the limit of time hints was reached."""

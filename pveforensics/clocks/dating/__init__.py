@@ -122,6 +122,7 @@ def date_stamps(
         window=(selected.since, selected.until),
         notes=(*selected.notes, *_notes(scans, naming, years_by_path, zoned), *_notes_on_samples(scans)),
         omitted_activity=_omitted_activity(scans, naming, selected.until),
+        lacks_guest_tasks=any(scan.has_thinned_tasks or scan.lacks_events for scan in scans),
     )
     return timeline, clocks_with_start
 
@@ -439,6 +440,8 @@ def _notes_on_samples(scans: Sequence[ScannedLog]) -> Iterable[str]:
             yield f"{scan.path} has many similar unrecognized error messages, so only a sample of them was examined"
     if any(scan.has_thinned_backups for scan in scans):
         yield "The logs contain many backups, so only the last successful one per guest and day was examined"
+    if any(scan.has_thinned_tasks for scan in scans):
+        yield "The logs contain too many starts and stops of guests, so those of the busiest guests were not examined"
 
 
 def _notes(

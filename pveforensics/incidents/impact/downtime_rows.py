@@ -180,7 +180,7 @@ def _was_skipped_at_boot(index: CaseIndex, row: OutageRow) -> bool:
     """Return whether a downtime outlasted a requested reboot, because the boot did not start its guest."""
     if not row.planned or row.end is None:
         return False
-    skipped = filter(is_skipped_at_boot, index.findings_of_rules(["guest-started-again"]))
+    skipped = filter(is_skipped_at_boot, index.dated_findings.around(row.end))
     return any(row.subject in stop.guests and stop.end == row.end for stop in skipped)
 
 

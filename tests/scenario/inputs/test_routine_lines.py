@@ -80,7 +80,7 @@ def told(folder, pack, few):
     # Both analyses treat the log as a long one, in which a task without an end proves little.
     # The activity of the last day is cut short, because it would otherwise bring most of the lines that matter.
     with (
-        mock.patch.multiple(select_lines, FEW=few, LIVED=few),
+        mock.patch.object(select_lines, "FEW", few),
         mock.patch.object(unfinished_tasks, "FEW", CHOSEN),
         mock.patch.object(activity, "MOST_ACTIVITIES", 3),
     ):
@@ -522,10 +522,9 @@ def test_a_stop_near_an_old_error_is_not_read_without_the_start_of_days_later(tm
     complain(simulation, [3 * DAY])
     for day, kind in ((5, "qmstart"), (6, "qmstop"), (7, "qmstart")):
         simulation.task("alpha", day * DAY, kind, 101)
-    with mock.patch.object(select_lines, "LIVED", CHOSEN):
-        case = analyzed(simulation, tmp_path, pack)
+    case = analyzed(simulation, tmp_path, pack)
     states = {(state.subject, state.state, state.start, state.end) for state in case.history.intervals}
-    assert [round(end.seconds_since(start) / DAY) for _, _, start, end in down(states, "vm:101")] == [2]
+    assert [round(end.seconds_since(start) / DAY) for _, _, start, end in down(states, "vm:101")] == [2, 1]
 
 
 def test_listed_tasks_and_the_logins_of_nodes_are_not_stated_as_omitted(tmp_path, pack):

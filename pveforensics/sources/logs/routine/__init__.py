@@ -10,10 +10,8 @@ A file with at most 1,200 routine lines has all of them restored. Of other files
 - The bridge ports of guests within one minute of a network event, and after a bridge was taken down.
 - Corosync retransmits in the two minutes before a cluster stack event, and all lines of a burst.
 - All lines about a guest that had a lock conflict, has a lock in its configuration, or had its process terminated.
-- Task results that show where a guest was running at a boot or at the end of the logs, and the subsequent start.
+- The tasks that change the state or the node of a guest. Above 100,000 such lines, the busiest guests keep none.
 - The starts of containers in the two hours after a boot.
-- The first task of each guest, its migrations and its starts on another node, up to the latest 2,000 such lines in the
-  bundle.
 - The last completed backup of each guest before a node went down, lost quorum or logged an event for that guest, plus
   one backup per week.
 - The latest starts of backups that did not succeed, and the mounts around an error of a file system.

@@ -8,11 +8,10 @@ import numpy as np
 from pveforensics.rulepack.signatures import SignatureIndex
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Mask, Numbers, storms_of
-from pveforensics.sources.logs.routine.guest_changes import AROUND_US
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.readings import MatchedLine
 from pveforensics.sources.task_types import CONSOLE_TASKS
-from pveforensics.timebase import DAY, MINUTE, SECOND
+from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND
 
 NEAR_US = MINUTE
 """An action that started within this time of an event may be related to it."""
@@ -25,6 +24,9 @@ REPEATED_US = 2 * MINUTE
 
 MAILED_US = 5 * MINUTE
 """A mail that was sent within this time after an event may report it. HA reports a node once it is fenced."""
+
+AUTOSTART_US = 2 * HOUR
+"""A node has started its guests within this time of its boot."""
 
 LOCKED_US = DAY
 """The time that is examined before a lock error with an unknown guest. A task may hold a lock for this long."""
@@ -134,7 +136,7 @@ class NewsOfLog:
         others |= is_mail & _are_within(log, [*self._mail_periods, *self._around_boots(MAILED_US)])
         others[self._first_after_events(log, is_mail)] = True
         # All tasks that start guests are kept here too. Without its task, a start would pass for a restart from inside.
-        after_boots = [TimeSpan(boot.until, boot.until + AROUND_US) for boot in self._boots]
+        after_boots = [TimeSpan(boot.until, boot.until + AUTOSTART_US) for boot in self._boots]
         units = np.flatnonzero((kinds == "service.started")[signatures] & _are_within(log, after_boots))
         others[[position for position, _ in log.search(_CONTAINER, units)]] = True
         return {*actions.tolist()} - consoles | {*np.flatnonzero(others).tolist()}

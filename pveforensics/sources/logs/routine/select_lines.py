@@ -19,7 +19,7 @@ from pveforensics.sources.logs.routine.activity_periods import ActivityPeriods, 
 from pveforensics.sources.logs.routine.bridge_ports import select_ports
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers, RoutineColumns
-from pveforensics.sources.logs.routine.guest_changes import LIVED, UPID, GuestChanges
+from pveforensics.sources.logs.routine.guest_tasks import UPID, GuestTaskLines
 from pveforensics.sources.logs.routine.guest_updates import GuestUpdates, find_updates
 from pveforensics.sources.logs.routine.habits import HABIT, count_by_hour, find_news
 from pveforensics.sources.logs.routine.last_backups import GoodBackups
@@ -34,7 +34,7 @@ from pveforensics.timebase import FOREVER_US, SECOND
 
 BOOTS = frozenset({"boot_started", "boot_separator"})
 
-ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
+ABOUT = frozenset({"lock.guest_locked", "guest.cleanup", "service.oom_killed"})
 """Events whose analysis needs every action on their guest, on any node and at any time."""
 
 _MOST_RESTORED = 100_000
@@ -84,8 +84,8 @@ def select_routine_lines(
 ) -> tuple[ScannedLog, ...]:
     """Return the scans with records added for the routine lines that matter. `clocks` date the lines of each file.
 
-    A line matters if it is close to an event, concerns an affected or locked guest, shows the last action on a guest
-    before a node went down, or belongs to a storm. So do those of a ticket's periods, and the activity that a report
+    A line matters if it is close to an event, concerns an affected or locked guest, changes the state or the node
+    of a guest, or belongs to a storm. So do those of a ticket's periods, and the activity that a report
     can list. A file with few routine lines keeps them all.
     """
     guests = {number.encode() for number in (*_guests_with_locks(scans), *known.locked)}
@@ -108,6 +108,7 @@ def select_routine_lines(
     for number, log in logs.items():
         across.add(number, log, nodes[number])
         log.unload()
+    across.tasks.apply_limit(guests)
     places = across.select((*boots, *ends), news)
     by_node = group_by_key((node_of_path.get(scan.path), scan) for scan in scans)
     disk_errors = {node: find_error_times(own, moments) for node, own in by_node.items()}
@@ -122,6 +123,7 @@ def select_routine_lines(
         chosen.update(_pages_around_errors(scans[number], log, index))
         chosen.update(_bulk_starts(scans[number], log))
         chosen |= select_mounts(log, index, disk_errors[node_of_path.get(scans[number].path)])
+        across.tasks.complete(number, chosen)
         positions = np.array(sorted(chosen), np.int64)
         omissions.add(number, log, nodes[number], activity.left_out(number, log, index, positions))
         selected[number] = _copy_lines(log, count_by_hour(log, index, positions, news[number].are_near(log)))
@@ -131,9 +133,13 @@ def select_routine_lines(
     for number, omitted in omissions.by_log():
         restored = _records(selected.pop(number), index)
         records = sorted((*scans[number].records, *restored), key=lambda record: record.line)
-        is_thinned = number in across.backups.thinned_logs
         completed[number] = replace(
-            scans[number], records=tuple(records), routine=None, has_thinned_backups=is_thinned, omitted=omitted
+            scans[number],
+            records=tuple(records),
+            routine=None,
+            has_thinned_backups=number in across.backups.thinned_logs,
+            has_thinned_tasks=bool(across.tasks.omitted_guests),
+            omitted=omitted,
         )
     return tuple(completed)
 
@@ -164,18 +170,18 @@ class _LinesAcrossLogs:
         self, index: SignatureIndex, activity: ActivityLines, logins: Collection[bytes], peers: NodeAddresses
     ) -> None:
         self.backups = GoodBackups()
+        self.tasks = GuestTaskLines()
         self._index = index
         self._activity = activity
         self._logins = logins
         self._peers = peers
-        self._changes = GuestChanges()
         self._updates = GuestUpdates()
         self._places: dict[int, set[int]] = {}
         self._storm_times: set[int] = set()
 
     def add(self, number: int, log: RoutineLog, node: str) -> None:
         """Note what the log with this number offers. Its storms and the sessions of people are kept in any case."""
-        self._changes.add(number, log)
+        self.tasks.add(number, log)
         self.backups.add(number, log, self._index)
         self._updates.add(number, log, self._index)
         self._places[number] = places = set(find_storms(log, self._index))
@@ -192,17 +198,15 @@ class _LinesAcrossLogs:
     def select(self, ends: Sequence[TimeSpan], news: Sequence[NewsOfLog]) -> dict[int, set[int]]:
         """Return the selected positions by log number. A node may have gone down at each of the `ends`.
 
-        They are the activity, the starts and stops of guests around the `ends`, the latest updates, and each guest's
-        last good backup before an end, a storm or an event in `news`.
+        They are the activity, the latest updates, and each guest's last good backup before an end, a storm or an event
+        in `news`.
         """
         event_times = self._storm_times.union(*ends, *(each.moments for each in news))
         newest = set(self._updates.newest())
         self._activity.add_updates(self._updates, newest)
-        listed = set(self._activity.select())
-        changes = [(change.log, change.position) for change in self._changes.at(ends, LIVED, listed)]
-        for number, position in (*listed, *changes, *self.backups.last_before(event_times), *newest):
+        for number, position in (*self._activity.select(), *self.backups.last_before(event_times), *newest):
             self._places[number].add(position)
-        self._changes, self._updates = GuestChanges(), GuestUpdates()  # They are large.
+        self._updates = GuestUpdates()  # It is large.
         return self._places
 
 
@@ -241,8 +245,8 @@ def _pids_of_logins(scans: Sequence[ScannedLog]) -> set[bytes]:
 def _guests_with_locks(scans: Sequence[ScannedLog]) -> Iterator[str]:
     """Yield the VMIDs of the guests whose complete history is needed."""
     for scan in scans:
-        for record in scan.records:
-            number = record.fields.get("vmid") or "" if record.kind in ABOUT else ""
+        for record in (record for record in scan.records if record.kind in ABOUT):
+            number = record.fields.get("vmid") or record.fields.get("unit", "").removesuffix(".scope")
             if number.isdigit():
                 yield number
 

@@ -15,7 +15,7 @@ from pveforensics.clocks.dating.zones import NodeZone
 from pveforensics.resources import rules_folder
 from pveforensics.rulepack import load_pack
 from pveforensics.rulepack.signatures import Signature, SignatureIndex
-from pveforensics.sources.logs.routine import activity, last_backups, near_events, select_lines
+from pveforensics.sources.logs.routine import activity, guest_tasks, last_backups, near_events, select_lines
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.line_times import FileTimes, TimeSpan
 from pveforensics.sources.logs.routine.select_lines import select_routine_lines
@@ -80,10 +80,10 @@ def scanned_as_is(path, *lines, index=INDEX):
     return scan_log(path, [text.encode()], index, matcher=make_matcher(index), keeps_routine=True)
 
 
-def recall_of(*scans, index=INDEX, few=0, lived=0, clocks=None, **how):
+def recall_of(*scans, index=INDEX, few=0, clocks=None, **how):
     clocks = {scan.path: Clock() for scan in scans} | (clocks or {})
     # These logs span less than a day, so all their tasks would be kept as recent activity.
-    with mock.patch.multiple(select_lines, FEW=few, LIVED=lived), mock.patch.object(activity, "MOST_ACTIVITIES", 0):
+    with mock.patch.object(select_lines, "FEW", few), mock.patch.object(activity, "MOST_ACTIVITIES", 0):
         nodes = {scan.path: scan.path.partition("/")[0] for scan in scans}
         return select_routine_lines(scans, index, clocks, nodes, select_lines.KnownFacts(**how))
 
@@ -229,61 +229,45 @@ def ends(second, guest, kind="qmstart"):
     return task(second, guest, kind, "end")
 
 
-def test_the_last_guest_location_before_a_boot_and_the_first_after_it_are_kept():
-    lines = [ends(second, 100) for second in (1000, 1100, 31_000, 34_000, 39_000, 48_000, 49_000, 50_000)]
-    moved = [
-        ends(1300, 101),
-        ends(1400, 101, "qmigrate"),
-        ends(1500, 102, "vzstop"),
-        ends(1600, 102, "vzstart"),
-        ends(1700, 103, "vncproxy"),
-    ]
-    told = seconds(recall_of(scanned("alpha/syslog", BOOT, *lines, *moved, *STEADY))[0].records)
-    # The first change of each guest is also kept, because it shows which node had the guest.
-    assert told == [1000, 1100, 1300, 1400, 1500, 1600, 31_000, 34_000, 39_000, 40_000, 48_000, 50_000]
+def test_every_task_that_changes_the_state_or_the_node_of_a_guest_is_kept():
+    kept = (
+        "qmstart",
+        "vzstop",
+        "qmshutdown",
+        "qmreboot",
+        "qmsuspend",
+        "qmresume",
+        "qmigrate",
+        "qmrestore",
+        "qmdestroy",
+    )
+    lines = [task(100 * number, 100 + number, kind) for number, kind in enumerate((*kept, "vncproxy", "qmsnapshot"))]
+    [scan] = recall_of(scanned("alpha/syslog", *lines, ends(5000, 100), *STEADY))
+    assert seconds(scan.records) == [*range(0, 100 * len(kept), 100), 5000]
+    assert not scan.has_thinned_tasks
 
 
-def test_a_stop_that_is_taken_comes_with_the_start_that_ends_it():
-    lines = [ends(1000, 100), ends(2000, 100, "qmstop"), *(ends(second, 100, "qmstop") for second in (48_000, 52_000))]
-    later = scanned("beta/syslog", *(ends(second, 100) for second in (60_000, 61_000, 70_000)), *STEADY)
-    alpha, beta = recall_of(scanned("alpha/syslog", BOOT, *lines, *STEADY), later)
-    assert seconds(alpha.records) == [1000, 2000, 40_000, 48_000, 52_000]
-    assert seconds(beta.records) == [60_000, 70_000]
+@pytest.mark.parametrize(("locked", "kept"), [((), [1000, 40_000]), ({"101"}, [2000, 3000, 39_990, 40_000])])
+def test_above_the_limit_the_busiest_guest_keeps_no_such_task_unless_it_is_needed(locked, kept):
+    busy = [task(second, 101, "qmstop") for second in (2000, 3000, 39_990)]
+    with mock.patch.object(guest_tasks, "MOST_TASK_LINES", 3):
+        [scan] = recall_of(scanned("alpha/syslog", BOOT, ends(1000, 100), *busy, *STEADY), locked=locked)
+    assert (seconds(scan.records), scan.has_thinned_tasks) == (kept, True)
 
 
 def test_only_the_start_and_end_of_a_long_absence_count():
     before, boot = line(10_000, "corosync[1]", "x"), line(60_000, "kernel", "[    0.000000] Linux version 6.8.12-4-pve")
-    told = [ends(second, 100) for second in range(2_000, 80_000, 2_000)]
     alpha = scanned("alpha/syslog", before, boot, line(85_000, "corosync[1]", "x"))
-    beta = scanned("beta/syslog", *told, *(task(second, 200) for second in (9_000, 9_500, 30_000, 59_500)), *STEADY)
+    beta = scanned("beta/syslog", *(task(second, 200) for second in (9_000, 9_500, 30_000, 59_500)), *STEADY)
     _, records = (scan.records for scan in recall_of(alpha, beta))
-    moved = [record.stamp.second_of_day for record in records if record.kind == "task.end"]
-    assert {2_000, 16_000, 54_000, 66_000} <= set(moved)
-    assert not {22_000, 30_000, 40_000, 48_000} & set(moved)
     assert [record.stamp.second_of_day for record in records if record.kind == "task.start"] == [9_500, 59_500]
 
 
 def test_the_clocks_of_two_nodes_are_aligned_if_they_differ():
     alpha = scanned("alpha/syslog", BOOT, *STEADY)
-    beta = scanned("beta/syslog", *(ends(second, 100) for second in range(2_000, 80_000, 2_000)))
-    plain = seconds(recall_of(alpha, beta)[1].records)
-    ahead = seconds(recall_of(alpha, beta, clocks={"beta/syslog": Clock(20_000)})[1].records)
-    assert {34_000, 46_000} <= set(plain)
-    assert 24_000 not in plain
-    assert {54_000, 66_000} <= set(ahead)
-    assert 44_000 not in ahead
-
-
-def test_where_a_log_ends_its_node_may_have_gone_down():
-    alpha = scanned(
-        "alpha/syslog", *(ends(second, 100) for second in (1000, 1500, 2000)), line(20_000, "corosync[1]", "x")
-    )
-    beta = scanned(
-        "beta/syslog", *(ends(second, 100) for second in (26_000, 40_000, 50_000)), line(80_000, "corosync[1]", "x")
-    )
-    first, second = recall_of(alpha, beta)
-    assert seconds(first.records) == [1000, 2000]
-    assert 26_000 in seconds(second.records)
+    beta = scanned("beta/syslog", task(39_900, 100), task(59_900, 100))
+    assert seconds(recall_of(alpha, beta)[1].records) == [39_900]
+    assert seconds(recall_of(alpha, beta, clocks={"beta/syslog": Clock(20_000)})[1].records) == [59_900]
 
 
 class Berlin:
@@ -310,11 +294,6 @@ def test_bulk_times_match_the_time_of_each_line(hours, every):
     shelf = RoutineLog(scan.routine, FileTimes(scan, Berlin()))
     expected = [int(at.replace(tzinfo=Berlin.zone).timestamp()) * SECOND for at in stamps for _ in range(every)]
     assert shelf.at.tolist() == expected
-
-
-def test_all_guest_starts_are_kept_if_there_are_few():
-    lines = [ends(second, 100) for second in range(1_000, 9_000, 1_000)]
-    assert len(found(*lines, BOOT, lived=8)) == 9
 
 
 @pytest.mark.parametrize(
