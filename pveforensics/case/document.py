@@ -11,7 +11,7 @@ from msgspec.structs import asdict, replace
 from pveforensics import model
 from pveforensics.case import schema
 from pveforensics.case.cited_lines import CitedLines, sorted_evidence
-from pveforensics.case.guest_tables import write_downtimes, write_impact
+from pveforensics.case.guest_tables import write_availability, write_downtimes, write_impact
 from pveforensics.case.secrets import remove_secrets
 from pveforensics.case.twins import TwinMaker
 from pveforensics.case.unnamed_nodes import describe_in_headline
@@ -67,7 +67,8 @@ def _masked_parts(case: model.Case) -> schema.Document:
         impact=write_impact(case, twins),
         downtimes=write_downtimes(case, twins),
         outages=twins.convert(case.outages),
-        availability=twins.convert(case.availability),
+        availability=write_availability(case, twins),
+        are_totals_omitted=case.are_totals_omitted,
         reported=twins.convert(case.reported),
         story=twins.convert(case.story),
         sequences=twins.convert(case.sequences),

@@ -1,10 +1,12 @@
-"""Writes the tables `impact` and `downtimes` from the rows of the outages."""
+"""Writes the tables `impact`, `downtimes` and `availability` from the rows of the outages."""
 
 from typing import Any
 
 from pveforensics.case import schema
 from pveforensics.case.twins import TwinMaker
 from pveforensics.model import AffectedGuest, Case, SubjectTotal
+
+_SHARES = ("availability", "availability_min", "availability_without_requested", "availability_without_requested_min")
 
 
 def write_impact(case: Case, twins: TwinMaker) -> list[schema.ImpactRow]:
@@ -19,6 +21,11 @@ def write_downtimes(case: Case, twins: TwinMaker) -> list[schema.DowntimeRow]:
         twins.twin(guest, schema.DowntimeRow, planned=planned, **_write_figures(guest.total, twins))
         for guest, planned in guests
     ]
+
+
+def write_availability(case: Case, twins: TwinMaker) -> list[schema.GuestAvailability]:
+    """Return the totals of each guest. Rounded like other numbers, a share of 0.9996 would be 1."""
+    return [twins.twin(total, **{key: getattr(total, key) for key in _SHARES}) for total in case.availability]
 
 
 def _write_figures(total: SubjectTotal, twins: TwinMaker) -> dict[str, Any]:

@@ -873,6 +873,10 @@ class GuestAvailability(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     end: Time = None
     covered_s: float = 0.0
     availability: float | None = None
+    availability_min: float = 0.0
+    availability_without_requested: float | None = None
+    availability_without_requested_min: float = 0.0
+    is_removed: bool = False
 
 
 class TicketOutcome(msgspec.Struct, frozen=True, kw_only=True, gc=False):
@@ -1045,6 +1049,7 @@ class Document(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     downtimes: list[DowntimeRow] = []
     outages: list[OutageRow] = []
     availability: list[GuestAvailability] = []
+    are_totals_omitted: bool = False
     reported: list[TicketOutcome] = []
     story: list[StoryRow] = []
     sequences: list[EventSequence] = []

@@ -14,9 +14,10 @@ class SummedDowntime(Struct, frozen=True, gc=False):
 
 
 class GuestAvailability(Struct, frozen=True, gc=False):
-    """The downtime of one guest from `start` to `end`, of which its node's logs and its downtimes cover `covered_s`.
+    """The downtime of one guest from `start` to `end`, of which its nodes' logs and its downtimes cover `covered_s`.
 
     `availability` is the share of that time in which it can have been available at most, or None if that is unknown.
+    `availability_without_requested` counts only unplanned downtime. Each `_min` is the lower limit.
     """
 
     guest: str
@@ -27,3 +28,7 @@ class GuestAvailability(Struct, frozen=True, gc=False):
     end: Instant | None = None
     covered_s: float = 0.0
     availability: float | None = None
+    availability_min: float = 0.0
+    availability_without_requested: float | None = None
+    availability_without_requested_min: float = 0.0
+    is_removed: bool = False

@@ -148,6 +148,7 @@ class Case(Verdicts, frozen=True, kw_only=True):
     possible_downtimes: tuple[OutageRow, ...] = ()
     """The rows of the guests that a failure may have stopped. They have no duration, and are no outages."""
     availability: tuple[GuestAvailability, ...] = ()
+    are_totals_omitted: bool = False
     reported: tuple[TicketOutcome, ...] = ()
     story: tuple[StoryRow, ...] = ()
     sequences: tuple[EventSequence, ...] = ()

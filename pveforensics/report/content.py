@@ -288,6 +288,11 @@ class ReportContent:
         return f"{label}: {summary.severity}{ending}"
 
     @property
+    def has_range(self) -> bool:
+        """Whether `--since` or `--until` limits the report."""
+        return any(self.doc.generator.options.get(key) for key in ("since", "until"))
+
+    @property
     def end_of_logs(self) -> int | None:
         """Return the time that the status line is about."""
         return time_us(self.doc.at_end.at)

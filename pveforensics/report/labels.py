@@ -23,7 +23,12 @@ STATEMENTS = {"cause": f"Cause, as {STATED}", "fix": f"Fix, as {STATED}"}
 KNOWN_PROBLEMS = "Known problems"
 OTHER_DOWNTIME = "Other downtime"
 DOWNTIME_COLUMNS = ("What", "From", "Duration", "Reason")
-TOTALS_COLUMNS = ("Guest", "Outages", "Unplanned", "Requested", "Availability", "Logs cover")
+TOTALS_COLUMNS = ("Guest", "Outages", "Unplanned", "Requested", "Availability", "Without requested", "Logs cover")
+TOTALS_NOTE = (
+    "Availability is the share of the covered time without logged downtime. "
+    "A guest can also be out without any sign in the logs of its node."
+)
+TOTALS_OMITTED = "The logs exceed a limit, so some stops of guests may be missing, and there are no totals."
 OTHER_PROBLEMS = "Also wrong now"
 
 TOPICS = {

@@ -38,6 +38,7 @@ class DowntimeEntry(NamedTuple):
     """The nodes that went down with these guests."""
     number: int = 0
     """Its position in the whole report, by which the editor knows it in the brief too."""
+    ends_in_removal: bool = False
 
     @property
     def first(self) -> OutageRow:
@@ -71,7 +72,7 @@ class DowntimeEntry(NamedTuple):
         """Its subjects, start, duration and reason in words."""
         first, count = self.first, max(len(total.periods) for total in self.totals)
         start = time_cell(first.start.iso() if first.start else None, first.start_bound)
-        length = describe_length_so_far(self.totals) or UNKNOWN
+        length = describe_length_so_far(self.totals) or ("Until removed" if self.ends_in_removal else UNKNOWN)
         remarks = [*([times_words(count)] if count > 1 else ()), *(["ongoing"] if self.is_ongoing else ())]
         return self.what, start, ", ".join((length, *remarks)), self.reason
 
@@ -102,7 +103,14 @@ def list_downtime(report: ReportContent) -> list[DowntimeEntry]:
     failures = _list_failures(report, [row for row in rows if not row.planned])
     entries = (*failures, *_list_stops([row for row in rows if row.planned]))
     in_order = sorted((entry for entry in entries if entry.totals), key=attrgetter("first.start_us"))
-    return [entry._replace(number=number) for number, entry in enumerate(in_order)]
+    final = _find_rows_until_removal(report, rows)
+    return [entry._replace(number=n, ends_in_removal=entry.first in final) for n, entry in enumerate(in_order)]
+
+
+def _find_rows_until_removal(report: ReportContent, rows: Sequence[OutageRow]) -> set[OutageRow]:
+    last_rows = {row.subject: row for row in rows}
+    removed = (last_rows.get(total.guest) for total in report.doc.availability if total.is_removed)
+    return {row for row in removed if row and row.end is None}
 
 
 def _list_failures(report: ReportContent, rows: Sequence[OutageRow]) -> Iterator[DowntimeEntry]:
@@ -216,10 +224,10 @@ def select_other_downtime(report: ReportContent, entries: Iterable[DowntimeEntry
 
 
 def _find_period(report: ReportContent) -> tuple[int, int]:
-    """Return the day of `--at`, or all that `--since` or `--guest` leaves, or else the last day of the logs."""
+    """Return the day of `--at`, or all that a time range or `--guest` leaves, or else the last day of the logs."""
     options = report.doc.generator.options
     day = time_us(str(options.get("at"))), time_us(str(options.get("day_end")))
     if day[0] and day[1]:
         return day[0], day[1]
-    is_limited = options.get("since") or report.doc.guest_story
+    is_limited = report.has_range or report.doc.guest_story
     return 0 if is_limited else (report.end_of_logs or 0) - DAY, FOREVER_US

@@ -75,7 +75,9 @@ def terminal_summary(
     work = (screen.separate_repairs(), repair, screen.follow_up())
     others = screen.other_incidents(has_options=offers_others)
     omissions = wrap_lines(screen.reading.name_omissions(_ALL, _ALL, _ALL), screen.prose_width)
-    return join_blocks((*story, *work, others, omissions, *screen.appendix()))
+    return join_blocks(
+        (*story, *work, screen.totals(len(screen.report.doc.availability)), others, omissions, *screen.appendix())
+    )
 
 
 def terminal_answer(
@@ -144,6 +146,7 @@ class _Screen(TextScreen):
         yield from self.story(extent)
         yield self.brief_repair(extent)
         yield self.follow_up() if extent.has_follow_up else []
+        yield self.totals(max(extent.other_rows, _FEW))
         yield self.other_incidents(has_options=True, extent=extent)
         # Without a recognized failure, the unrecognized errors are the best lead that there is.
         if self.report.lead is None or self.report.lead.status == Status.NO_FAILURE:
@@ -270,6 +273,11 @@ class _Screen(TextScreen):
         reading = self.reading
         goals = (line for goal in reading.goals for line in self._step(BULLET, goal, reading.clock))
         return _section("Follow-up", goals)
+
+    def totals(self, most: int) -> list[str]:
+        title, table, note = self.reading.totals(most)
+        rows = (" ".join((f"{row[0]}:", *map("{}: {}.".format, table[0][1:], row[1:]))) for row in table[1:])
+        return _section(title, (*(line for row in rows for line in self._wrap(row, BULLET)), *self._wrap(note)))
 
     def other_incidents(self, *, has_options: bool, extent: _AnswerExtent = _COMPLETE) -> list[str]:
         """Return the other downtime and the other problems, each with the option that selects its incident."""

@@ -8,9 +8,17 @@ from pveforensics.case import schema
 from pveforensics.model import join_names
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.wording import count_words
+from pveforensics.report.availability import describe_period, write_totals
 from pveforensics.report.clock import ReportClock, bounded_timestamp, timestamp
 from pveforensics.report.impact_table import UNKNOWN
-from pveforensics.report.labels import DOWNTIME_COLUMNS, QUESTIONS, STATEMENTS
+from pveforensics.report.labels import (
+    DOWNTIME_COLUMNS,
+    QUESTIONS,
+    STATEMENTS,
+    TOTALS_COLUMNS,
+    TOTALS_NOTE,
+    TOTALS_OMITTED,
+)
 from pveforensics.report.other_downtime import DowntimeEntry
 from pveforensics.report.phrases import as_sentence, time_us
 from pveforensics.report.prose import plain_prose
@@ -109,6 +117,15 @@ class TextReading(TeamReading):
         """Return the header and the cells of those rows, or nothing."""
         rows = [[plain_prose(cell, self.downtime_clock) for cell in each.cells] for each in self.downtime_entries(most)]
         return [list(DOWNTIME_COLUMNS), *rows] if rows else []
+
+    def totals(self, most: int) -> tuple[str, list[Sequence[str]], str]:
+        """Return the title, the table and the note of the totals of up to `most` guests. Only a time range has them."""
+        totals = self.report.doc.availability if self.report.has_range else ()
+        if not totals:
+            return "Availability", [], TOTALS_OMITTED if self.report.doc.are_totals_omitted else ""
+        table = [TOTALS_COLUMNS, *write_totals(totals)[:most]]
+        more = f" The report lists {count_words(len(totals) - most, 'more guest')}." if totals[most:] else ""
+        return describe_period(totals, self.report.clock), table, TOTALS_NOTE + more
 
     def _write_cell(self, row: schema.StoryImpact, cell: str) -> str:
         clock = self.list_clock.with_dates() if cell == "last_backup" else self.list_clock

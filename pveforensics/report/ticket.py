@@ -128,6 +128,8 @@ class _TicketText(MarkupWriter):
         yield self._section(reading.story.steps_title, self._bullets(rows), self._write(reading.explanation))
         yield self._section("Scope", self._write(reading.key_facts))
         yield self._section(OTHER_DOWNTIME, self._table(reading.downtime_table(layout.most)))
+        title, totals, note = reading.totals(max(layout.most, 1))
+        yield self._section(title, self._table(totals), self.markup.escape(note))
         yield reading.name_omissions(layout.most, layout.most, layout.most)
         yield self._section("Notes", self._notes())
 

@@ -27,9 +27,11 @@ def tell(given: DatedInput, observed: Observed, decided: Decided, pack: RulePack
     """Return the case with its repairs and all of its sentences."""
     case, assessment = decided
     case = replace(case, outages=assessment.table.rows, possible_downtimes=assessment.table.possible_downtimes)
-    in_doubt = (row.subject for row in case.possible_downtimes)
-    totals = sum_availability(assessment.counted, case.outages, in_doubt, since=given.timeline.window[0])
-    case = replace(case, availability=tuple(totals))
+    if given.timeline.lacks_guest_tasks:
+        case = replace(case, are_totals_omitted=True)
+    else:
+        totals = sum_availability(assessment.counted, assessment.table, since=given.timeline.window[0])
+        case = replace(case, availability=tuple(totals))
     planner = RepairPlanner(pack.procedures, observed.view)
     errors = ErrorMessages(given.alarms, case, pack)
     finder = CircumstanceFinder(observed.view, errors)

@@ -227,7 +227,7 @@ def test_a_row_of_the_other_downtime_is_changed_added_and_removed_with_the_total
     press(page, "Add other downtime")
     answer(page, What="VM 778", Reason="Patch day", From="9:05", Until="9:20")
     assert re.search(r"VM 778 \(stated by the administrator\) \d+ \w+ 09:05 15 min Patch day", shown(page, ".downtime"))
-    assert found_in(save(page, tmp_path / "saved.html"), [start, "Availability counts"]) == []
+    assert found_in(save(page, tmp_path / "saved.html"), [start, "Availability is the share"]) == []
 
 
 def test_a_page_saved_with_the_status_that_nothing_failed_asks_for_no_outage(edit, open_report, tmp_path):

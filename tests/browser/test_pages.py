@@ -2,6 +2,7 @@
 
 import pytest
 from editing import answer, control, copy, found_in, press, save, show_version, words_of
+from msgspec.structs import replace
 from printout import pdf_text
 from small_cases import several_outages
 from support.shared_cases import shared_case
@@ -91,6 +92,14 @@ def test_a_proof_is_no_part_of_the_copied_or_edited_words_and_goes_with_its_stat
     assert page.locator(".proof, .cite").filter(visible=True).count() == 0
     show_version(page, "brief")
     assert 'class="proof' not in save(page, tmp_path / "brief.html")
+
+
+@pytest.mark.parametrize("option", ["since", "until", None])
+def test_the_copy_has_the_totals_only_for_a_time_range(open_report, demo, option):
+    options = demo.generator.options | ({option: demo.at_end.at} if option else {})
+    page = open_report(replace(demo, generator=replace(demo.generator, options=options)))
+    texts = [page.locator("[data-key=totals]:visible > summary").inner_text(), "Without requested: "]
+    assert found_in(copy(page, "Copy summary")[0], texts) == (texts if option else [])
 
 
 def test_the_copy_quotes_only_lines_of_its_own_incident(open_report):

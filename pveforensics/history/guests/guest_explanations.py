@@ -75,11 +75,11 @@ class GuestSetup(Struct, frozen=True):
 
 def explain_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup) -> Interval:
     """Return a downtime with `actor` and `request` if it was requested, and with `unrequested` if it is a failure."""
+    if is_id_reused(view, down):
+        down = _with_fields(down, id_reused="yes")
     since = down.start
     if since is None or down.fields["state"] not in ("stopped", "ended") or down.is_unplanned:
         return down
-    if is_id_reused(view, down):
-        down = _with_fields(down, id_reused="yes")
     node = down.fields["node_before"]
     if backup := _stopping_backup(view, setup.guest, node, since):
         lines = distinct_lines(*down.evidence[:1], *backup, *down.evidence[1:])
@@ -311,12 +311,20 @@ def explain_open_downtime(view: TimelineIndex, down: Interval, setup: GuestSetup
     reason, lines = _why_not_started(view, down, setup, down.start)
     node = down.fields["node_before"]
     has_booted = view.starts_of_boots(node).any_between(down.start.us, FOREVER_US)
+    if _would_log_start(view, node, down.start, reason):
+        down = _with_fields(down, would_log_start="yes")
     was_meant_to_return = setup.starts_at_boot and down.fields.get("request") == "node_shutdown"
     if reason in ("start_at_boot_failed", "start_failed") and was_meant_to_return:
         down = _with_fields(down, planned="no")
     if has_booted and not down.fields["recovered_to"] and autostart_awaits_quorum(view, node):
         down = _with_fields(down, awaits_quorum="yes")
     return _with_fields(replace(down, evidence=distinct_lines(*down.evidence, *lines)), stays_down=reason)
+
+
+def _would_log_start(view: TimelineIndex, node: str, since: Instant, reason: str) -> bool:
+    """Return whether only its own node can have restarted a guest, and the log of that node is complete."""
+    is_complete = view.covered(node, since, view.last_sign(node) or since) and not view.timeline.lacks_guest_tasks
+    return reason == "not_restarted" and is_complete
 
 
 def _why_not_started(

@@ -59,6 +59,17 @@ class GuestRecord(Struct, frozen=True):
         return [stay for stay in self.stays if stay.fields["arrived_by"] == "migration"]
 
     @property
+    def first_start(self) -> Instant | None:
+        """When the guest was started, if that is the first that the logs show of it."""
+        is_first = self.stays and self.stays[0].fields["arrived_by"] == "start" and not self.first_run
+        return self.stays[0].start if is_first else None
+
+    @property
+    def is_listed_as_running(self) -> bool:
+        """Whether command output of any age shows the guest running."""
+        return any(listing.fields.get("status") != "stopped" for listing in self.listings)
+
+    @property
     def current_stay(self) -> Interval | None:
         """The last stay, unless the guest left that node for one that the logs do not name."""
         return self.stays[-1] if self.stays and self.stays[-1].end is None else None
@@ -308,7 +319,8 @@ def _is_still_down(down: Interval, node: NodeAtEnd, end: EndOfLogs) -> bool:
     if down.fields.get("awaits_quorum") and node.state is NodeState.NO_QUORUM:
         return True
     # The log that shows the end of its process continues, and would show its start. Disarmed HA starts it nowhere else.
-    stays_on_node = state == "ended" or down.fields.get("stays_down") == "ha_disarmed"
+    is_watched = state == "ended" or "would_log_start" in down.fields
+    stays_on_node = is_watched or down.fields.get("stays_down") == "ha_disarmed"
     return stays_on_node and down.is_unplanned and node.state in _RUNNING_NODES
 
 

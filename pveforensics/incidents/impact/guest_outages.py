@@ -109,6 +109,14 @@ def _as_impact(outage: GuestOutage) -> GuestImpact:
     return GuestImpact(*(getattr(outage, name) for name in GuestImpact.__struct_fields__))
 
 
+def _without_successor(down: Interval) -> Interval:
+    """Return the last downtime of a removed guest without an end. The next start under its ID is that of another."""
+    if "id_reused" not in down.fields:
+        return down
+    fields = {**down.fields, "node_after": "", "end_basis": "", "stays_down": "removed", "removed": "yes"}
+    return replace(down, end=None, fields=fields, evidence=down.evidence[:-1])
+
+
 def _with_observed_end(index: CaseIndex, down: Interval) -> Interval:
     """Return a downtime whose start of the guest is not logged with the earliest sign that any observer has of it."""
     if down.start is None or down.end is None or down.fields.get("end_basis") != "seen_running":
@@ -194,7 +202,7 @@ class _OutageFinder:
         for down in self._index.record_of(guest).downtimes:
             if down.is_planned and "id_reused" in down.fields:
                 continue  # It is only the time between two guests.
-            outage = _read_downtime(self._index, _with_observed_end(self._index, down))
+            outage = _read_downtime(self._index, _with_observed_end(self._index, _without_successor(down)))
             node_ends = _node_ends(self._index, outage, self._ends, previous)
             node_ends = [end for end in node_ends if not _had_failed_to_start(outage, end, naming)]
             outage = self._attribute(outage, [*node_ends, *self._guest_ends(outage, naming)], naming)

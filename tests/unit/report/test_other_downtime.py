@@ -37,7 +37,7 @@ def month(*more, **keys):
     ]
     case = weeks(*resets, intervals=[*intervals, *more], **keys)
     index, _, table = assess_case(case)
-    return replace(case, outages=table.rows, availability=tuple(sum_availability(index, table.rows, (), None)))
+    return replace(case, outages=table.rows, availability=tuple(sum_availability(index, table, None)))
 
 
 def table_of(case):
@@ -103,9 +103,21 @@ def test_a_guest_with_a_row_of_unknown_length_has_no_percentage():
     assert totals_of(case)["vm:300"].availability is None
 
 
-def test_a_percentage_is_rounded_up_because_it_is_an_upper_bound():
-    total = replace(totals_of(month())["vm:104"], availability=0.998_01)
-    assert write_totals([total])[0][4] == "at most 99.81%"
+@pytest.mark.parametrize(
+    ("lowest", "highest", "words"),
+    [
+        (1.0, 1.0, "100%"),
+        (0.9, 0.9, "90%"),
+        (0.999_528, 0.999_528, "99.96%"),
+        (0.999_962, 0.999_962, "99.997%"),
+        (0.999_999_961, 0.999_999_961, "99.999997%"),
+        (0.700_59, 0.998_01, "70.05 to 99.81%"),
+        (0.0, 0.998_01, "at most 99.81%"),  # Earlier releases stored no lower limit.
+    ],
+)
+def test_a_limit_is_rounded_so_that_it_stays_true_and_never_to_100(lowest, highest, words):
+    total = replace(totals_of(month())["vm:104"], availability_min=lowest, availability=highest)
+    assert write_totals([total])[0][4] == words
 
 
 def test_a_stop_that_began_before_the_last_day_is_folded():

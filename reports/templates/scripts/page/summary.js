@@ -5,7 +5,7 @@ import { copyText } from "./clipboard.js";
 import { storyIn } from "./items.js";
 
 const NOT_COPIED = `[hidden], button, .buttons, .offer, .cite, .proof, a.details, .number, .chart, .bars, .draw,
-  .lead-up, .activity, [id$=totals], [data-key=logs], #appendix, .announcement`;
+  .lead-up, .activity, [id$=totals]:not([data-copied]), [data-key=logs], #appendix, .announcement`;
 const COPIED_TAGS = new Set("H1 H2 H3 P UL OL LI TABLE THEAD TBODY TR TH TD B I CODE PRE".split(" "));
 // A ticket has a title of its own.
 const LOWER_HEADINGS = new Map([["H1", "h2"], ["H2", "h3"], ["H3", "h4"]]);
@@ -35,11 +35,12 @@ function simplifyCommand(command) {
 function simplify(node) {
   if (!(node instanceof Element)) return [node.textContent ?? ""];
   if (node.matches(".cmd")) return simplifyCommand(node);
-  if (node.matches("details")) return [make("p", {}, ...simplify(one(node, "summary")))];
+  if (node.matches("details:not([data-copied])")) return simplify(one(node, "summary"));
   if (node.matches("p[data-stated] > .words, .comment > span")) {
     return node.textContent.split("\n").flatMap(line => [make("br"), line]).slice(1);
   }
   const children = [...node.childNodes].flatMap(simplify);
+  if (node.matches("summary")) return [make("p", {}, ...children)];
   if (node.matches(".mark")) return ["[", make("b", {}, ...children), "]"];
   if (node.matches(".timed")) return [make("ul", {}, ...children)];
   if (node instanceof HTMLOListElement && node.start > 1) return [make("ol", { start: node.start }, ...children)];
