@@ -141,6 +141,10 @@ def _of_periods(online: Capability, periods: Sequence[NodePeriod], removed: Inst
     for period in periods:
         if period.start is None:
             continue
+        if bad and (boot := _find_unlogged_boot(bad[-1], period.start)):
+            yield _loss_of_node(online, bad, boot)
+            yield worked(online, boot)
+            bad = []
         if period.absent or period.state not in (NodeState.ONLINE, NodeState.UNKNOWN):
             bad.append(period)
         elif period.state is NodeState.ONLINE:
@@ -152,6 +156,12 @@ def _of_periods(online: Capability, periods: Sequence[NodePeriod], removed: Inst
         yield _loss_of_node(online, bad, removed)
     if bad and removed:
         yield worked(online, removed)
+
+
+def _find_unlogged_boot(period: NodePeriod, next_start: Instant) -> Instant | None:
+    """Return the boot that ended a downtime if no log shows its startup. A much later line does not date that return."""
+    is_unlogged = period.end is not None and next_start.us - period.end.us > _STARTUP_US
+    return period.end if is_unlogged and period.state is NodeState.DOWN else None
 
 
 def _loss_of_node(online: Capability, bad: Sequence[NodePeriod], end: Instant | None) -> Observation:
