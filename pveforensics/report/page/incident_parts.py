@@ -121,10 +121,9 @@ class IncidentPart:
         """The line of the closed appendix. It counts only what a reader of this incident may not expect."""
         report = self.report
         others = [other for other in report.happened if other.incident != self.id and not other.long_standing]
-        ongoing = sum(other.status == Status.ONGOING for other in others)
         known = sum(other.long_standing for other in report.summary.incidents if other.incident != self.id)
         contents = (
-            others and count_words(len(others), "other incident") + (f" ({ongoing} ongoing)" if ongoing else ""),
+            others and count_words(len(others), "other incident"),
             known and count_words(known, "known problem"),
             report.doc.findings and "findings",
             self.lead_up and "metrics",
