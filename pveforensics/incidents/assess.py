@@ -60,7 +60,7 @@ from pveforensics.incidents.outages import (
     outages_of_incident,
 )
 from pveforensics.incidents.rank import rank_incidents
-from pveforensics.incidents.record import AssessedIncident
+from pveforensics.incidents.record import AssessedIncident, find_late_ticket
 from pveforensics.incidents.response import IncidentResponse, find_response, with_harmful_step, without_trigger
 from pveforensics.incidents.status import find_end_evidence, find_lasting_failures, has_gone_wrong
 from pveforensics.incidents.tickets.actions import find_response_to_stops, find_response_to_tickets
@@ -230,6 +230,7 @@ def assess_incident(
         evidence = EndEvidence.from_rows(missed, date_return(rows, totals.end))
     else:
         evidence = find_end_evidence(index, view, impact, rows, totals.end)
+    evidence = evidence._replace(has_later_ticket=find_late_ticket(tickets) is not None)
     status, outcome, recovery = decide_outcome(evidence, category, view.head, rows, [each.ticket for each in tickets])
     first_sign = min(filter(None, map(failure_time, _dating_failures(view))), default=None)
     failed_at = main.first.start if main.seconds else first_sign

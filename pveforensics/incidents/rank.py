@@ -10,7 +10,6 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.endings.outcome import as_failed_request
 from pveforensics.incidents.notable import is_outdated, is_part_of_other_work
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.standing import (
@@ -29,7 +28,6 @@ _MUCH_MORE = 5
 _TIERS_AT_ANY_AGE = {
     IncidentHarm.DATA_AT_RISK: Tier.DATA_AT_RISK,
     IncidentHarm.TRIFLE: Tier.TRIFLE,
-    IncidentHarm.FUTILE_REQUEST: Tier.TRIFLE,
     IncidentHarm.HABIT: Tier.HABIT,
     IncidentHarm.RISK: Tier.RISK,
     IncidentHarm.SIDE_EFFECT: Tier.SIDE_EFFECT,
@@ -89,10 +87,8 @@ def rank_incidents(index: CaseIndex, incidents: Sequence[AssessedIncident]) -> l
     listed = (other for other in others if not is_part_of_other_work(index, other.incident))
     ranked = {}
     for rank, own in enumerate((leader, *listed), 1):
-        outcome = own.incident.outcome
         ranked[own] = replace(
             own.incident,
-            outcome=as_failed_request(outcome) if own.harm is IncidentHarm.FUTILE_REQUEST else outcome,
             tier=tiers[own],
             rank=rank,
             long_standing=_is_known_problem(own, leads=own is leader),

@@ -245,7 +245,7 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     @property
     def late_ticket(self) -> TicketMatch | None:
         """Its best ticket, if that is for a later time at which nothing was found."""
-        return next((match for match in self.tickets[:1] if match.verdict is TicketVerdict.EARLIER_OUTAGE), None)
+        return find_late_ticket(self.tickets)
 
     @property
     def unexplained_start(self) -> OutageRow | None:
@@ -285,6 +285,11 @@ class AssessedIncident(Struct, frozen=True, kw_only=True, eq=False):
     def start_us(self) -> int:
         """The time of the main failure in microseconds, or 0 if it is unknown."""
         return self.at.us if self.at else 0
+
+
+def find_late_ticket(tickets: Sequence[TicketMatch]) -> TicketMatch | None:
+    """Return the first and best of some tickets, if it only follows the outage that answers it."""
+    return next((match for match in tickets[:1] if match.verdict is TicketVerdict.EARLIER_OUTAGE), None)
 
 
 def findings_of_known_problems(incidents: Iterable[AssessedIncident]) -> set[str]:

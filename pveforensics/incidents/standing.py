@@ -4,6 +4,7 @@ The rows and the outcome decide. Findings are read for what has no row, such as 
 """
 
 import enum
+from collections.abc import Sequence
 
 from msgspec import Struct
 from msgspec.structs import replace
@@ -20,6 +21,7 @@ from pveforensics.incidents.failures import (
     runs_twice,
 )
 from pveforensics.incidents.impact.impact_level import LONG_OUTAGE_S, interrupts_backups, outage_rows
+from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.outages import is_loss
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import (
@@ -59,7 +61,6 @@ class IncidentHarm(enum.Enum):
     FAILURE = enum.auto()
     REQUESTED = enum.auto()
     TRIFLE = enum.auto()
-    FUTILE_REQUEST = enum.auto()
     HABIT = enum.auto()
     RISK = enum.auto()
     SIDE_EFFECT = enum.auto()
@@ -137,8 +138,9 @@ def _harm_of_failure(standing: IncidentStanding, *, is_excerpt: bool) -> Inciden
     is_old_failed_start = incident.view.incident.age is FailureAge.OLD and is_failed_start(incident.view.head)
     if standing.is_inherited or (standing.is_of_unknown_age and is_old_failed_start):
         return IncidentHarm.FAILURE  # Nobody has lost anything that had worked.
-    if not (is_excerpt or standing.is_long) and _is_futile_request(incident):
-        return IncidentHarm.FUTILE_REQUEST
+    has_mattered = any((is_excerpt, standing.is_long, incident.is_outage, incident.ongoing))
+    if not has_mattered and is_futile_request(incident.view, incident.rows):
+        return IncidentHarm.TRIFLE
     if incident.view.incident.is_habit:
         return IncidentHarm.HABIT
     if _was_only_retried(incident):
@@ -361,16 +363,15 @@ def _has_left_guest_down(index: CaseIndex, incident: AssessedIncident) -> bool:
     return False
 
 
-def _is_futile_request(incident: AssessedIncident) -> bool:
+def is_futile_request(view: IncidentView, rows: Sequence[OutageRow]) -> bool:
     """Return whether nothing failed but one request, after which its guest was as before."""
-    problems = incident.view.problems
-    if incident.ongoing or incident.is_outage or any(row.kind != "lock" for row in incident.rows):
+    if any(row.kind != "lock" for row in rows):
         return False
-    tasks = [problem for problem in problems if problem.class_ != "stuck_lock"]
+    tasks = [problem for problem in view.problems if problem.class_ != "stuck_lock"]
     if len(tasks) != 1 or not _is_minor_operation(tasks[0]) or is_failed_start(tasks[0]) or tasks[0].intermittent:
         return False
-    if incident.rows:
-        return all(row.end for row in incident.rows)
+    if rows:
+        return all(row.end for row in rows)
     return _was_refused_once(tasks[0])
 
 

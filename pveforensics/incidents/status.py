@@ -1,4 +1,4 @@
-"""Finds the evidence of how an incident ended, and derives the status of the whole bundle."""
+"""Finds the evidence of how an incident ended, and what leaves the state of the whole bundle in doubt."""
 
 from collections.abc import Iterable, Sequence
 
@@ -17,7 +17,8 @@ from pveforensics.incidents.failures import (
 from pveforensics.incidents.health import find_last_error, find_removal, find_sign_of_work, has_recovered
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.network_restarts import guests_running_through
-from pveforensics.model import AffectedGuest, Course, Ending, Finding, GuestState, NodeState, OutageRow, Outcome, Status
+from pveforensics.incidents.standing import is_futile_request
+from pveforensics.model import AffectedGuest, Course, Ending, Finding, GuestState, NodeState, OutageRow, Outcome
 from pveforensics.model.actions import NETWORKING, Verb
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.scope import CheckedArea
@@ -50,6 +51,7 @@ def find_end_evidence(
         recovery=_find_recovery(index, view, rows, date_return(rows, main_end)),
         recovery_despite_data=_find_recovery_despite_data(index, view, impact, rows, main_end),
         restarted_guests=_find_restarted_guests(index, rows),
+        is_futile_request=is_futile_request(view, rows),
     )
 
 
@@ -185,26 +187,13 @@ def _may_have_detached_guests(index: CaseIndex, view: IncidentView) -> bool:
     return any(guests_running_through(index, restart.node, restart.at, index.end or start) for restart in restarts)
 
 
-def overall_status(index: CaseIndex, leading: Status, of_incidents: Sequence[Status]) -> Status:
-    """Return the status of the report, given that of the matter that leads it and those of all incidents.
-
-    Any ongoing failure makes it ongoing, and a node or guest in a bad state makes it unknown. So does an incomplete
-    export. Otherwise, the leading matter decides. If that is not a failure, the other incidents do.
-    """
+def is_state_in_doubt(index: CaseIndex) -> bool:
+    """Return whether a node or guest is in a bad state at the end, or a missing node or log may hide that."""
     at_end = index.case.at_end
-    if at_end.ongoing:
-        return Status.ONGOING
     has_bad_node = any(node.state in (NodeState.DOWN, NodeState.NO_QUORUM) for node in at_end.nodes)
     has_bad_guest = any(guest.state in (GuestState.DOWN, GuestState.HUNG) for guest in at_end.guests)
-    if has_bad_node or has_bad_guest or find_missing_nodes(index) or _is_reset_node_missing(index):
-        return Status.UNKNOWN
-    if leading is not Status.ONGOING and rests_on_partial_export(index):
-        return Status.UNKNOWN
-    if leading is not Status.NO_FAILURE:
-        return leading
-    if not any(map(is_failure, index.case.counted_findings)):
-        return Status.NO_FAILURE
-    return Status.UNKNOWN if Status.UNKNOWN in of_incidents else Status.RECOVERED
+    lacks_node = bool(find_missing_nodes(index)) or _is_reset_node_missing(index)
+    return has_bad_node or has_bad_guest or lacks_node or rests_on_partial_export(index)
 
 
 def find_missing_nodes(index: CaseIndex) -> list[str]:

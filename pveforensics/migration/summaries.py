@@ -19,7 +19,7 @@ from pveforensics.history.endings import ending_of_state
 from pveforensics.incidents.at_end import add_state_at_end
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
-from pveforensics.incidents.endings.outcome import EndEvidence, date_return, decide_outcome
+from pveforensics.incidents.endings.outcome import EndEvidence, date_return, decide_outcome, displayed_status
 from pveforensics.incidents.impact.downtime_rows import classify_downtime, list_stored_downtimes
 from pveforensics.incidents.impact.guest_outages import restore_outages
 from pveforensics.incidents.impact.impact_level import rate_impact
@@ -43,7 +43,6 @@ from pveforensics.model import (
     Remedy,
     Status,
 )
-from pveforensics.model.outcomes import service_status
 from pveforensics.model.tickets import Ticket
 from pveforensics.summary.accepted_findings import without_accepted
 from pveforensics.summary.assemble import add_summary
@@ -152,7 +151,7 @@ def add_news_status(document: schema.Document) -> schema.Document:
         return document
     if document.guest_story and (stored != lead.status or any(map(keeps_guest_out, document.impact))):
         return document
-    own = service_status(lead.status, lead.outcome.status)
+    own = displayed_status(lead.status, lead.outcome.status)
     if own == stored:
         return document
     return replace(document, summary=replace(summary, news_status=None if own == summary.status else str(own)))

@@ -27,7 +27,7 @@ from pveforensics.model import (
 )
 from pveforensics.model.case import CAUSE, FIX
 from pveforensics.model.changes import SECTION_KEY, ChangeRole
-from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
+from pveforensics.model.outcomes import OutcomeBasis
 from pveforensics.model.tickets import Ticket
 from pveforensics.model.wording import count_words, sort_names
 from pveforensics.report.clock import clock_of, timestamp
@@ -53,7 +53,6 @@ from pveforensics.timebase import Instant
 
 AnyDocument = Mapping[str, Any] | schema.Document
 
-_OF_REQUESTED_STOPS = (OutcomeStatus.STILL_STOPPED, OutcomeStatus.RUNNING_AGAIN)
 _PROOF_LINES = 3
 _MOST_NODE_NAMES = 5
 _MOST_DIFFS = 3
@@ -223,11 +222,6 @@ class ReportContent:
     @property
     def status_name(self) -> str:
         """Return the display name of the status. It does not deny a failure that was accepted."""
-        outcome = self.lead.outcome.status if self.lead and not self.tickets_of(self.lead_id) else None
-        if outcome in _OF_REQUESTED_STOPS and (self.has_found_nothing or self.summary.status == Status.RECOVERED):
-            return "Still stopped" if outcome == OutcomeStatus.STILL_STOPPED else "Running again"
-        if self.has_found_nothing and (stops := self._downtimes_of_guest):
-            return "Running again" if stops[-1].end else "Still stopped"
         if self.summary.unjudged:
             return UNJUDGED
         if self.summary.news_status == Status.NO_FAILURE:
@@ -262,11 +256,6 @@ class ReportContent:
         """Return what is true at the end of the logs, for use below the headline."""
         at_end = self.doc.at_end
         return at_end.brief or f"{at_end.statement} {at_end.detail}".strip()
-
-    @property
-    def _downtimes_of_guest(self) -> Sequence[schema.Downtime]:
-        """The downtimes of the guest of `--guest`. No status or rating below them may read as their denial."""
-        return self.doc.guest_story.down if self.doc.guest_story else ()
 
     @property
     def impact_reason(self) -> str:

@@ -216,9 +216,10 @@ class _Screen(TextScreen):
 
     def _status_label(self) -> str:
         """Return what precedes the story's status. Scripts search for `Status: Ongoing` and the like."""
-        outcome = self.reading.story.outcome
+        report, outcome = self.report, self.reading.story.outcome
         name = label_of(STATUSES, outcome.status)
-        is_named = outcome.name in (name, self.report.status_name)
+        is_about_failure = report.is_failure(report.lead_id) or bool(report.quote_statements(report.lead_id))
+        is_named = outcome.name in (name, report.status_name) or not is_about_failure
         return "Status: " if is_named else f"Status: {name}. "
 
     def story(self, extent: _AnswerExtent) -> Iterator[list[str]]:

@@ -14,14 +14,15 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_last_rollback,
     has_new_error,
 )
-from pveforensics.incidents.displayed_status import is_nothing_new, is_without_outage
+from pveforensics.incidents.endings.outcome import EndEvidence
 from pveforensics.incidents.interruptions import find_interruptions
 from pveforensics.incidents.notable import find_stops_before_removal
+from pveforensics.incidents.page_status import is_nothing_new, is_without_outage
 from pveforensics.incidents.rank import first_ranked, sort_known_problems
 from pveforensics.incidents.record import AssessedIncident, Tier
 from pveforensics.incidents.status import is_anything_checked
 from pveforensics.incidents.system_logs import lacks_system_logs
-from pveforensics.model import OutageRow, Outcome, Status
+from pveforensics.model import OutageRow, Outcome
 from pveforensics.model.guest_logs import SOURCE_KIND as GUEST_LOG
 from pveforensics.model.wording import count_words, guest_label, list_guests, list_nodes
 from pveforensics.summary.doubts import find_doubt, find_failed_check, find_unexplained
@@ -48,7 +49,8 @@ def open_without_failure(
     opening = _open_with_stop(index, incidents, headlines, stops)
     denial = list(_state_missing_evidence(index))
     if opening is None:
-        opening = Opening(headlines.write(lead), lead.status, lead) if lead else Opening((), _status_of_checks(index))
+        unchecked = EndEvidence(is_in_doubt=not (_has_any_check_run(index) or is_anything_checked(index)))
+        opening = Opening(headlines.write(lead), lead) if lead else Opening((), evidence=unchecked)
         denial = [*denial, *_state_all_clear(index, incidents, denial, has_accepted=has_accepted)]
     elif lead and not lead.is_routine_work and opening.incident is None:
         opening = replace(opening, headline=(*opening.headline, headlines.write(lead)[0]), incident=lead)
@@ -73,13 +75,13 @@ def _open_with_stop(
 ) -> Opening | None:
     """Return the opening about what users can have noticed on the last day, because that is no all-clear."""
     if removal := state_removal(index):
-        return Opening([removal], Status.NO_FAILURE)
+        return Opening([removal])
     if not stops:
         return None
     work = (incident for incident in incidents if incident.is_routine_work or incident.is_requested_stop)
     owners = {row.incident for row in stops}
     lead = first_ranked([incident for incident in work if incident.id in owners])
-    return Opening(headlines.write(lead), lead.status, lead) if lead else open_with_row(index, stops[0])
+    return Opening(headlines.write(lead), lead) if lead else open_with_row(index, stops[0])
 
 
 def state_removal(index: CaseIndex) -> Sentence | None:
@@ -97,7 +99,7 @@ def state_removal(index: CaseIndex) -> Sentence | None:
 def _state_missing_evidence(index: CaseIndex) -> Iterator[Sentence]:
     """Yield what takes the place of an all-clear if the evidence could not have shown an outage."""
     if not is_anything_checked(index):
-        has_run = _status_of_checks(index) is Status.NO_FAILURE
+        has_run = _has_any_check_run(index)
         yield CANNOT_JUDGE
         yield Sentence("Only the configuration was checked" if has_run else "No check of logs or state could run")
     elif lacks_system_logs(index.case):
@@ -106,9 +108,8 @@ def _state_missing_evidence(index: CaseIndex) -> Iterator[Sentence]:
         yield from state_missing_logs(index, find_missing_logs(index, None))
 
 
-def _status_of_checks(index: CaseIndex) -> Status:
-    has_run = any(check.outcome in (Outcome.CLEAR, Outcome.FOUND) for check in index.case.checks)
-    return Status.NO_FAILURE if has_run or is_anything_checked(index) else Status.UNKNOWN
+def _has_any_check_run(index: CaseIndex) -> bool:
+    return any(check.outcome in (Outcome.CLEAR, Outcome.FOUND) for check in index.case.checks)
 
 
 def _state_all_clear(

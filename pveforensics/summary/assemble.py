@@ -24,13 +24,14 @@ from pveforensics.incidents.causes.fences import add_mechanisms
 from pveforensics.incidents.circumstances.extent import find_time_of_collection
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
 from pveforensics.incidents.circumstances.listed_changes import mark_relevant_changes
-from pveforensics.incidents.displayed_status import select_displayed_status
+from pveforensics.incidents.endings.outcome import decide_outcome
 from pveforensics.incidents.failures import failure_time, is_failure
 from pveforensics.incidents.impact.impact_level import rate_impact
+from pveforensics.incidents.page_status import find_bundle_evidence, select_displayed_status
 from pveforensics.incidents.rank import first_ranked
 from pveforensics.incidents.record import AssessedIncident, findings_of_known_problems
 from pveforensics.incidents.selection import find_requested, mark_background_errors
-from pveforensics.incidents.status import find_left_data, overall_status
+from pveforensics.incidents.status import find_left_data
 from pveforensics.model import (
     AdvisedStep,
     AtEnd,
@@ -107,7 +108,7 @@ def write_pages(
 
     def write(incident: AssessedIncident) -> IncidentPage:
         asked = index.asked_at(times.get(incident.id))
-        opening = Opening(headlines.write(incident), incident.status, incident)
+        opening = Opening(headlines.write(incident), incident)
         return as_page(write_top(replace(case, options=asked.case.options), asked, incidents, opening, headlines))
 
     return tuple(write(incident) for incident in choose_paged(case, incidents) if incident.id != lead_id)
@@ -119,13 +120,13 @@ def choose_opening(
     """Return the headline of the requested or highest-ranked incident, or one that says that nothing new failed."""
     first = first_ranked(incidents)
     if requested := find_requested(index, incidents):
-        return Opening(headlines.write(requested), requested.status, requested)
+        return Opening(headlines.write(requested), requested)
     is_news = first is not None and (first.has_failed or first.is_requested_stop or first.is_undone_stop)
     if first is None or first.long_standing or not is_news:
         return open_without_failure(index, incidents, headlines, has_accepted=has_accepted)
     # A failure that stopped nothing must not hide that a guest in use is gone.
     removal = state_removal(index) if first.category is IncidentCategory.WARNING else None
-    return Opening([*headlines.write(first), *filter(None, [removal])], first.status, first)
+    return Opening([*headlines.write(first), *filter(None, [removal])], first)
 
 
 def describe_incidents(
@@ -177,9 +178,7 @@ def write_top(
     """Return a case whose incidents are described with all that depends on the opening: summary, status and steps."""
     lead = opening.incident
     case = mark_background_errors(case, lead)
-    # The bundle was collected for such a stop, so an older warning of unknown outcome does not decide its status.
-    is_stop_over = lead is not None and lead.is_undone_stop
-    status = overall_status(index, opening.status, [] if is_stop_over else [each.status for each in incidents])
+    status = decide_outcome(find_bundle_evidence(index, lead, opening.status, incidents)).status
     leading = list(lead.view.findings if lead else opening.findings)
     concurrent = find_concurrent_faults(lead, incidents, index.end)
     case = replace(case, repairs=select_repairs(case.repairs, {finding.id for finding in leading}, concurrent))
@@ -187,7 +186,7 @@ def write_top(
     displayed = select_displayed_status(index.without_ongoing(old), lead, opening.status, incidents) or status
     summary = _summarize(index, opening, status, incidents, case.summary.incidents)
     lead_status = lead.shown_status if lead else opening.status
-    steps = arrange_steps(case, leading, status if is_stop_over else lead_status, lead)
+    steps = arrange_steps(case, leading, status if lead and lead.is_undone_stop else lead_status, lead)
     steps = (*opening.steps, *choose_prevention(steps, lead, case.prevention_done))
     case = replace(
         case,

@@ -1,4 +1,4 @@
-"""What prevents an all-clear although no rule has found a failure. Each doubt leads with the status "Unknown"."""
+"""What prevents an all-clear although no rule has found a failure. Each doubt leads the report."""
 
 from collections.abc import Sequence
 
@@ -12,6 +12,7 @@ from pveforensics.incidents.circumstances.quiet_logs import (
     find_unexplained_restarts,
 )
 from pveforensics.incidents.circumstances.state_lines import lines_of_node_state
+from pveforensics.incidents.endings.outcome import EndEvidence
 from pveforensics.incidents.failures import lines_of, nodes_of
 from pveforensics.incidents.network_restarts import (
     find_network_restart,
@@ -22,7 +23,7 @@ from pveforensics.incidents.notable import find_doubtful_web_edit, last_round
 from pveforensics.incidents.selection import is_new_at_requested_time
 from pveforensics.incidents.status import find_missing_nodes
 from pveforensics.incidents.unanswered_commands import UnansweredCommand, find_unanswered_commands
-from pveforensics.model import Event, NodeState, Status, StoryRow, join_names
+from pveforensics.model import Event, NodeState, StoryRow, join_names
 from pveforensics.model.advice import AdvisedStep, Purpose, Remedy
 from pveforensics.model.findings import has_no_effect
 from pveforensics.model.scope import CheckedArea
@@ -67,7 +68,7 @@ def find_unexplained(index: CaseIndex) -> Opening | None:
 
 def _doubt(*headline: Sentence, timeline: Sequence[StoryRow] = (), checks: Sequence[Remedy] = ()) -> Opening:
     steps = [AdvisedStep(check, "doubtful", (), immediate=True, purpose=Purpose.NOW) for check in checks]
-    return Opening(headline, Status.UNKNOWN, timeline=tuple(timeline), steps=steps)
+    return Opening(headline, timeline=tuple(timeline), steps=steps, evidence=EndEvidence(is_in_doubt=True))
 
 
 def _empty_window(index: CaseIndex) -> Opening | None:
@@ -238,7 +239,7 @@ def _unexplained_restart(index: CaseIndex) -> Opening | None:
     nodes = nodes_of(restarts)
     if (count := max(len(restarts), count_unexplained_ends(index, nodes))) > max(len(nodes), 1):
         headline.append(Sentence(f"This happened {times_words(count)} in all"))
-    return Opening(headline, Status.UNKNOWN, findings=restarts)
+    return Opening(headline, findings=restarts, evidence=EndEvidence(is_in_doubt=True))
 
 
 def _unrecognized_input(index: CaseIndex) -> Opening | None:

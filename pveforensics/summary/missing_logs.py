@@ -12,6 +12,7 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.missing_logs import MissingLogs, find_missing_logs
 from pveforensics.incidents.impact.impact_level import UNKNOWN_EFFECT
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.page_status import decide_without_logs
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.system_logs import lacks_system_logs
 from pveforensics.model import Case, Evidence, ImpactLevel, KeyFact, NotRead, Status, Summary
@@ -35,10 +36,11 @@ def doubt_all_clear(summary: _AnySummary, not_read: Sequence[NotRead]) -> _AnySu
     lacks_logs = any(fact.topic in (LOGS_TO_COLLECT.topic, MISSING_LOGS) for fact in summary.facts)
     if not lacks_logs and not any(entry.may_hide_events for entry in not_read):
         return summary
-    if (summary.news_status or summary.status) == Status.NO_FAILURE:
-        summary = replace(summary, unjudged=True, news_status=Status.UNKNOWN if summary.news_status else None)
-    if summary.status == Status.NO_FAILURE:
-        summary = replace(summary, status=Status.UNKNOWN)
+    is_unjudged = summary.unjudged or (summary.news_status or summary.status) == Status.NO_FAILURE
+    news_status = decide_without_logs(summary.news_status) if summary.news_status else None
+    summary = replace(
+        summary, status=decide_without_logs(summary.status), news_status=news_status, unjudged=is_unjudged
+    )
     if summary.unjudged and summary.impact_level == ImpactLevel.NONE:
         # The reason of a risk or a requested stop is about that alone, and stays true.
         reason = summary.impact_reason if summary.findings else UNKNOWN_EFFECT

@@ -2,8 +2,9 @@
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.durations import BRIEF_S
+from pveforensics.incidents.endings.outcome import EndEvidence
 from pveforensics.incidents.totals import as_estimate, sum_periods
-from pveforensics.model import OutageRow, Status, StoryRow
+from pveforensics.model import OutageRow, StoryRow
 from pveforensics.model.stop_wording import describe_request
 from pveforensics.model.subject_labels import label_subject, start_with_label
 from pveforensics.summary.opening import Opening
@@ -28,11 +29,11 @@ def open_with_row(index: CaseIndex, row: OutageRow) -> Opening:
     timeline = (StoryRow(row.start, "", "", f"{label} was {state}.", evidence=lines),) if lines else ()
     if row.planned and row.facts.restart == "unknown":
         doubt = Sentence("It is unknown whether it now runs on another node, whose logs are missing")
-        return Opening([title, doubt], Status.NO_FAILURE, timeline=timeline)
+        return Opening([title, doubt], timeline=timeline, evidence=EndEvidence(is_in_doubt=True))
     if row.planned:
-        return Opening([title], Status.NO_FAILURE, timeline=timeline)
-    status = Status.RECOVERED if row.end else Status.UNKNOWN
-    return Opening([title, Sentence("The reason was not determined")], status, timeline=timeline)
+        return Opening([title], timeline=timeline)
+    evidence = EndEvidence.from_rows([row], None)
+    return Opening([title, Sentence("The reason was not determined")], timeline=timeline, evidence=evidence)
 
 
 def _name_state(row: OutageRow, *, has_request: bool) -> str:

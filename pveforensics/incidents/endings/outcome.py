@@ -1,4 +1,4 @@
-"""The one outcome of each incident: its status, when it was over, how exact that time is, and what it rests on."""
+"""The one decider of a status: whether something is over, when it was, how exact that time is, and what it rests on."""
 
 from collections.abc import Collection, Sequence
 from typing import NamedTuple
@@ -10,7 +10,8 @@ from pveforensics.incidents.causes.certainty import is_unconfirmed
 from pveforensics.incidents.failures import is_lasting_stop, is_undone_stop
 from pveforensics.incidents.totals import as_estimate, join_restarts, sum_rows
 from pveforensics.model import Finding, IncidentCategory, OutageRow, Status
-from pveforensics.model.outcomes import IncidentOutcome, OutcomeBasis, OutcomeStatus
+from pveforensics.model.case import FIX
+from pveforensics.model.outcomes import IncidentOutcome, OutcomeBasis, OutcomeStatus, service_status
 from pveforensics.model.tickets import Ticket
 from pveforensics.timebase import Instant, Meaning
 
@@ -50,25 +51,23 @@ def date_return(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant 
 
 
 class EndEvidence(NamedTuple):
-    """What is known about the end of an incident."""
+    """What is known about the end of an incident, of a downtime or of all that a bundle shows."""
 
-    has_failed: bool
-    persists: bool
-    is_over: bool
+    has_failed: bool = False
+    persists: bool = False
+    is_over: bool = False
     """Whether its main failure has ended, its guests are back, and none of their data is in doubt."""
-    recovery: Recovery | None
+    recovery: Recovery | None = None
     recovery_despite_data: Recovery | None = None
     """The return of its guests, if nothing else is wrong than the data that a failover left on their old node."""
     restarted_guests: frozenset[str] = frozenset()
-
-    @property
-    def status(self) -> Status:
-        """Without a sign of work after the last error, nothing has recovered."""
-        if self.persists:
-            return Status.ONGOING
-        if not self.has_failed:
-            return Status.NO_FAILURE
-        return Status.RECOVERED if self.is_over and self.recovery else Status.UNKNOWN
+    is_in_doubt: bool = False
+    """Whether something may be out without logging an error."""
+    is_futile_request: bool = False
+    has_later_ticket: bool = False
+    """Whether it answers a ticket that began after its recovery, which then says nothing about the reported outage."""
+    statements: Collection[str] = ()
+    """The kinds of the administrator's statements, if nothing else shows an outage."""
 
     @classmethod
     def from_rows(cls, rows: Sequence[OutageRow], back: Instant | None) -> "EndEvidence":
@@ -94,60 +93,83 @@ class IncidentEnd(NamedTuple):
 
 def decide_outcome(
     evidence: EndEvidence,
-    category: str,
-    head: Finding | schema.Finding | None,
-    rows: Sequence[OutageRow],
+    category: str = IncidentCategory.WARNING,
+    head: Finding | schema.Finding | None = None,
+    rows: Sequence[OutageRow] = (),
     tickets: Sequence[Ticket] = (),
 ) -> IncidentEnd:
-    """Return how an incident ended. No later step revises this for the page."""
-    status = evidence.status
+    """Return how something ended. No other code picks a status, which `test_one_status.py` enforces."""
+    if evidence.statements:
+        return IncidentEnd(Status.UNKNOWN, _outcome_as_reported((), is_fixed=FIX in evidence.statements))
+    status = _decide_status(evidence)
     recovery = evidence.recovery_despite_data or (evidence.recovery if status is Status.RECOVERED else None)
+    if recovery and evidence.has_later_ticket and status is Status.RECOVERED:
+        outcome = _ended(OutcomeStatus.REPORTED_OPEN, recovery)
     # A ticket makes an outage of a stop that somebody undid, but nothing had failed.
-    if category in (IncidentCategory.PLANNED, IncidentCategory.RISK) or (head and is_undone_stop(head)):
-        outcome = _outcome_without_failure(category, head, evidence.recovery)
-    elif head and head.needs_ticket and rows and all(row.is_reported for row in rows):
+    elif category in (IncidentCategory.PLANNED, IncidentCategory.RISK) or (head and is_undone_stop(head)):
+        outcome = _outcome_without_failure(category, head, rows, evidence.recovery)
+    elif _is_only_reported(head, rows):
         outcome = _outcome_as_reported(tickets)
     elif recovery:
         outcome = _ended(OutcomeStatus.GUEST_REMOVED if recovery.is_removal else OutcomeStatus.RECOVERED, recovery)
     elif evidence.persists:
         outcome = _outcome_while_ongoing(head, rows)
     else:
-        outcome = _outcome_in_doubt(rows, evidence.restarted_guests)
+        outcome = _outcome_in_doubt(evidence, category, rows)
     return IncidentEnd(status, outcome, recovery)
 
 
-def as_failed_request(outcome: IncidentOutcome) -> IncidentOutcome:
-    """Return the outcome of a request that changed nothing. Unless it was repeated, no recovery is to be expected."""
-    if outcome.status is not OutcomeStatus.UNCONFIRMED:
-        return outcome
-    return IncidentOutcome(OutcomeStatus.FAILED_REQUEST, basis=OutcomeBasis.LOGGED)
+def displayed_status(status: str, outcome: str) -> str:
+    """Return the status that the page of an incident has. It is never "recovered" below a ticket without an end."""
+    is_unended = (status, outcome) == (Status.RECOVERED, OutcomeStatus.REPORTED_OPEN)
+    return Status.UNKNOWN if is_unended else service_status(status, outcome)
 
 
-def _outcome_in_doubt(rows: Sequence[OutageRow], restarted_guests: Collection[str]) -> IncidentOutcome:
+def _decide_status(evidence: EndEvidence) -> Status:
+    """Without a sign of work after the last error, nothing has recovered."""
+    if evidence.persists:
+        return Status.ONGOING
+    if evidence.is_in_doubt:
+        return Status.UNKNOWN
+    if not evidence.has_failed:
+        return Status.NO_FAILURE
+    return Status.RECOVERED if evidence.is_over and evidence.recovery else Status.UNKNOWN
+
+
+def _is_only_reported(head: Finding | schema.Finding | None, rows: Sequence[OutageRow]) -> bool:
+    return bool(head and head.needs_ticket and rows) and all(row.is_reported for row in rows)
+
+
+def _outcome_in_doubt(evidence: EndEvidence, category: str, rows: Sequence[OutageRow]) -> IncidentOutcome:
+    if evidence.is_futile_request and category == IncidentCategory.WARNING:
+        return IncidentOutcome(OutcomeStatus.FAILED_REQUEST, basis=OutcomeBasis.LOGGED)
     outages = [row for row in rows if row.kind != "replication"]
     with_open_end = {row.subject for row in outages if row.end_bound == "earliest" and not row.end_close}
-    are_over = all(row.end for row in outages) and with_open_end.issubset(restarted_guests)
+    are_over = all(row.end for row in outages) and with_open_end.issubset(evidence.restarted_guests)
     if are_over and any(row.kind == "guest" and row.effect == "down" for row in outages):
         return IncidentOutcome(OutcomeStatus.PARTLY_CONFIRMED, basis=OutcomeBasis.LOGGED)
     return IncidentOutcome(OutcomeStatus.UNCONFIRMED)
 
 
 def _outcome_without_failure(
-    category: str, head: Finding | schema.Finding | None, recovery: Recovery | None
+    category: str, head: Finding | schema.Finding | None, stops: Sequence[OutageRow], recovery: Recovery | None
 ) -> IncidentOutcome:
-    if head and is_undone_stop(head):
+    """Return the outcome of a risk or of requested work. Without a finding, the last of the `stops` decides."""
+    is_undone = is_undone_stop(head) if head else bool(stops and stops[-1].end)
+    is_lasting = is_lasting_stop(head) if head else bool(stops)
+    if is_undone:
         return _ended(OutcomeStatus.RUNNING_AGAIN, recovery or Recovery(None))
-    if head and is_lasting_stop(head):
+    if is_lasting:
         return IncidentOutcome(OutcomeStatus.STILL_STOPPED, basis=OutcomeBasis.LOGGED)
     if category == IncidentCategory.RISK:
         return IncidentOutcome(OutcomeStatus.RISK, basis=OutcomeBasis.INFERRED)
     return IncidentOutcome(OutcomeStatus.PLANNED, basis=OutcomeBasis.LOGGED)
 
 
-def _outcome_as_reported(tickets: Sequence[Ticket]) -> IncidentOutcome:
+def _outcome_as_reported(tickets: Sequence[Ticket], *, is_fixed: bool = False) -> IncidentOutcome:
     """Return the outcome with the end that a ticket states. Its row lasts only until the logs end."""
     end = tickets[0].end if tickets else None
-    status = OutcomeStatus.REPORTED_OVER if end else OutcomeStatus.REPORTED_OPEN
+    status = OutcomeStatus.REPORTED_OVER if end or is_fixed else OutcomeStatus.REPORTED_OPEN
     return IncidentOutcome(status, end, basis=OutcomeBasis.REPORTED)
 
 

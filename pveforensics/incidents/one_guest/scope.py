@@ -69,6 +69,7 @@ def _restrict_incident(
     evidence = find_end_evidence(scope, incident.view, rows, own, None if back else incident.totals.end)
     if back:
         evidence = evidence._replace(recovery=Recovery(back))
+    evidence = evidence._replace(has_later_ticket=incident.late_ticket is not None)
     status, outcome, _ = decide_outcome(evidence, incident.category, incident.view.head, own)
     return replace(
         incident,

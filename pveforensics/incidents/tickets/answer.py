@@ -22,7 +22,6 @@ from pveforensics.incidents.tickets.matching import TicketMatch, TicketVerdict, 
 from pveforensics.incidents.tickets.needs import RelatedIncident, find_related_incidents, guest_behind
 from pveforensics.model import AtEnd, Case, Finding, OutageRow, Status
 from pveforensics.model.incidents import AFTERWARD
-from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.tickets import LATE_US, Ticket, TicketOutcome
 from pveforensics.timebase import FOREVER_US
 
@@ -219,9 +218,6 @@ class _Answers:
             incident = assess_incident(index, shutdown, self._table, tickets=tickets)
         else:
             incident = assess_incident(index, self.own_views[key], self._table, impact=(), tickets=tickets)
-        if incident.late_ticket and incident.status is Status.RECOVERED:
-            # That recovery preceded the ticket, so it says nothing about the reported outage.
-            incident = replace(incident, outcome=replace(incident.outcome, status=OutcomeStatus.REPORTED_OPEN))
         return replace(incident, long_standing=False, is_news=True)
 
 

@@ -69,7 +69,7 @@ def _after_next_step(view: Viewpoint, goals: list[FollowUp]) -> list[FollowUp]:
     if not (goals and goals[0].is_repair and goals[0].is_change):
         return goals
     # After a recovery, the only next step is to save data, and the box about that has no such label.
-    condition = "Once the data is safe" if view.status == Status.RECOVERED else "After the next step"
+    condition = "Once the data is safe" if view.has_recovered else "After the next step"
     return [goals[0]._replace(text=f"{condition}, {lower_first(goals[0].text)}"), *goals[1:]]
 
 

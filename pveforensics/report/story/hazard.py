@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import RepairStage, Status, StepRole
+from pveforensics.model import RepairStage, StepRole
 from pveforensics.report.story.repair import StoryRepair
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, split_sentences, state
 from pveforensics.report.story.viewpoint import Viewpoint
@@ -20,7 +20,7 @@ def tell_hazard(view: Viewpoint, repair: StoryRepair) -> Iterator[schema.StorySt
         return
     hazard = state(StoryPart.ALERT, StatementKind.HAZARD, StoryBasis.DERIVED, text, view.incident.lines.hazard)
     yield replace(hazard, label="Data at risk")
-    if view.status == Status.RECOVERED:
+    if view.has_recovered:
         yield from _tell_first_steps([each for each in view.report.doc.repairs if each.id in repair.ids])
 
 

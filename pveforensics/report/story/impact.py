@@ -9,7 +9,7 @@ from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.guests.mentions import number_of
 from pveforensics.incidents.outages import keeps_guest_out
-from pveforensics.model import ImpactLevel, OutageRow, Status, SubjectTotal, join_names
+from pveforensics.model import ImpactLevel, OutageRow, SubjectTotal, join_names
 from pveforensics.model.wording import count_words, guest_label, sort_names
 from pveforensics.report.impact_table import UNKNOWN, has_lost_data, impact_cells
 from pveforensics.report.phrases import known_times, time_us
@@ -57,7 +57,7 @@ def write_table(view: Viewpoint) -> ImpactTable:
 def _tabulate(view: Viewpoint, of_incident: list[OutageRow], *, shows_seconds: bool) -> ImpactTable:
     report = view.report
     outages = [] if view.is_old_news else of_incident
-    if view.status == Status.RECOVERED:
+    if view.has_recovered:
         # A daemon that is still down is one that nothing uses, and its start is a follow-up.
         outages = [row for row in outages if not (row.ongoing and row.kind == "service")]
     main_kind = _KINDS_OF_CLASSES.get(view.head.class_, "") if view.head else ""

@@ -5,9 +5,10 @@ from collections.abc import Iterator, Mapping
 from msgspec.structs import replace
 
 from pveforensics.case import schema
+from pveforensics.case.restore import restore_rows
 from pveforensics.findings.sentences import UNKNOWN_NODE
-from pveforensics.model import GuestState, NodeState, Status
-from pveforensics.model.case import FIX
+from pveforensics.incidents.endings.outcome import EndEvidence, decide_outcome, displayed_status
+from pveforensics.model import GuestState, IncidentCategory, NodeState, Status
 from pveforensics.model.evidence import describe_broken_archives
 from pveforensics.model.hedges import hedge
 from pveforensics.model.outcomes import OutcomeBasis, OutcomeStatus
@@ -17,7 +18,6 @@ from pveforensics.report.completeness import (
     has_only_reached_limits,
     may_lack_logs,
 )
-from pveforensics.report.labels import STATUSES, label_of
 from pveforensics.report.phrases import time_us
 from pveforensics.report.statements import ANALYSIS_RESULT
 from pveforensics.report.story.statements import (
@@ -47,7 +47,6 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.PLANNED: "Requested work",
     OutcomeStatus.RISK: "Risk",
 }
-_STATUSES_OF_FAILURES = {**STATUSES, Status.UNKNOWN.value: _NAMES[OutcomeStatus.UNCONFIRMED]}
 _ENDED = (
     OutcomeStatus.RECOVERED,
     OutcomeStatus.GUEST_REMOVED,
@@ -55,64 +54,69 @@ _ENDED = (
     OutcomeStatus.REPORTED_OVER,
 )
 _WITHOUT_TIME = (OutcomeStatus.FAILED_REQUEST, OutcomeStatus.PLANNED, OutcomeStatus.RISK)
+_LASTING = (OutcomeStatus.ONGOING, OutcomeStatus.STILL_STOPPED)
 _OUT_OF_SERVICE = (GuestState.DOWN, GuestState.HUNG, NodeState.DOWN, NodeState.NO_QUORUM)
 _LATEST, _REPORTED = "latest", "reported"
 
 
 def name_outcome(outcome: schema.IncidentOutcome) -> str:
     """Return the display name of an outcome."""
+    if outcome.status == OutcomeStatus.REPORTED_OVER and outcome.end is None:
+        return "Reported as fixed"
     return _NAMES.get(outcome.status, _NAMES[OutcomeStatus.UNCONFIRMED])
 
 
 def word_outcome(view: Viewpoint) -> schema.StoryOutcome:
-    """Return the stored outcome of an incident with its name, and whether the box that has it names anything as down."""
-    worded = _word_incident(view) if view.shows_outcome else _word_bundle(view)
+    """Return the displayed status with its name, and whether the box that has it names anything as down."""
     at_end = view.report.doc.at_end
     guests = (guest for guest in at_end.guests if view.guest is None or guest.guest == view.guest.guest)
     states = {*(guest.state for guest in guests), *(node.state for node in at_end.nodes if view.guest is None)}
-    return replace(worded, is_anything_down=not states.isdisjoint(_OUT_OF_SERVICE))
+    status, outcome = _select_outcome(view)
+    worded = _word_details(view, outcome) if outcome else _word_bundle(view)
+    return replace(worded, status=status, is_anything_down=not states.isdisjoint(_OUT_OF_SERVICE))
+
+
+def _select_outcome(view: Viewpoint) -> tuple[str, schema.IncidentOutcome | None]:
+    """Return the status with the outcome that says it more exactly. That of a whole bundle has none."""
+    report, own = view.report, view.incident.outcome
+    if view.is_failure:
+        is_own = view.is_only_reported or view.status == displayed_status(view.incident.status, own.status)
+        return view.status, own if is_own else None
+    stated = report.quote_statements(view.id)
+    if stated and view.status != Status.ONGOING and any(fact.topic == ANALYSIS_RESULT for fact in report.summary.facts):
+        # Statements can be added to a stored report. An all-clear would deny the one that is its headline.
+        status, outcome, _ = decide_outcome(EndEvidence(statements=stated))
+        return status.value, schema.IncidentOutcome(status=outcome.status.value, basis=outcome.basis.value)
+    if not report.has_found_nothing:
+        return view.status, own if view.is_requested_stop and view.status == Status.RECOVERED else None
+    return view.status, own if view.is_requested_stop or stated else _find_outcome_of_stops(view)
+
+
+def _find_outcome_of_stops(view: Viewpoint) -> schema.IncidentOutcome | None:
+    """Return how the downtimes of the guest of `--guest` ended. An all-clear below them would read as their denial."""
+    rows = restore_rows(view.report.doc.outages) if view.guest else ()
+    stops = [row for row in rows if row.is_downtime and row.effect == "down"]
+    outcome = decide_outcome(EndEvidence(), IncidentCategory.PLANNED, None, stops).outcome
+    return schema.IncidentOutcome(status=outcome.status.value) if stops else None
 
 
 def _word_bundle(view: Viewpoint) -> schema.StoryOutcome:
-    """Word the status of the whole bundle, or of its one guest."""
-    report = view.report
-    stated = {} if view.is_failure or view.status == Status.ONGOING else report.quote_statements(view.id)
-    if stated and any(fact.topic == ANALYSIS_RESULT for fact in report.summary.facts):
-        # The headline is the statement of the administrator, which an all-clear would deny.
-        name = "Reported as fixed" if FIX in stated else _NAMES[OutcomeStatus.REPORTED_OPEN]
-        return replace(_without_end(view, name), status=Status.UNKNOWN.value, is_over=FIX in stated)
-    name = label_of(_STATUSES_OF_FAILURES, view.status) if view.is_failure else report.status_name
-    if stated and report.has_found_nothing and not view.is_requested_stop:
-        name = name_outcome(view.incident.outcome)
-    is_undone = view.incident.outcome.status == OutcomeStatus.RUNNING_AGAIN and view.status != Status.ONGOING
-    return _ended(view, name) if view.status == Status.RECOVERED or is_undone else _without_end(view, name)
+    is_unconfirmed = view.is_failure and view.status == Status.UNKNOWN
+    name = _NAMES[OutcomeStatus.UNCONFIRMED] if is_unconfirmed else view.report.status_name
+    return schema.StoryOutcome(name=name, is_over=view.status == Status.RECOVERED, checked_at=view.report.doc.at_end.at)
 
 
-def _word_incident(view: Viewpoint) -> schema.StoryOutcome:
-    outcome = view.incident.outcome
-    name = name_outcome(outcome)
-    if outcome.status in _WITHOUT_TIME:
-        return schema.StoryOutcome(status=view.status, name=name)
-    if outcome.status == OutcomeStatus.REPORTED_OPEN and view.status == Status.RECOVERED:
-        return replace(_without_end(view, name), status=Status.UNKNOWN.value)  # Only an earlier outage has recovered.
-    return _ended(view, name) if outcome.status in _ENDED else _without_end(view, name)
-
-
-def _ended(view: Viewpoint, name: str) -> schema.StoryOutcome:
-    outcome = view.incident.outcome
-    ended = schema.StoryOutcome(status=view.status, name=name, is_over=True, end=outcome.end)
-    ended = replace(ended, evidence=view.incident.lines.outcome if outcome.end else [])
-    if outcome.basis == OutcomeBasis.REPORTED:
-        return replace(ended, end_bound=_REPORTED)
-    return replace(ended, end_bound=outcome.end_bound, checked_at=view.report.doc.at_end.at)
-
-
-def _without_end(view: Viewpoint, name: str) -> schema.StoryOutcome:
-    status = view.status
-    lasting = view.incident.outcome.status
-    does_last = lasting == OutcomeStatus.STILL_STOPPED or (lasting, status) == (OutcomeStatus.ONGOING, Status.ONGOING)
-    lines = view.incident.lines.outcome if does_last else []
-    return schema.StoryOutcome(status=status, name=name, checked_at=view.report.doc.at_end.at, evidence=lines)
+def _word_details(view: Viewpoint, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
+    is_over = outcome.status in _ENDED
+    is_reported_over = is_over and outcome.basis == OutcomeBasis.REPORTED
+    return schema.StoryOutcome(
+        name=name_outcome(outcome),
+        is_over=is_over,
+        end=outcome.end if is_over else None,
+        end_bound=_REPORTED if is_reported_over else outcome.end_bound,
+        checked_at=None if is_reported_over or outcome.status in _WITHOUT_TIME else view.report.doc.at_end.at,
+        evidence=view.incident.lines.outcome if (is_over and outcome.end) or outcome.status in _LASTING else [],
+    )
 
 
 def describe_outcome(outcome: schema.StoryOutcome, clock: ReportClock) -> str:

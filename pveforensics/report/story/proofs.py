@@ -5,7 +5,7 @@ from enum import StrEnum
 
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.model import LIKELY, Status
+from pveforensics.model import LIKELY
 from pveforensics.model.sequence import RowKind, RowMark
 from pveforensics.report.content import ReportContent
 from pveforensics.report.phrases import time_us
@@ -49,7 +49,7 @@ def find_proofs(view: Viewpoint) -> list[schema.StoryProof]:
     if not view.has_proof:
         return []
     report, incident = view.report, view.incident
-    of_outcome = incident.lines.outcome if view.status == Status.RECOVERED else ()
+    of_outcome = incident.lines.outcome if view.has_recovered else ()
     of_recovery = [report.doc.evidence[key] for key in of_outcome if key in report.doc.evidence]
     keys = report.keys_of_lines
     return [

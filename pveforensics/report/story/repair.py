@@ -6,7 +6,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.case import schema
-from pveforensics.model import Purpose, Status
+from pveforensics.model import Purpose
 from pveforensics.report.story.statements import StatementKind, StoryBasis, StoryPart, state
 from pveforensics.report.story.viewpoint import Viewpoint
 from pveforensics.report.what_to_do import AdvisedAction, without_repeated_conditions
@@ -28,7 +28,7 @@ def choose_repair(view: Viewpoint) -> StoryRepair:
         return StoryRepair([], _choose_steps(view, [action for action in own if not action.finding_ids]), [])
     procedures, steps = _choose_procedures(view), _choose_steps(view, own)
     # Once nothing is left to do, a caution has no step to which it applies.
-    is_work_left = bool(procedures or steps) or view.status != Status.RECOVERED
+    is_work_left = bool(procedures or steps) or not view.has_recovered
     cautions = [action for action in own if action.is_caution and (is_work_left or action.protects_data)]
     return StoryRepair(procedures, steps, cautions)
 
@@ -71,7 +71,7 @@ def _is_own(view: Viewpoint, findings: Sequence[str]) -> bool:
 def _choose_steps(view: Viewpoint, actions: Sequence[AdvisedAction]) -> list[AdvisedAction]:
     """Return the steps for now, and then those that find the cause. After a recovery, mere checks are a follow-up."""
     steps = [action for action in actions if action.purpose == Purpose.NOW and not action.is_caution]
-    if view.status == Status.RECOVERED:
+    if view.has_recovered:
         return steps if any(step.command and not step.is_check for step in steps) else []
     # If the headline is about a risk, its correction is all that there is to do.
     purposes = (Purpose.DIAGNOSE, Purpose.PREVENT) if view.head and not view.has_happened else (Purpose.DIAGNOSE,)

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Sequence
 from pveforensics.case import schema
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.history.guests.mentions import number_of, numbers_in_text
-from pveforensics.model import IncidentCategory
-from pveforensics.model.outcomes import service_status
+from pveforensics.model import IncidentCategory, Status
+from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.report.content import ReportContent
 from pveforensics.report.impact_table import has_lost_data, worst_first
 from pveforensics.report.story.statements import split_sentences
@@ -67,14 +67,11 @@ class Viewpoint:
         if not self.is_failure:
             self.findings.update(report.summary.findings)
         self.impact = self._select_impact()
-        self._own_status = service_status(self.incident.status, self.incident.outcome.status)
         self.status = report.summary.status
         """The displayed status. It tells whether the guests work, because a hazard to their data has its own box."""
-
-    @property
-    def shows_outcome(self) -> bool:
-        """Whether the status is that of the incident, and not that of the whole bundle or of its one guest."""
-        return self.is_only_reported or (self.is_failure and self.status == self._own_status)
+        is_unended = self.incident.outcome.status == OutcomeStatus.REPORTED_OPEN
+        self.has_recovered = (self.incident.status if is_unended else self.status) == Status.RECOVERED
+        """Whether the logged failure is over. A later ticket without an end does not reopen its repair."""
 
     def _select_impact(self) -> list[schema.ImpactRow]:
         """Return the rows of the incident. The owner of a guest also learns what another incident still costs them."""

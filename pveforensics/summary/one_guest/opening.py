@@ -4,12 +4,13 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.extent import is_logged_between
+from pveforensics.incidents.endings.outcome import EndEvidence
 from pveforensics.incidents.network_restarts import find_network_restart
 from pveforensics.incidents.one_guest.lead import choose_lead, find_loss_of_node
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.selection import AskedPeriod, find_asked_period
 from pveforensics.incidents.unanswered_commands import find_unanswered_commands
-from pveforensics.model import OutageRow, Status
+from pveforensics.model import OutageRow
 from pveforensics.model.wording import date_words, guest_label
 from pveforensics.summary.headline import Headlines, add_names
 from pveforensics.summary.opening import Opening
@@ -28,17 +29,16 @@ def open_for_guest(
     if isinstance(lead, OutageRow):
         return open_with_row(index, lead)
     if lead and (lead.tickets or any(row.incident == lead.id for row in rows)):
-        return Opening(headlines.write(lead), lead.status, lead)
+        return Opening(headlines.write(lead), lead)
     loss = find_loss_of_node(index, headlines.rows, guest, node)
     denial = _deny_downtime(index, guest, asked, has_rows=bool(rows))
     if lead is None:
         doubts = list(_list_doubts(index, guest, node, asked, loss))[:1]
         headline = [denial, *(doubts or _state_extent(index, node))]
-        status = Status.UNKNOWN if doubts else Status.NO_FAILURE
-        return Opening(add_names(index, headline), status, findings=() if asked else index.case.counted_findings)
-    is_in_doubt = lead.status is Status.RECOVERED and loss is not None
+        findings = () if asked else index.case.counted_findings
+        return Opening(add_names(index, headline), findings=findings, evidence=EndEvidence(is_in_doubt=bool(doubts)))
     headline = [*_introduce_problem(guest, lead, denial), *headlines.write(lead)]
-    return Opening(add_names(index, headline), Status.UNKNOWN if is_in_doubt else lead.status, lead)
+    return Opening(add_names(index, headline), lead, evidence=EndEvidence(is_in_doubt=lead.has_failed and bool(loss)))
 
 
 def _introduce_problem(guest: str, lead: AssessedIncident, denial: Sentence) -> list[Sentence]:

@@ -23,7 +23,6 @@ from pveforensics.model import (
     AdvisedStep,
     Case,
     Downtime,
-    GuestState,
     GuestStory,
     KeyFact,
     Status,
@@ -70,15 +69,10 @@ def restrict_to_guest(
     brief = case.at_end.brief
     if (case.summary.news_status or case.summary.status) is Status.NO_FAILURE or opening.incident is None:
         brief = f"{brief} {_NOT_CHECKED.format(guest_label(guest))}"
-    summary = replace(
-        case.summary,
-        status=Status.ONGOING if state.state is GuestState.DOWN else case.summary.status,
-        facts=(*case.summary.facts, _describe_scope(advised, focus)),
-    )
     return replace(
         case,
         options=replace(case.options, guest=guest),  # Unlike a name, the ID needs no redaction.
-        summary=summary,
+        summary=replace(case.summary, facts=(*case.summary.facts, _describe_scope(advised, focus))),
         at_end=replace(advised.at_end, statement=case.at_end.statement, brief=brief, citations=case.at_end.citations),
         possible_downtimes=tuple(row for row in table.possible_downtimes if row.subject == guest),
         outages=tuple(headlines.rows),

@@ -42,6 +42,7 @@ def test_without_the_log_of_the_target_its_state_is_unknown(nodes, keeps_configu
     row = last_row(case)
     assert (row.planned, row.ongoing, row.duration_s, stopped_on(case)) == (True, False, None, [])
     assert missing_from(case.summary.headline, "unknown", "VM 100", "another node") == []
+    assert case.summary.status == "unknown"
     assert not [repair for repair in case.repairs if VM in repair.guests]
 
 

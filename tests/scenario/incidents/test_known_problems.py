@@ -222,6 +222,12 @@ def test_maintenance_leads_over_a_known_problem_with_all_its_downtimes():
     assert not any(advice.immediate for advice in (*case.steps, *case.repairs))
 
 
+@pytest.mark.parametrize(("hours_ago", "displayed"), [(300, "no_failure"), (60, "recovered")])
+def test_maintenance_has_an_all_clear_only_if_the_last_failure_is_a_week_old(hours_ago, displayed):
+    summary = analyze(boot(hours_ago + 1), boot(hours_ago), *REBOOT).summary
+    assert (summary.status, summary.news_status or summary.status) == ("recovered", displayed)
+
+
 def test_a_restart_of_a_guest_leads_over_a_known_problem_without_an_all_clear(tmp_path):
     logs = files_with(*failed_backups(range(10)), *task(200, "qmstart"), *task(2.2, "qmstop"), *task(2.1, "qmstart"))
     case = case_on_disk(tmp_path, logs | {"alpha/etc/pve/nodes/alpha/qemu-server/150.conf": "memory: 512\nonboot: 1\n"})

@@ -1,15 +1,24 @@
 """A status does not doubt what the rows show, and claims no more than they do."""
 
+from itertools import pairwise
+from pathlib import Path
+
 import msgspec
 import pytest
 from support.bundles.pve import case_of_paste, case_on_disk
+from support.bundles.repair_logs import START
+from support.bundles.task_logs import TaskLog
 from support.checks.case_facts import leading_incident
 from support.checks.laws_of_status import LAWS_OF_STATUS
-from support.shared_cases import recording_case
+from support.checks.report_text import report_text
+from support.recordings.index import recording_path
+from support.shared_cases import recording_case, shared_case
 
 from pveforensics.case.document import document_json, make_document
+from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import StoryReport
 
+EPISODES = Path(__file__).parents[2] / "drills/episodes"
 FAILOVER = """\
 root@beta:~# journalctl -u pve-ha-crm
 Mar 02 09:00:10 beta pve-ha-crm[900]: node 'gamma': state changed from 'online' => 'unknown'
@@ -76,3 +85,61 @@ def test_a_stored_report_shows_the_recovery_that_data_at_risk_had_hidden_from_it
     stored = msgspec.json.decode(document_json(document))
     stored["summary"]["news_status"] = "unknown"
     assert StoryReport(stored).story.outcome.status == "recovered"
+
+
+@pytest.mark.parametrize(("is_started", "name"), [(True, "Running again"), (False, "Still stopped")])
+def test_the_requested_stop_of_a_guest_is_no_all_clear_for_its_owner(tmp_path, is_started, name):
+    log = TaskLog()
+    log.others["alpha/etc/pve/nodes/alpha/lxc/200.conf"] = "arch: amd64\nhostname: wiki\n"
+    log.run(500, 505, "vzstop", 200)
+    if is_started:
+        log.run(520, 525, "vzstart", 200)
+    log.say(3000, ROUTINE)
+    case = case_on_disk(tmp_path, log.files(), guest="200")
+    outcome = StoryReport(make_document(case)).story.outcome
+    assert case.summary.incident is None
+    assert (outcome.status, outcome.name, outcome.is_over) == ("no_failure", name, is_started)
+
+
+def with_crashes(*boots):
+    """Return a node that crashed 20 s before each of these boots. Its log begins just after the last one."""
+
+    def clock(second):
+        return START.plus(second).iso()[11:19]
+
+    records, journals = [], []
+    for number, (start, following) in enumerate(pairwise((0, *boots, None))):
+        end, manner = (following - 20, "- crash") if following else (start + 1000, "  still running")
+        records.append(f"reboot   system boot  6.8.12-4-pve     Sat Mar 14 {clock(start)} 2026 {manner}\n")
+        period = f"Sat 2026-03-14 {clock(start + 4)} UTC Sat 2026-03-14 {clock(end)} UTC"
+        journals.append(f"{number - len(boots):3} {number + 1:032x} {period}\n")
+    log = TaskLog()
+    log.lines = [(boots[-1] + 4, BOOT), (boots[-1] + 1000, ROUTINE)]
+    log.others["alpha/commands/last.txt"] = "".join(reversed(records))
+    log.others["alpha/commands/journal-boots.txt"] = "".join(journals)
+    return log
+
+
+def test_a_crash_before_the_log_ends_with_its_own_row():
+    case = with_crashes(500, 60_000).analyze()
+    first, last = sorted(case.summary.incidents, key=lambda incident: incident.start)
+    assert [row.end.seconds_since(START) for row in case.outages] == [500, 60_004]
+    assert [incident.outcome.end.seconds_since(START) for incident in (first, last)] == [500, 60_004]
+
+
+@pytest.mark.parametrize(
+    ("bundle", "is_named"),
+    [
+        (EPISODES / "customers-3/07-fenced-after-corosync-stop/cluster.tgz", False),
+        (recording_path("scheduler-stopped"), True),
+    ],
+    ids=["a stale timestamp", "a failing job"],
+)
+def test_another_ongoing_incident_is_named_at_the_top_or_not_at_all(bundle, is_named):
+    report = StoryReport(make_document(shared_case(bundle)))
+    others = {other.incident for other in report.unresolved_incidents} - {report.lead_id}
+    assert len(others) == 1
+    assert any(statement.incident in others for statement in report.story.statements) is is_named
+    label = next(line for line in report_text(report_html(report)).splitlines() if "Appendix" in line)
+    assert "other incident" in label
+    assert "ongoing" not in label

@@ -1,5 +1,6 @@
 """A late or vague ticket only adds to the report. Each such ticket has a twin that the bundle must not explain."""
 
+import msgspec
 import pytest
 from msgspec.structs import replace
 from support.bundles.busy_guests import BUSY, SILENT, BusyNode, between, second_of
@@ -8,7 +9,7 @@ from support.checks.brief_text import brief_text
 from support.checks.case_facts import headline_rules, leading_incident, leading_rows, missing_from
 from support.checks.invariants import find_contradictions
 
-from pveforensics.case.document import make_document
+from pveforensics.case.document import document_json, make_document
 from pveforensics.errors import UsageError
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.tickets.matching import match_ticket
@@ -82,8 +83,18 @@ def test_the_last_outage_leads_a_late_ticket_without_confirming_it(tmp_path, wit
     assert leading_incident(case).status is Status.RECOVERED
     outcome = StoryReport(make_document(case)).story.outcome
     assert (outcome.status, outcome.is_over, outcome.end) == (Status.UNKNOWN, False, None)
+    assert (case.summary.status, case.summary.news_status) == (Status.RECOVERED, Status.UNKNOWN)
+    stored = msgspec.json.decode(document_json(make_document(case)))
+    stored["summary"]["news_status"] = None  # Up to 0.13.0, only the page had that status.
+    assert StoryReport(stored).story.outcome == outcome
     assert missing_from(case.summary.headline, "07:00", "02:30", "20 min", "because") == ["because"]
     assert missing_from(brief_of(case), "memory" if with_outage is with_kill else "stopped") == []
+
+
+def test_a_late_ticket_has_no_end_in_the_report_on_its_guest_either(tmp_path):
+    case = answer(with_kill(quiet_node(), 30, 50), tmp_path, "erp", at=5 * HOUR, guest="erp")
+    outcome = StoryReport(make_document(case)).story.outcome
+    assert (outcome.status, outcome.is_over) == (Status.UNKNOWN, False)
 
 
 @pytest.mark.parametrize("with_outage", [with_kill, with_stop])

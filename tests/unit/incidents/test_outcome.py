@@ -46,6 +46,27 @@ def test_a_sign_of_work_ends_nothing_that_persists_or_is_not_over():
     assert decide(recovery=recovery).outcome.status == "unconfirmed"
 
 
+def test_a_doubt_prevents_an_all_clear_and_a_recovery_but_hides_no_failure():
+    assert decide_outcome(EndEvidence()).status is Status.NO_FAILURE
+    assert decide_outcome(EndEvidence(is_in_doubt=True)).status is Status.UNKNOWN
+    assert decide(is_over=True, recovery=Recovery(at(30)), is_in_doubt=True).status is Status.UNKNOWN
+    assert decide(persists=True, is_in_doubt=True).status is Status.ONGOING
+
+
+@pytest.mark.parametrize(
+    ("category", "more", "outcome"),
+    [
+        (IncidentCategory.WARNING, {}, "failed_request"),
+        (IncidentCategory.WARNING, {"persists": True}, "ongoing"),
+        (IncidentCategory.WARNING, {"is_over": True, "recovery": Recovery(at(30))}, "recovered"),
+        (IncidentCategory.OUTAGE, {}, "unconfirmed"),
+    ],
+)
+def test_a_futile_request_awaits_no_recovery_unless_something_was_out(category, more, outcome):
+    evidence = EndEvidence(has_failed=True, is_futile_request=True, **more)
+    assert decide_outcome(evidence, category).outcome.status == outcome
+
+
 def test_data_on_an_old_node_keeps_only_the_status_open():
     status, outcome, _ = decide(persists=True, recovery_despite_data=Recovery(at(30)))
     assert (status, outcome.status, outcome.end) == (Status.ONGOING, "recovered", at(30))
