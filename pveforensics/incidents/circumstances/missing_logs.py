@@ -39,15 +39,26 @@ class MissingLogs(NamedTuple):
 def find_missing_logs(index: CaseIndex, failure: AssessedIncident | None) -> MissingLogs:
     """Return the logs that could explain the leading failure, or without one, those that could have shown an outage."""
     boots = _find_first_boots(index)
-    members, names = _find_members_without_log(index)
     if failure is None:
-        recent = [boot for boot in boots if index.end and index.end.us - boot.at.us <= DAY]
-        has_unread = any(entry.may_hide_events for entry in index.case.not_read)
-        filtered = sort_names(node.name for node in index.nodes.values() if are_filtered(node.logs))
-        return MissingLogs(recent, members, names, has_unread, filtered)
+        return _find_gaps_of_all_clear(index, boots)
+    members, _ = (0, []) if _is_excerpt(index) else _find_members_without_log(index)
     failed = {node for problem in failure.view.problems if problem.is_node_end for node in problem.nodes}
     lost = sort_names(failed - index.log_ends.keys()) if members else []
     return MissingLogs(_select_boots(boots, failure, failed), len(lost), () if any(map(is_id_name, lost)) else lost)
+
+
+def _is_excerpt(index: CaseIndex) -> bool:
+    logs = [log for node in index.nodes.values() for log in node.logs]
+    return bool(logs) and not any(log.whole for log in logs)
+
+
+def _find_gaps_of_all_clear(index: CaseIndex, boots: Sequence[FirstBoot]) -> MissingLogs:
+    recent = [boot for boot in boots if index.end and index.end.us - boot.at.us <= DAY]
+    has_unread = any(entry.may_hide_events for entry in index.case.not_read)
+    filtered = sort_names(node.name for node in index.nodes.values() if are_filtered(node.logs))
+    # An excerpt is expected to lack the other nodes, but is no all-clear for a cluster whose members are known.
+    members, names = (0, []) if _is_excerpt(index) and not index.size.is_exact else _find_members_without_log(index)
+    return MissingLogs(recent, members, names, has_unread, filtered)
 
 
 def _select_boots(boots: Sequence[FirstBoot], failure: AssessedIncident, failed: Collection[str]) -> list[FirstBoot]:
@@ -73,10 +84,7 @@ def _find_first_boots(index: CaseIndex) -> list[FirstBoot]:
 
 
 def _find_members_without_log(index: CaseIndex) -> tuple[int, list[str]]:
-    """Return how many members have no log, with their names if all are known. An excerpt is expected to lack them."""
-    logs = [log for node in index.nodes.values() for log in node.logs]
-    if logs and not any(log.whole for log in logs):
-        return 0, []
+    """Return how many members have no log, with their names if all are known."""
     unlogged = index.nodes.keys() - index.log_ends.keys()
     removed = {node for node in unlogged if index.intervals(f"node:{node}", "removed")}
     count = max(0, index.size.nodes - len(index.log_ends) - len(removed))

@@ -140,8 +140,9 @@ def test_a_stored_report_with_another_lead_asks_for_the_logs_once():
 
 
 @pytest.mark.parametrize("path", ["alpha/var/log/syslog", "paste.txt"])
-def test_one_quiet_system_log_keeps_the_all_clear(path):
-    case = analyze(CONFIGURATION | QUORATE | {path: QUIET_LOG})
+def test_one_quiet_system_log_keeps_the_all_clear_of_a_single_node(path):
+    guests = {name: text for name, text in CONFIGURATION.items() if "corosync" not in name}
+    case = analyze(guests | {path: QUIET_LOG})
     assert case.summary.status is Status.NO_FAILURE
     assert "collect" not in topics(case)
     assert collection_steps(case) == []

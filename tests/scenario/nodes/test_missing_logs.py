@@ -183,6 +183,17 @@ def test_the_log_of_one_member_gives_no_all_clear(analyze, is_cluster):
     assert "missing_logs" in topics(case)
 
 
+@pytest.mark.parametrize(("has_members", "status"), [(True, "unknown"), (False, "no_failure")])
+def test_an_excerpt_gives_no_all_clear_for_a_member_without_a_log(tmp_path, has_members, status):
+    texts = ("CRON[21]: (root) CMD (true)", "systemd[1]: Starting man-db.service", "pmxcfs[900]: [dcdb] notice: ok")
+    log = "".join(f"2026-03-14T0{hour}:17:01+00:00 alpha {text}\n" for hour in range(1, 6) for text in texts)
+    members = {"alpha/etc/pve/corosync.conf": corosync(("alpha", "beta"))} if has_members else {}
+    case = case_on_disk(tmp_path, {"alpha/var/log/syslog": log, **members})
+    assert not any(each.whole for node in case.nodes for each in node.logs)
+    assert (case.summary.status, displayed_status(case)) == (status, status)
+    assert ("beta" in case.summary.headline) is has_members
+
+
 def test_the_logs_of_all_members_keep_their_all_clear(analyze):
     night = routine("01:00:00", "01:30:00", "02:00:00")
     case = analyze(is_cluster=True, alpha=night, beta=night, gamma=night)
