@@ -8,20 +8,21 @@ cautions:
   - Do not delete or format {detached.fields.volumes}. It looks unused, but can be the only copy of its data.
 steps:
   - role: check
-    text: Check that no guest uses {item}.
+    text: Check that no guest or storage uses {item}.
     each: detached.words.names
     on: "{node}"
-    command: grep -rF -- {item} /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc
+    command: grep -rF -- {item} /etc/pve/nodes/*/qemu-server /etc/pve/nodes/*/lxc /etc/pve/storage.cfg
     expect: No line is listed, other than comments and `unused` entries.
-    otherwise: Stop, because the volume is attached already. Two guests that write to it would corrupt it.
+    otherwise: Stop, because the volume is in use. A second writer would corrupt it.
   - role: check
     text: Check in the content view of its storage that {detached.fields.volumes} still exists.
     expect: Each volume is listed.
     otherwise: Stop, and keep all backups and replicas of {guest}.
   - role: change
     text: >-
-      Attach each volume to {guest} with `{tool} set {vmid}`, and the options in the configuration of its last backup (Storage > Backups > Show Configuration).
+      Attach each volume to {guest} with `{tool} set {vmid}`, and the options in the configuration of its last backup before the restore (Storage > Backups > Show Configuration).
       Use a free key, or first save any new data of the volume that has that key now.
+      In a container, also use a free path, because a mount point hides the data that is already there.
   - role: verify
     text: Check the data of each volume inside {guest}.
     expect: It is that from before the restore.
@@ -48,4 +49,4 @@ examples:
         INFO: exclude disk 'scsi1' 'san:0.0.1.scsi-3600140512' (backup=no)
         INFO: Finished Backup of VM 100 (00:00:20)
         TASK OK
-    expect: {commands: ["grep -rF -- san:0.0.1.scsi-3600140512"], says: [qm set 100]}
+    expect: {commands: ["grep -rF -- san:0.0.1.scsi-3600140512", /etc/pve/storage.cfg], says: [qm set 100]}

@@ -36,7 +36,7 @@ steps:
     skip_past: restore
   - role: change
     name: restore
-    text: Restore {every_guest} under a new ID. If the log of the failed task shows a damaged backup, choose an older one.
+    text: Restore {every_guest} under a new ID, from a backup from before the failed task. If the log of that task shows a damaged backup, choose an older one.
   - role: verify
     text: Start the restored guest, and check its data.
     expect: It runs, and has the data of that backup or replica.

@@ -23,7 +23,7 @@ steps:
     skip_past: recover
   - role: check
     when: loss.fields.type=vzrestore
-    text: Check in the configuration of the last backup (Storage > Backups > Show Configuration) which volumes {every_guest} had.
+    text: Check in the configuration of the last backup before the restore (Storage > Backups > Show Configuration) which volumes {every_guest} had.
     expect: Their names have the ID of that guest.
     otherwise: A volume of another ID was not deleted. Attach it again unless another guest uses it, and continue.
   - role: check
@@ -37,6 +37,7 @@ steps:
     name: recover
     text: >-
       If another backup includes the missing data, restore that backup under a new ID, and copy the data from there.
+      That copy has the same addresses, so turn off its start at boot, and disconnect its network before you start it.
       Otherwise, copy it from a replica, a snapshot of the storage or a file backup. Inform the users of {guest}.
   - role: protect
     when: active_jobs
