@@ -160,8 +160,8 @@
   because: "/etc/corosync/authkey was missing"
   sample: "Could not open /etc/corosync/authkey: No such file or directory"
   fix:
-    - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, or with `corosync-keygen` if there is none"
-      caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
+    - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node. Run `corosync-keygen` only in a cluster of one node"
+      caution: "If this node was separated intentionally, finish that instead. Otherwise, first save the directory /var/lib/pve-cluster on all nodes, because a rejoin discards the changes to /etc/pve on one side."
 
 - id: corosync-key-truncated
   means: damaged
@@ -169,8 +169,8 @@
   because: "/etc/corosync/authkey was empty or truncated"
   sample: "Could only read 0 bits of minimum 1024 bits from /etc/corosync/authkey."
   fix:
-    - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, or with `corosync-keygen` if there is none"
-      caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
+    - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node. Run `corosync-keygen` only in a cluster of one node"
+      caution: "If this node was separated intentionally, finish that instead. Otherwise, first save the directory /var/lib/pve-cluster on all nodes, because a rejoin discards the changes to /etc/pve on one side."
 
 - id: corosync-conf-syntax
   means: damaged

@@ -5,4 +5,4 @@ steps:
     unless: [local_nodes, is_only_member]
     text: Confirm that {node} should rejoin the cluster. Separating a node also deletes its files in /etc/corosync.
     expect: nobody has separated it, or has run `pmxcfs -l` there.
-    otherwise: Stop until you have saved /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side. If the separation is intended, finish it instead.
+    otherwise: Stop until you have saved the directory /var/lib/pve-cluster on all nodes, because a rejoin discards the changes to /etc/pve on one side. If the separation is intended, finish it instead.

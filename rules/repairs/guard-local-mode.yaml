@@ -18,7 +18,7 @@ steps:
     on: every running node
     command: sqlite3 -readonly /root/before-rejoin/config.db 'select count(*) from tree'
     expect: a number above 0.
-    otherwise: Stop until you have a copy of /var/lib/pve-cluster/config.db from both sides.
+    otherwise: Stop until you have a copy of the directory /var/lib/pve-cluster from both sides. Its file config.db alone can lack the newest changes.
 afterward:
   - >-
     After the rejoin, compare /etc/pve with the copies in /root/before-rejoin, and add the missing guests and settings again.

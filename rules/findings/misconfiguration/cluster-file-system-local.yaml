@@ -31,7 +31,7 @@ fix:
     aim: prevent
     on: "{node}"
     command: "systemctl start pve-cluster"
-    caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
+    caution: "If this node was separated intentionally, finish that instead. Otherwise, first save the directory /var/lib/pve-cluster on all nodes, because a rejoin discards the changes to /etc/pve on one side."
     while: lasting
 why: |
   Local mode is intended for repairs and for removing a node from a cluster. When the node rejoins, the configuration

@@ -46,7 +46,7 @@ avoid:
 fix:
   - text: "Copy /etc/corosync/authkey to {node} from a quorate node, and then restart corosync on {node}"
     aim: restore
-    caution: "Copy the file in this direction only, and keep the old one under another name. If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
+    caution: "Copy the file in this direction only, and keep the old one under another name. If this node was separated intentionally, finish that instead. Otherwise, first save the directory /var/lib/pve-cluster on all nodes, because a rejoin discards the changes to /etc/pve on one side."
     acts: ["reconnect nodes"]
     forbids: ["restore the network"]  # The packets of the node arrive, so the network is not the fault.
     urgency: "off"

@@ -31,8 +31,8 @@ diagnose:
 avoid:
   - text: "Do not generate a new key if the cluster has other nodes, because it would not match theirs"
 fix:
-  - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, or with `corosync-keygen` if there is none, and then start corosync"
-    caution: "If this node was separated intentionally, finish that instead. Otherwise, first save /var/lib/pve-cluster/config.db on all nodes, because a rejoin discards the changes to /etc/pve on one side."
+  - text: "Restore /etc/corosync/authkey[[ on {node}]] from another node, and then start corosync. Run `corosync-keygen` only in a cluster of one node"
+    caution: "If this node was separated intentionally, finish that instead. Otherwise, first save the directory /var/lib/pve-cluster on all nodes, because a rejoin discards the changes to /etc/pve on one side."
     aim: restore
     acts: [reconnect nodes]
 why: |
