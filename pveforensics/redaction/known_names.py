@@ -18,7 +18,8 @@ from pveforensics.sources.readings import Document, NodeNames, ScannedLog, Setti
 _SECTION = re.compile(r"(\w+)\.[\w-]+:(.+)")
 _ABSOLUTE_PATH = re.compile(r"(?<![\w/])/[\w./-]+")
 
-_KINDS_IN_ROWS = frozenset({"name", "guest", "host", "user", "storage", "pool", "group", "net", "mapping", "cluster"})
+_KINDS_IN_ROWS = frozenset({"name", "guest", "user", "storage", "pool", "group", "net", "mapping", "cluster"})
+"""A node is missing, because a row can have it from its file and not from its text."""
 _NAME_IN_CELL = re.compile(r"[\w.-]+")
 
 _GUEST_LISTS = {"qm_list": "vm", "pct_list": "ct"}
@@ -171,9 +172,11 @@ def _note_names_in_row(kind: str, row: Mapping[str, str], collector: Collector) 
     declared = _KINDS_BY_SOURCE.get(kind, {})
     columns = (each for each in row if declared.get(each, KIND_OF_FIELD.get(each, each)) in _KINDS_IN_ROWS)
     names = _NAME_IN_CELL.findall(" ".join(row[column] for column in columns).lower())
-    text = row.get("_text") or row.get("text")
-    if text and (ordinary := set(filter(is_ordinary, names))):
-        collector.names_by_row[mask_secrets(text)] |= ordinary
+    text = row.get("_text") or row.get("text", "")
+    for name in filter(is_ordinary, names):
+        # If the row has the word twice, only a form can tell which of them is the name.
+        if _NAME_IN_CELL.findall(text.lower()).count(name) == 1:
+            collector.names_by_row[mask_secrets(text)].add(name)
 
 
 def _collect_from_section(kind: str, row: Mapping[str, str], collector: Collector) -> None:

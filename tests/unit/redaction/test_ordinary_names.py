@@ -57,16 +57,24 @@ def test_a_short_name_that_is_no_word_is_replaced_anywhere(kind):
     assert redactor_with(kind, "ola").rewriter.quote("sync: ola is done") == f"sync: {kind}1 is done"
 
 
-def test_a_reader_identifies_the_name_in_a_row_of_any_layout(tmp_path):
-    row = "105 office internal-error 2048 32.00 1234"
-    (tmp_path / "output.txt").write_text(f"VMID NAME STATUS MEM(MB) BOOTDISK(GB) PID\n{row}\n")
+def redactor_of_listing(tmp_path, listing):
+    (tmp_path / "output.txt").write_text(listing)
     redactor = Redactor(read_map(None))
     with open_bundles([str(tmp_path / "output.txt")]) as bundle:
         redactor.learn_sources(read_sources(bundle, ()))
-    assert redactor.collector.names_by_row == {row: {"office"}}
-    redactor.collector.names_by_row["| 105 | office |"].add("office")
-    assert redactor.rewriter.quote("| 105 | office |") == "| 105 | vm105 |"
-    assert redactor.rewriter.quote("| 106 | office |") == "| 106 | office |"
+    return redactor
+
+
+def test_a_reader_identifies_the_name_in_a_row_that_no_form_knows(tmp_path):
+    row = "105 office unknown 2048 32.00 1234"
+    redactor = redactor_of_listing(tmp_path, f"VMID NAME STATUS MEM(MB) BOOTDISK(GB) PID\n{row}\n")
+    assert redactor.rewriter.quote(row) == row.replace("office", "vm105")
+    assert redactor.rewriter.quote("105 office chairs") == "105 office chairs"
+
+
+def test_a_row_keeps_the_word_beside_the_name(tmp_path):
+    redactor = redactor_of_listing(tmp_path, "VMID Status Lock Name\n201 running backup backup\n")
+    assert redactor.rewriter.quote("201 running backup backup") == "201 running backup ct201"
 
 
 @pytest.mark.parametrize(
