@@ -91,6 +91,8 @@ class NotRead(Struct, frozen=True):
     @property
     def may_hide_events(self) -> bool:
         """Whether a log may be among what was not read. A query that was too slow shows only a state."""
+        if self.reason == UNPLACED:
+            return True
         if not self.damage or self.is_internal_error:
             return False
         return not is_unfinished_query(self.path, self.reason) and not _LIMIT_OF_RESULTS.match(self.reason)

@@ -184,3 +184,9 @@ def test_the_terminal_and_the_page_name_the_files_and_the_remedy(tmp_path):
         words = " ".join(text.split())
         assert "1 file could not be attributed to a node (qm-list.txt)" in words
         assert "a directory that is named after its node" in words
+
+
+@pytest.mark.parametrize(("listing", "status"), [("3/qm-list.txt", "unknown"), ("heron/qm-list.txt", "no_failure")])
+def test_files_without_a_node_allow_no_all_clear(tmp_path, listing, status):
+    files = {f"{node}/syslog": syslog(node) for node in ("egret", "heron")} | {listing: QM_LIST}
+    assert analyze_folder(write(files, tmp_path / "files")).summary.status == status
