@@ -14,6 +14,8 @@ SCHEMA = "pveforensics.serve/1"
 REPORT, TICKET, DOCUMENT = "report.html", "ticket.md", "case.json"
 OUTSIDE = "redacted.html"
 """The redacted report. The `outside.html` of earlier releases may show names, so it is never served."""
+REDACTION = 2
+"""Raise this when a leak of the redaction is closed, so that stored cases get their redacted report again."""
 JIRA, POSTMORTEM, DOWNTIME = "jira.txt", "postmortem.md", "downtime.csv"
 BRIEF = "brief.html"
 SUBJECTS = "subjects.json"
@@ -196,6 +198,8 @@ class CaseRecord(Struct, kw_only=True):
     options: CaseOptions = CaseOptions()
     source: str | None = None
     analysis: int = 1
+    redaction: int = 1
+    """The value of `REDACTION` with which the redacted report is or will be written."""
     has_named_folders: bool = False
     """Whether the first file is stored in `file-1`. Earlier releases called that directory `0`."""
 

@@ -14,12 +14,23 @@ from contextlib import contextmanager, suppress
 from pathlib import Path
 
 import msgspec
+from msgspec.structs import replace
 
 from pveforensics.common import disk
 from pveforensics.common.disk import replace_file, try_lock
 from pveforensics.common.stored_formats import require_known_format
 from pveforensics.errors import UsageError
-from pveforensics.serve.record import SCHEMA, AnalysisResult, CaseOptions, CaseRecord, CaseState, UploadedFile, utc_now
+from pveforensics.serve.record import (
+    OUTSIDE,
+    REDACTION,
+    SCHEMA,
+    AnalysisResult,
+    CaseOptions,
+    CaseRecord,
+    CaseState,
+    UploadedFile,
+    utc_now,
+)
 from pveforensics.serve.refusal import no_such_case
 from pveforensics.serve.settings import ServerSettings
 
@@ -46,6 +57,10 @@ class CaseStore:
             self._recover(record)
             if record.source and record.analysis == 1:  # Earlier releases did not number the analyses.
                 record.analysis = self._next_analysis(record)
+                self.try_to_save(record)
+            if record.redaction < REDACTION:  # An external link must not keep showing names after an upgrade.
+                (self.directory(record) / OUTSIDE).unlink(missing_ok=True)
+                record.redaction = REDACTION
                 self.try_to_save(record)
 
     def directory(self, record: CaseRecord) -> Path:
@@ -80,7 +95,8 @@ class CaseStore:
     def new_record(self, files: list[UploadedFile], by: str | None, options: CaseOptions) -> CaseRecord:
         """Return a case that is not stored yet. Its ID is hexadecimal, so Markdown and shells leave it alone."""
         case_id = secrets.token_hex(16)
-        return CaseRecord(id=case_id, files=files, by=by, uploaded=utc_now(), options=options, has_named_folders=True)
+        record = CaseRecord(id=case_id, files=files, by=by, uploaded=utc_now(), options=options)
+        return replace(record, has_named_folders=True, redaction=REDACTION)
 
     @contextmanager
     def scratch_directory(self) -> Iterator[Path]:

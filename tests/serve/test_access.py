@@ -1,5 +1,6 @@
 """Nothing is shown without the key, and other sites cannot use a signed-in browser."""
 
+import json
 import sys
 from urllib.parse import urlsplit
 
@@ -125,3 +126,19 @@ def test_a_link_of_an_earlier_release_never_shows_its_stored_page(client, data, 
     answer = client.get(address, headers={"Authorization": ""})
     assert (answer.status_code, "real names" in answer.text) == (200 if can_redact else 404, False)
     assert (client.get(page).json()["link"] is not None) == can_redact
+
+
+@pytest.mark.usefixtures("quick_child")
+@pytest.mark.parametrize("is_from_leaky_release", [True, False])
+def test_an_upgrade_writes_the_redacted_report_of_a_leaky_release_again(serving, data, is_from_leaky_release):
+    with serving() as client:
+        page = "/cases/" + client.put("/a", content=b"x").json()["id"]
+        link = urlsplit(client.post(page, data={"do": "link"}).json()["link"]["address"]).path
+    [report] = data.glob("cases/*/redacted.html")
+    report.write_text("as stored")
+    if is_from_leaky_release:
+        state = json.loads(report.with_name("state.json").read_text())
+        del state["redaction"]
+        report.with_name("state.json").write_text(json.dumps(state))
+    with serving() as client:
+        assert client.get(link).text == ("redacted.html" if is_from_leaky_release else "as stored")
