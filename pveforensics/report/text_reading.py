@@ -118,7 +118,7 @@ class TextReading(TeamReading):
         rows = [[plain_prose(cell, self.downtime_clock) for cell in each.cells] for each in self.downtime_entries(most)]
         return [list(DOWNTIME_COLUMNS), *rows] if rows else []
 
-    def totals(self, most: int) -> tuple[str, list[Sequence[str]], str]:
+    def totals(self, most: int) -> tuple[str, Sequence[Sequence[str]], str]:
         """Return the title, the table and the note of the totals of up to `most` guests. Only a time range has them."""
         totals = self.report.doc.availability if self.report.has_range else ()
         if not totals:

@@ -25,7 +25,8 @@ class GuestTaskLines:
 
     def add(self, number: int, log: RoutineLog) -> None:
         """Note the lines of the log with this number."""
-        self._positions[number] = by_guest = defaultdict(list)
+        by_guest: dict[bytes, list[int]] = defaultdict(list)
+        self._positions[number] = by_guest
         for position, task in log.find_all(_TASK):
             by_guest[task["vmid"]].append(position)
         self._counts.update({vmid: len(positions) for vmid, positions in by_guest.items()})
