@@ -24,7 +24,7 @@ from pveforensics.incidents.causes.start_delays import find_start_delay, with_ri
 from pveforensics.incidents.causes.triggers import Trigger, find_origin
 from pveforensics.incidents.circumstances.details import find_details
 from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, decide_outcome
-from pveforensics.incidents.failure_rows import list_kept_out_rows, list_main_rows, list_restored_rows
+from pveforensics.incidents.endings.returns import date_main_end
 from pveforensics.incidents.failures import (
     failure_time,
     is_failure,
@@ -42,6 +42,7 @@ from pveforensics.incidents.impact.impact_rows import find_effects
 from pveforensics.incidents.impact.lost_uplinks import find_lost_uplinks
 from pveforensics.incidents.impact.reboot_rows import mark_rows_of_steps
 from pveforensics.incidents.incident_view import IncidentView, is_planned_work, view_incidents
+from pveforensics.incidents.main_rows import list_main_rows
 from pveforensics.incidents.milestones import find_milestones
 from pveforensics.incidents.notable import (
     find_final_stops,
@@ -69,7 +70,6 @@ from pveforensics.incidents.tickets.missed_rows import is_any_guest_missed, list
 from pveforensics.incidents.totals import (
     Totals,
     join_restarts,
-    last_return,
     sum_missed_rows,
     sum_periods,
     sum_rows,
@@ -222,7 +222,7 @@ def assess_incident(
     risks = () if is_only_ticket(view.head) else with_risks_of_start_delay(index, start_delay, find_risks(index, view))
     rows = [*table.rows_of(view.incident.id), *filter(attrgetter("is_reported"), missed)]
     main = sum_periods(list_main_rows(index, view, join_restarts(rows)))
-    main_end = last_return(list_restored_rows(view, outages, main), list_kept_out_rows(index, view, outages))
+    main_end = date_main_end(index, view, outages)
     totals = _sum_incident(view, rows, missed, main_end)
     if stored_status:
         evidence = EndEvidence.from_stored_status(stored_status, date_return(rows, totals.end))

@@ -10,6 +10,8 @@ BRIEF_S = 5
 """A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 _FEWEST_MINUTES = 2
 _NEGLIGIBLE_SHARE = 0.1
+_EDGE_WORDS = {"about": "about ", "detected": "about ", "earliest": "after ", "latest": "no later than "}
+_MEANINGS = {"earliest": Meaning.LAST_LINE, "latest": Meaning.DETECTED}
 
 
 def bound_of(meaning: Meaning) -> str:
@@ -19,6 +21,16 @@ def bound_of(meaning: Meaning) -> str:
     if meaning.is_latest:
         return "latest"
     return "detected" if meaning is Meaning.PEER_REPORT else "exact"
+
+
+def with_bound(at: Instant, bound: str) -> Instant:
+    """Return the time of an edge with a meaning that says at least what the bound of its row does."""
+    return at.meant_as(_MEANINGS[bound]) if bound in _MEANINGS and bound_of(at.meaning) != bound else at
+
+
+def word_edge(bound: str, time: str = "", *, is_short: bool = False) -> str:
+    """Return a time with its bound, such as `no later than 02:14`. The list and the chart have the short form."""
+    return ("by " if is_short and bound == "latest" else _EDGE_WORDS.get(bound, "")) + time
 
 
 def bounded_duration(seconds: float, bound: str) -> str:

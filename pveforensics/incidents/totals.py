@@ -7,7 +7,7 @@ from typing import NamedTuple
 from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.durations import bound_of_edges
+from pveforensics.incidents.durations import bound_of_edges, with_bound
 from pveforensics.model import OutageRow, SubjectTotal
 from pveforensics.model.incidents import AFTERWARD
 from pveforensics.timebase import SECOND, Instant, Meaning
@@ -147,13 +147,6 @@ def _find_end(rows: Sequence[OutageRow], main_end: Instant | None) -> Instant | 
     return max(filter(None, returns), default=None) if all(returns) else None
 
 
-def last_return(needed: Sequence[OutageRow], further: Sequence[OutageRow]) -> Instant | None:
-    """Return when the subjects of all these rows worked again, unless that is unknown for a `needed` one."""
-    if not needed or not all(map(_return_of, needed)):
-        return None
-    return max(filter(None, map(_return_of, (*needed, *further))))
-
-
 def _as_dated_by_rows(moment: Instant, rows: Sequence[OutageRow]) -> Instant:
     """Return a moment with the best bound that a row has for it."""
     same = (end for end in map(_return_of, rows) if end and abs(end.us - moment.us) < SECOND)
@@ -170,10 +163,7 @@ def _is_vital_and_back(row: OutageRow) -> bool:
 
 def _return_of(row: OutageRow) -> Instant | None:
     """Return when the subject of a row worked again. The last of its errors does not show that."""
-    if row.end is None or row.end_bound == "earliest":
-        return None
-    is_unmarked_bound = row.end_bound == "latest" and not row.end.meaning.is_latest
-    return row.end.meant_as(Meaning.DETECTED) if is_unmarked_bound else row.end
+    return None if row.end is None or row.end_bound == "earliest" else with_bound(row.end, row.end_bound)
 
 
 def as_estimate_with_end_bound(row: OutageRow) -> OutageRow:

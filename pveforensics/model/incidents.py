@@ -336,8 +336,6 @@ class GuestFacts(Struct, frozen=True, kw_only=True):
     tags: tuple[str, ...] = ()
 
 
-ONLY_EDGES = "only_edges"
-"""The condition of an unpublished row whose length would mislead, such as that of a failure with pauses."""
 REPORTED = "reported"
 """The basis of a row that only a ticket states."""
 AFTERWARD = "afterward"
@@ -527,11 +525,6 @@ class SubjectTotal(NamedTuple):
     def known_seconds(self) -> float:
         """For how long it was out in the rows that have a duration. This compares outages, and is never stated."""
         return sum(row.duration_s or 0 for row in self.rows) if self.seconds is None else self.seconds
-
-    @property
-    def stated_seconds(self) -> float | None:
-        """Its length, unless a sentence may give only its edges."""
-        return None if self.first.condition == ONLY_EDGES else self.seconds
 
     @property
     def has_onset(self) -> bool:

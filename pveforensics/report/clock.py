@@ -5,6 +5,7 @@ import datetime
 from collections.abc import Iterable, Sequence
 
 from pveforensics.case import schema
+from pveforensics.incidents.durations import word_edge
 from pveforensics.model import WallClock
 from pveforensics.model.wording import (
     MONTHS,
@@ -14,7 +15,6 @@ from pveforensics.model.wording import (
     local_time,
     zone_words,
 )
-from pveforensics.report.labels import BOUNDS
 from pveforensics.report.phrases import known_times, stamp_words, time_us
 from pveforensics.timebase import DAY, Instant
 
@@ -186,7 +186,7 @@ def clock_of(doc: schema.Document) -> ReportClock:
 
 def bounded_timestamp(row: schema.StoryStatement) -> str:
     """Return the time of a row as `timestamp` does, after a word such as `by` if it is only a bound."""
-    return f"{BOUNDS.get(row.bound, '')} {timestamp(row.at)}".lstrip()
+    return word_edge(row.bound, timestamp(row.at), is_short=True)
 
 
 def timestamp(time: str | None, otherwise: str = "Unknown") -> str:

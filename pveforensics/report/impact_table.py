@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.case.restore import restore_total
-from pveforensics.incidents.durations import bound_of
+from pveforensics.incidents.durations import bound_of, word_edge
 from pveforensics.incidents.length_words import describe_length_so_far
 from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import guest_label
@@ -22,7 +22,6 @@ _OBSERVATIONS = {
     "service_down": "A service failed",
     "on_storage": "Has a disk on the affected storage",
 }
-_BOUND_WORDS = {"about": "About", "detected": "About", "earliest": "After", "latest": "No later than"}
 
 
 class ImpactCells(NamedTuple):
@@ -101,9 +100,7 @@ def _effect_cell(row: schema.ImpactRow) -> str:
 
 def time_cell(time: str | None, bound: str) -> str:
     """Return a time, after words such as `After` if `bound` says that it is not exact."""
-    if time is None or bound not in _BOUND_WORDS:
-        return timestamp(time)
-    return f"{_BOUND_WORDS[bound]} {timestamp(time)}"
+    return (word_edge(bound).capitalize() if time else "") + timestamp(time)
 
 
 def start_of_finding(finding: schema.Finding) -> str:

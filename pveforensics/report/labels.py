@@ -11,8 +11,6 @@ STATUSES = {"ongoing": "Ongoing", "recovered": "Recovered", "unknown": "Unknown"
 UNJUDGED = "Outage not ruled out"
 """The name of the status `unknown` if no failure was found, but logs are missing or unread."""
 
-BOUNDS = {"earliest": "after", "latest": "by", "about": "about"}
-"""The word before the time of a row that is not exact."""
 QUESTIONS = "Still unknown"
 FINISH_REPAIR = (
     "Then finish the repair, which saves any such data and enables replication again. "

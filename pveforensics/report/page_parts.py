@@ -12,6 +12,7 @@ from markupsafe import Markup, escape
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.incidents.causes.root_cause import cause_name
+from pveforensics.incidents.durations import word_edge
 from pveforensics.report import details, editable, labels
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.impact_table import filled_columns
@@ -86,6 +87,7 @@ def template_environment() -> Environment:
 
     environment = make_environment()
     environment.globals.update(labels=labels, cause_name=cause_name, most_rows=details.MOST_ROWS, prose_on=prose_html)
+    environment.globals.update(word_edge=word_edge)
     environment.globals.update(filled_columns=filled_columns, results=RESULTS, editable=editable)
     return environment
 

@@ -8,13 +8,14 @@ from pveforensics.case import schema
 from pveforensics.findings.sentences import UNKNOWN_NODE
 from pveforensics.incidents.causes.certainty import doubt_about
 from pveforensics.incidents.causes.root_cause import cause_name
+from pveforensics.incidents.durations import word_edge
 from pveforensics.model.response import ActionResult
 from pveforensics.model.wording import count_words, list_nodes
 from pveforensics.report.clock import ReportClock, bounded_timestamp, timestamp
 from pveforensics.report.content import AnyDocument, describe_occurrences, location_of
 from pveforensics.report.details import accepted_findings
 from pveforensics.report.incidents import Card
-from pveforensics.report.labels import BOUNDS, OTHER_DOWNTIME
+from pveforensics.report.labels import OTHER_DOWNTIME
 from pveforensics.report.markdown import MARKDOWN
 from pveforensics.report.markup import MarkupWriter
 from pveforensics.report.phrases import as_sentence, capitalize, time_us
@@ -160,7 +161,7 @@ class _Postmortem(MarkupWriter):
         failure = self.outline.failure
         if failure and (row := self.outline.first_sign):
             basis = " (inferred)" if row.basis == "inferred" else ""
-            when = f"{BOUNDS.get(row.bound, 'at')} {timestamp(row.at)}"
+            when = (word_edge(row.bound, is_short=True) or "at ") + timestamp(row.at)
             yield self._prose(f"First sign{basis}, {when}: {row.text}", time_us(row.at))
         if failure and failure.detection:
             yield self._prose(failure.detection, time_us(failure.start))

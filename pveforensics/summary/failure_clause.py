@@ -3,9 +3,9 @@
 from collections.abc import Sequence
 
 from pveforensics.common.grouping import group_by_key
-from pveforensics.incidents.failure_rows import list_periods_of
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
+from pveforensics.incidents.main_rows import list_periods_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.totals import sum_periods
 from pveforensics.model import Finding, SubjectTotal

@@ -182,9 +182,9 @@ def _sum_guests(incident: AssessedIncident, rows: _Rows) -> Sequence[SubjectTota
 def _lasts_as_long(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> bool:
     """Return whether the guests were out for about as long as the title can say that the main failure lasted."""
     main = incident.main
-    if not (guests and main.stated_seconds and has_stated_duration(main)):
+    if not (guests and main.seconds and has_stated_duration(main)):
         return False
-    return math.isclose(guests[0].seconds or 0, main.stated_seconds, rel_tol=_SAME_LENGTH)
+    return math.isclose(guests[0].seconds or 0, main.seconds, rel_tol=_SAME_LENGTH)
 
 
 def _has_same_subjects(incident: AssessedIncident, guests: Sequence[SubjectTotal]) -> bool:

@@ -1,5 +1,7 @@
 """The words for times. A time's `meaning` decides its wording, and each output converts it to its own time zone."""
 
+from collections.abc import Iterable
+
 from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
 
 _SAME_MOMENT_US = 5 * SECOND
@@ -35,8 +37,25 @@ def since_time(moment: Instant) -> str:
     return f" {'since at least' if moment.meaning.is_latest else 'since'} {moment.utc_words()}"
 
 
+def is_same_moment(first: Instant, last: Instant) -> bool:
+    """Return whether a later time follows within a few seconds."""
+    return last.us - first.us <= _SAME_MOMENT_US
+
+
+def is_one_time(first: Instant, last: Instant) -> bool:
+    """Return whether two times fall within the same minute or a few seconds."""
+    return first.us // MINUTE == last.us // MINUTE or is_same_moment(first, last)
+
+
 def between_times(first: Instant, last: Instant) -> str:
-    """Return ` between … and …`, or one time if both fall within the same minute or a few seconds."""
-    if first.us // MINUTE == last.us // MINUTE or last.us - first.us <= _SAME_MOMENT_US:
-        return at_time(first)
-    return f" between {first.utc_words()} and {last.utc_words()}"
+    """Return ` between … and …`, or one time if a headline would show both alike."""
+    return at_time(first) if is_one_time(first, last) else f" between {first.utc_words()} and {last.utc_words()}"
+
+
+def word_spread(times: Iterable[Instant]) -> str:
+    """Return ` (within 3 s)` for a row that joins events from different seconds, or else when the last one came."""
+    ordered = sorted(times)
+    spread = ordered[-1].us // SECOND - ordered[0].us // SECOND if ordered else 0
+    if spread * SECOND >= MINUTE:
+        return f" (the last at {ordered[-1].utc_words()})"
+    return f" (within {spread + 1} s)" if spread else ""

@@ -2,13 +2,14 @@
 
 from collections.abc import Sequence
 
+from pveforensics.incidents.durations import with_bound, word_edge
 from pveforensics.incidents.length_words import describe_length
+from pveforensics.incidents.totals import as_estimate
 from pveforensics.model import OutageRow, SubjectTotal
-from pveforensics.model.incidents import ONLY_EDGES
 from pveforensics.model.outages import EMERGENCY_MODE
 from pveforensics.model.wording import list_guests
-from pveforensics.summary.times import at_time, between_times, since_time
-from pveforensics.timebase import MINUTE, Meaning, ordinal_word
+from pveforensics.summary.times import at_time, between_times, is_one_time, since_time
+from pveforensics.timebase import MINUTE, Instant, Meaning, ordinal_word
 
 _STATES = ("down", "paused", "unreachable")
 _TIMES = {1: "once", 2: "twice", 3: "three times", 4: "four times", 5: "five times"}
@@ -24,15 +25,26 @@ def date_past_failure(total: SubjectTotal, *, with_duration: bool = True) -> str
     start, end = total.first.start, total.last.end
     if start is None:
         return f" before {end.utc_words()}" if end else ""
+    start = with_bound(start, total.first.start_bound)
     duration = _word_duration([total]) if with_duration and end else ""
     if len(total.periods) > 1:
-        return f" {times_words(len(total.periods))}{between_times(start, end or total.last.start or start)}{duration}"
+        return (
+            f" {times_words(len(total.periods))}{_word_span(total, start, end or total.last.start or start)}{duration}"
+        )
     if end is None and start.meaning is Meaning.TASK_START:
         return f" in a task that began at {start.utc_words()}"
     does_start_suffice = _is_measured(total) if with_duration else not _is_state(total)
     if total.seconds and does_start_suffice:
         return at_time(start) + duration
-    return at_time(start) if end is None or start.meaning is Meaning.LOG_START else between_times(start, end)
+    return at_time(start) if end is None or start.meaning is Meaning.LOG_START else _word_span(total, start, end)
+
+
+def _word_span(total: SubjectTotal, start: Instant, end: Instant) -> str:
+    """Return ` between … and …`, or the words of the table if that has a bound, as in ` from … until after …`."""
+    start_bound, end_bound = as_estimate(total.first).start_bound, as_estimate(total.last).end_bound
+    if start_bound == end_bound == "exact" or is_one_time(start, end):
+        return between_times(start, end)
+    return f" from {word_edge(start_bound, start.utc_words())} until {word_edge(end_bound, end.utc_words())}"
 
 
 def _word_duration(totals: Sequence[SubjectTotal]) -> str:
@@ -57,7 +69,7 @@ def _is_measured(total: SubjectTotal) -> bool:
     row = total.first
     is_estimate = total.bound == "about" or (row.start_close and row.start_bound == "latest")
     is_noticed_lock = row.kind == "lock" and row.start_bound == "latest"
-    if row.condition == ONLY_EDGES or is_noticed_lock:
+    if is_noticed_lock:
         return False
     return not is_estimate or row.end_us - row.start_us < MINUTE
 
@@ -67,7 +79,7 @@ def date_lasting_failure(total: SubjectTotal) -> str:
     start, count = total.last.start, len(total.periods)
     if start is None:
         return ""
-    when = since_time(start) if total.has_onset else f" as of {start.utc_words()}"
+    when = since_time(with_bound(start, total.last.start_bound)) if total.has_onset else f" as of {start.utc_words()}"
     return f"{when} for the {ordinal_word(count)} time" if count > 1 else when
 
 

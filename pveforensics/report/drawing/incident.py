@@ -5,6 +5,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from pveforensics.case import schema
+from pveforensics.incidents.durations import word_edge
 from pveforensics.report.clock import ReportClock
 from pveforensics.report.content import ReportContent
 from pveforensics.report.drawing import action_marks
@@ -26,7 +27,6 @@ _LEGEND = {
     "unknown": "Unknown",
 }
 _BREAK_LEGEND = {"break": "Not to scale"}
-_BOUND_WORDS = {"about": "About ", "detected": "About ", "earliest": "After ", "latest": "By "}
 
 
 class Chart(NamedTuple):
@@ -92,7 +92,7 @@ def _labeled_events(rows: Sequence[schema.StoryRow]) -> list[tuple[int, schema.S
 def _event_label(key: str, us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabel:
     """Return the label of a row. A time that is not exact is qualified, as in `By 02:16:05`."""
     is_estimate = row.bound == "exact" and row.basis == "inferred"
-    qualifier = _BOUND_WORDS.get("about" if is_estimate else row.bound, "")
+    qualifier = word_edge("about" if is_estimate else row.bound, is_short=True).capitalize()
     text = plain_prose(row.label or row.text.removesuffix("."), clock, us)
     return EventLabel(key, row.evidence, us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), text)
 

@@ -1,7 +1,5 @@
 """Words the rows for changes of state. A clause has no time."""
 
-from collections.abc import Iterable
-
 from pveforensics.incidents.failures import failure_time
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.sequence.entries import Edge, Entry, Milestones
@@ -9,7 +7,8 @@ from pveforensics.model import join_names
 from pveforensics.model.wording import list_guests, list_nodes, start_with_nodes
 from pveforensics.summary.clauses import describe, describe_working_again, write_clause
 from pveforensics.summary.sequence.remarks import describe_with_doubt, word_reason
-from pveforensics.timebase import MINUTE, SECOND, Instant, Meaning
+from pveforensics.summary.times import word_spread
+from pveforensics.timebase import SECOND, Meaning
 
 _MOST_NAMES = 4
 _LOSSES = {Edge.DROPOUT: "dropped out of the cluster", Edge.LOSS: "lost contact with the HA manager"}
@@ -69,7 +68,7 @@ def _is_collected_state(entry: Entry) -> bool:
 def _qualify_time(entry: Entry) -> str:
     """Return the words for a time that holds only for the first of the things in a row, or for its last message."""
     if isinstance(entry.source, Milestones):
-        return _word_spread(each.at for each in entry.source.reached)
+        return word_spread(each.at for each in entry.source.reached)
     if entry.edge is Edge.LAST_MESSAGE:
         return " (last logged occurrence)"
     if entry.edge is Edge.START and entry.findings[0].staggered and not _is_collected_state(entry):
@@ -77,13 +76,4 @@ def _qualify_time(entry: Entry) -> str:
     if entry.edge is Edge.SHOWN_WORKING or entry.at.meaning is not Meaning.ITSELF:
         return ""
     times = (each.end if entry.edge is Edge.RECOVERY else failure_time(each) for each in entry.findings)
-    return _word_spread(filter(None, times))
-
-
-def _word_spread(times: Iterable[Instant]) -> str:
-    """Return ` (within 3 s)` for a row that joins events from different seconds, or else when the last one came."""
-    ordered = sorted(times)
-    spread = ordered[-1].us // SECOND - ordered[0].us // SECOND if ordered else 0
-    if spread * SECOND >= MINUTE:
-        return f" (the last at {ordered[-1].utc_words()})"
-    return f" (within {spread + 1} s)" if spread else ""
+    return word_spread(filter(None, times))

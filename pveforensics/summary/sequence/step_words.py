@@ -26,6 +26,7 @@ from pveforensics.model.wording import guest_label, list_guests, list_nodes, sor
 from pveforensics.rulepack.reasons import is_bare_timeout
 from pveforensics.summary.quotes import quote_error, quote_message
 from pveforensics.summary.sequence.remarks import word_reason
+from pveforensics.summary.times import is_same_moment, word_spread
 from pveforensics.timebase import HOUR, MINUTE, Instant
 
 _MOST_NAMES = 3
@@ -104,7 +105,10 @@ def word_repeats(entry: Entry) -> str:
 def _word_last_of_series(actions: Sequence[Action]) -> str:
     """Return when the last object had its turn, if the time of the row would mislead about it."""
     first, last = actions[0].at, actions[-1].at
-    return f" (the last at {_time_after(first, last)})" if last.us - first.us >= MINUTE else ""
+    if last.us - first.us >= MINUTE:
+        return f" (the last at {_time_after(first, last)})"
+    are_guests_in_turn = len({action.guest for action in actions}) > 1 and not is_same_moment(first, last)
+    return word_spread((first, last)) if are_guests_in_turn else ""
 
 
 def _word_sequel(deeds: ListedActions, others: Sequence[Entry], fix: IncidentFix) -> Iterator[str]:

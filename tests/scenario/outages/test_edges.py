@@ -1,13 +1,17 @@
 """Each edge of a row has an earliest and a latest time, which a gap, a step of the clock or a crash moves apart."""
 
 from datetime import UTC, datetime, timedelta
+from pathlib import Path
 
 import pytest
 from support.bundles.pve import case_on_disk
+from support.checks.case_facts import leading_rows, listed_row, listed_rows
+from support.shared_cases import recording_case, shared_case
 
 from pveforensics.model import RowEdge
 from pveforensics.timebase import Instant
 
+EPISODES = Path(__file__).parents[2] / "drills/episodes/customers-4"
 MIDNIGHT = datetime(2026, 3, 2, tzinfo=UTC)
 HOUR = 60
 KILL = (
@@ -94,3 +98,37 @@ def test_guest_went_down_between_the_last_line_of_its_node_and_the_boot(tmp_path
     row = row_of_guest(tmp_path, [*before, *after])
     assert row.start_edge == RowEdge(at(2 * HOUR), at(14 * HOUR))
     assert possible_minutes(row) == (2, 12 * HOUR + 2)
+
+
+def test_headline_keeps_the_bound_of_a_start():
+    case = shared_case(EPISODES / "45-nic-renamed/cluster.tgz")
+    first = min(leading_rows(case), key=lambda row: row.start_us)
+    assert first.start_bound == "latest"
+    assert f"no later than {first.start.utc_words()}" in case.summary.headline
+
+
+def test_headline_keeps_the_bound_of_an_end():
+    case = shared_case(EPISODES / "01-job-recreated-over-old-replica/cluster.tgz")
+    [row] = leading_rows(case)
+    assert (row.end_bound, row.bound) == ("latest", "at_most")
+    assert f"at {row.start.utc_words()} for up to 16 min" in case.summary.headline
+
+
+def test_headline_of_a_short_outage_has_the_start_of_its_row():
+    case = shared_case(EPISODES / "45-nic-renamed/cluster.tgz")
+    row = next(row for row in case.outages if row.subject == "storage:nas@vmhost")
+    [incident] = (each for each in case.summary.incidents if each.incident == row.incident)
+    assert row.start.utc_words() in incident.title
+
+
+def test_row_of_guests_that_started_in_turn_says_how_long_that_took():
+    case = recording_case("network-edit-after")
+    row = listed_row(case, "HA started", "VM 111", "VM 112")
+    returns = [down.end for down in leading_rows(case) if down.subject in row.guests]
+    assert max(returns).seconds_since(row.at) > 30
+    assert "(within 41 s)" in row.text
+
+
+def test_row_of_guests_that_started_together_has_one_time():
+    [row] = listed_rows(recording_case("two-nodes-shut-down-and-booted"), "HA started", "CT 200", "CT 201")
+    assert row.text.endswith("on pve1.")
