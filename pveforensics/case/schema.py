@@ -778,9 +778,6 @@ class IncidentSummary(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     is_of_unknown_age: bool = False
     outcome: IncidentOutcome = IncidentOutcome()
     lines: IncidentLines = IncidentLines()
-    without_cause: str = ""
-    without_status: str = ""
-    without_both: str = ""
     without_time: str = ""
     guest_sentences: list[str] = []
 

@@ -35,9 +35,13 @@ def list_main_rows(index: CaseIndex, view: IncidentView, table: Sequence[OutageR
     row = row or _row_of_findings(index, view.group)
     if is_failed_start(view.head) and _has_one_finished_downtime(view) and not row.ongoing:
         return [_unpublished(view.head, row.start, row.start)]  # The span of the attempts would read as the downtime.
-    # A reader would look for its duration in the table.
+    return [replace(row, duration_s=None) if _differs_from_table(row, table) else row]
+
+
+def _differs_from_table(row: OutageRow, table: Sequence[OutageRow]) -> bool:
+    """Return whether a reader would find only other durations in the table."""
     lengths_s = {round(other.duration_s) for other in table if other.duration_s and not other.planned}
-    return [replace(row, duration_s=None) if lengths_s and round(row.duration_s or 0) not in lengths_s else row]
+    return bool(lengths_s) and round(row.duration_s or 0) not in lengths_s
 
 
 def list_periods_of(logs: LogContext, group: Sequence[Finding]) -> list[OutageRow]:

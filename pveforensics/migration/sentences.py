@@ -99,13 +99,11 @@ def with_one_headline(document: schema.Document, older: OlderKeys) -> schema.Doc
 
 
 def add_short_headlines(document: schema.Document) -> schema.Document:
-    """Return a report in which the title of each incident serves as its headline without a cause or a status."""
-    summary, incidents = document.summary, []
-    for incident in summary.incidents:
-        title = next((as_sentence(found[0]) for found in find_sentences(incident.title)), "")
-        incidents.append(replace(incident, without_cause=title, without_status=title, without_both=title))
-    of_lead = next((each.without_cause for each in incidents if each.incident == summary.incident), "")
-    return replace(document, summary=replace(summary, incidents=incidents, without_cause=of_lead))
+    """Return a report in which the title of the leading incident serves as its headline without a cause."""
+    summary = document.summary
+    title = next((each.title for each in summary.incidents if each.incident == summary.incident), "")
+    of_lead = next((as_sentence(found[0]) for found in find_sentences(title)), "")
+    return replace(document, summary=replace(summary, without_cause=of_lead))
 
 
 def _had_own_opening(document: schema.Document, lead: schema.IncidentSummary) -> bool:

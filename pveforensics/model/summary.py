@@ -289,12 +289,8 @@ class IncidentSummary(Struct, frozen=True, gc=False):
     outcome: IncidentOutcome = IncidentOutcome(OutcomeStatus.UNCONFIRMED)
     hazard: str = ""
     lines: IncidentLines = IncidentLines()
-    without_cause: str = ""
-    """The first sentence of the headline for a page on which the administrator states the cause."""
-    without_status: str = ""
-    """The same for a stated status. It says when the failure began, but not how long it lasted."""
-    without_both: str = ""
     without_time: str = ""
+    """The first sentence of the headline in the past tense, without its time and duration."""
     guest_sentences: tuple[str, ...] = ()
     """The sentences of the headline that sum up the downtime of the guests."""
 
@@ -337,6 +333,7 @@ class Summary(Struct, frozen=True):
     citations: tuple[Citation, ...] = ()
     """The lines of each sentence of the headline."""
     without_cause: str = ""
+    """The first sentence of the headline for a page on which the administrator states the cause."""
 
 
 class Downtime(Struct, frozen=True):

@@ -24,7 +24,6 @@ from pveforensics.summary.quotes import quote_error
 from pveforensics.summary.sentences import Sentence
 from pveforensics.summary.sequence.remarks import word_reason
 from pveforensics.summary.tickets.headline import state_tickets
-from pveforensics.summary.times import at_time
 from pveforensics.summary.total_words import describe_guests, has_stated_duration
 from pveforensics.summary.triggers import action_as_reason, suspected_action
 from pveforensics.timebase import MINUTE
@@ -77,12 +76,11 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: _Rows) -
     return add_names(logs, [*failures, *on_guests, *(_state_threat(logs, incident) or _state_detail(incident, main))])
 
 
-def write_onset(logs: LogContext, incident: AssessedIncident) -> Sentence:
-    """Return what failed, when and why, in words that hold whether or not it is over."""
+def write_undated(logs: LogContext, incident: AssessedIncident) -> str:
+    """Return what failed and why, in words that hold whether or not it is over."""
     clause = doubt_about(incident.view.head) + describe(incident.view.group, logs)
-    start = incident.main.first.start
-    [onset] = add_names(logs, [Sentence(clause, (), at_time(start) if start else "", _word_cause(incident))])
-    return onset
+    [sentence] = add_names(logs, [Sentence(clause, cause=_word_cause(incident))])
+    return sentence.text
 
 
 def _state_main(logs: LogContext, incident: AssessedIncident, rows: _Rows, *, with_duration: bool) -> Sentence:

@@ -23,7 +23,7 @@ from pveforensics.summary.cause import summarize_cause
 from pveforensics.summary.citations import first_lines
 from pveforensics.summary.clauses import describe
 from pveforensics.summary.fix import word_fix
-from pveforensics.summary.headline import write_onset
+from pveforensics.summary.headline import write_undated
 from pveforensics.summary.newer_data import describe_hazard
 from pveforensics.summary.recent_changes import lines_of_change
 from pveforensics.summary.response import add_response
@@ -37,7 +37,6 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: S
     view = incident.view
     title = describe(view.group, logs)
     last_sign = min(view.end, incident.end) if view.end and incident.end else view.end
-    onset = write_onset(logs, incident)
     summary = IncidentSummary(
         incident=incident.id,
         title=title,
@@ -52,10 +51,7 @@ def summarize_incident(logs: LogContext, incident: AssessedIncident, headline: S
         impact_level=incident.rating.level,
         impact_reason=_justify_rating(incident),
         headline=join_sentences(headline),
-        without_cause=headline[0].without_cause,
-        without_status=onset.text,
-        without_both=onset.without_cause,
-        without_time=onset._replace(when="").text,
+        without_time=write_undated(logs, incident),
         guest_sentences=tuple(sentence.text for sentence in headline if sentence.is_on_guests),
         cause=IncidentCause() if is_orderly_shutdown(view.head) else summarize_cause(logs, incident),
         category=incident.category,

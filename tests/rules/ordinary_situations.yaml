@@ -281,7 +281,7 @@
   rule: share-full
   example: mkdir below /mnt/pve
   lines: *quiet
-  page: [ran out of space on alpha at]
+  page: [ran out of space on alpha by]
   status: Recovery not confirmed
 - situation: a pool is imported manually without a line
   rule: pool-of-another-host

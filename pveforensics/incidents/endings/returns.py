@@ -33,8 +33,13 @@ def _returns_of_guests(index: CaseIndex, view: IncidentView, outages: Sequence[O
     yield from (outage.restored_at for outage in outages if outage.effect is Effect.CANNOT_START)
     cuts = (problem for problem in view.problems if problem.class_ == "network_failure" and problem.guests)
     yield from (cut.end for cut in cuts if cut.ending is Ending.RECOVERY and cut.impact.effect == "unknown")
-    if has_logged_recovery(view.head):
-        return  # It needed no restart, so a later one only shows that the guest obeys commands.
+    # If it needed no restart, a later one only shows that the guest obeys commands.
+    if not has_logged_recovery(view.head):
+        yield from _ends_of_restarts(index, outages)
+
+
+def _ends_of_restarts(index: CaseIndex, outages: Sequence[Outage]) -> Iterator[Instant]:
+    """Yield the end of each restart during which a guest first obeyed a command again."""
     for outage in outages:
         if outage.capability.aspect is Aspect.OPERABLE and outage.restored_at:
             stops = index.downtimes_of(outage.resource.name).around(outage.restored_at)

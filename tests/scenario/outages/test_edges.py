@@ -118,7 +118,7 @@ def test_headline_of_a_short_outage_has_the_start_of_its_row():
     case = shared_case(EPISODES / "45-nic-renamed/cluster.tgz")
     row = next(row for row in case.outages if row.subject == "storage:nas@vmhost")
     [incident] = (each for each in case.summary.incidents if each.incident == row.incident)
-    assert row.start.utc_words() in incident.title
+    assert row.start.utc_words() in incident.headline
 
 
 def test_row_of_guests_that_started_in_turn_says_how_long_that_took():

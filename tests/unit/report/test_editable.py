@@ -27,7 +27,7 @@ def test_a_headline_is_marked_if_it_gives_a_reason(recording, has_reason):
 def test_a_stored_report_without_the_shorter_headline_has_its_reason_marked():
     stored = json.loads(document_json(make_document(recording_case("iso-deleted"))))
     for summary in (stored["summary"], *stored["summary"]["incidents"]):
-        for key in ("without_cause", "without_status", "without_both", "without_time"):
+        for key in ("without_cause", "without_time"):
             summary.pop(key, None)
     reading = TeamReading(StoryReport(load_document(json.dumps(stored).encode())))
     assert title_attributes(reading)["data-reason"] == ""
