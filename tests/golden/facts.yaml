@@ -753,7 +753,7 @@ guests.attached-iso-moved:
   status: recovered 2027-01-01T06:29:36
   status_of_bundle: ongoing
 guests.autostart-dropped:
-  lead: guest-missed-boot guest:vm:142 2026-12-30T09:31:46
+  lead: guest-missed-boot guest:vm:142 2026-12-30T09:31:18
   guests: vm:142
   periods:
   - vm:142 down planned (2026-12-30T09:31:18, 2026-12-30T09:31:46)
@@ -1125,7 +1125,7 @@ guests.start-hook-fails-with-clients-collected:
   status: ongoing
   status_of_bundle: ongoing
 guests.startup-delay-holds-others:
-  lead: guests-behind-startup-delay node:kauri 2027-01-01T06:14:18
+  lead: guests-behind-startup-delay node:kauri 2027-01-01T06:13:26
   guests: ct:241 ct:244 vm:132 vm:134
   periods:
   - ct:244 down planned (2027-01-01T06:13:26, 2027-01-01T06:14:18)
