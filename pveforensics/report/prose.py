@@ -14,7 +14,7 @@ _SPECIAL = LazyPattern(
     r"|(?P<at>\b[Aa]t (?:or after )?(?:about )?)?\b(?:(?P<date>\d{4}-\d\d-\d\d) )?(?P<time>\d\d:\d\d:\d\d) UTC\b"
 )
 _STAMP = r"(?:\d{4}-\d\d-\d\d )?\d\d:\d\d:\d\d UTC"
-_WITHIN_PERIOD = (" to ", " and ", " until ")
+_WITHIN_PERIOD = (" to ", " and ", " until ", " until after ", " until no later than ")
 _OPENING_PERIOD = LazyPattern(rf"Between (?P<first>{_STAMP}) and {_STAMP}")
 
 
