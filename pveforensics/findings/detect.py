@@ -114,7 +114,8 @@ def _evaluate_rule(rule: Rule, run: RuleRun) -> Verdicts:
     findings, occurrences = write_findings(rule, drafts, FINDINGS_PER_RULE, index=run.index) if drafts else ([], 0)
     limits = [f"the rule {rule.id} examined only {PRIMARIES:,} matches on {node}" for node in primaries.cut]
     doubts += (CannotTell("there are too many related messages to examine all", node) for node in primaries.cut)
-    if occurrences > FINDINGS_PER_RULE and not all(map(_has_row_anyway, findings)):
+    is_nothing_lost = bool(findings) and all(map(_has_row_anyway, findings))
+    if occurrences > FINDINGS_PER_RULE and not is_nothing_lost:
         reported = f"only the {FINDINGS_PER_RULE} newest and most severe are reported"
         limits.append(f"the rule {rule.id} found {occurrences} occurrences, and {reported}")
     checks = write_checks(rule, findings, doubts, run.index, was_tried=primaries.clear or bool(primaries.matches))
