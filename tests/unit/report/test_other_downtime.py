@@ -1,5 +1,7 @@
 """The table of other downtime and the totals of each guest, which are both read from the record."""
 
+import re
+
 import pytest
 from msgspec.structs import replace
 from small_cases import DAY_S, at, chain, downtime, finding, reset, weeks
@@ -12,11 +14,13 @@ from pveforensics.model import Course, Headline, Options
 from pveforensics.report.availability import write_totals
 from pveforensics.report.brief.html import brief_html
 from pveforensics.report.html import report_html
+from pveforensics.report.labels import TOTALS_COLUMNS
 from pveforensics.report.markdown import markdown_summary
 from pveforensics.report.other_downtime import list_downtime
 from pveforensics.report.story.compose import tell_report
 from pveforensics.report.terminal import terminal_summary
 from pveforensics.report.text_reading import TextReading
+from pveforensics.resources import templates_folder
 
 HOUR_S = 3600
 LAST_DAY = 20 * DAY_S
@@ -160,3 +164,8 @@ def test_the_reason_for_a_downtime_is_a_failure_of_that_guest(replicated, reason
     case = replace(case, outages=assess_case(case).table.rows)
     [entry] = [entry for entry in list_downtime(tell_report(make_document(case))) if "ct:200" in entry.guests]
     assert entry.reason.startswith(reason)
+
+
+def test_the_style_sheet_labels_the_totals_like_their_columns():
+    style = (templates_folder() / "report.css").read_text()
+    assert re.findall(r'\.totals td:nth-of-type\(\d\)::before { content: "(.+)"', style) == list(TOTALS_COLUMNS[1:])
