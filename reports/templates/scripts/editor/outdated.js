@@ -50,7 +50,7 @@ function doubtTitle({ original, edits, steps }, title) {
 }
 
 /**
- * Returns why the duration in a sentence of the analysis may be outdated, or nothing. It can be a range of several rows.
+ * Returns why the duration in a sentence of the analysis may be outdated, or nothing. It can span several rows.
  * @param {View} view @param {HTMLElement} sentence
  */
 function doubtSum({ original, edits }, sentence) {
