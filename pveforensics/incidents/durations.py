@@ -2,6 +2,7 @@
 
 import math
 from collections.abc import Sequence
+from typing import Literal
 
 from pveforensics.model import AffectedGuest
 from pveforensics.timebase import Instant, Meaning, duration_words, lower_bound_words, upper_bound_words
@@ -10,7 +11,13 @@ BRIEF_S = 5
 """A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 _FEWEST_MINUTES = 2
 _NEGLIGIBLE_SHARE = 0.1
-_EDGE_WORDS = {"about": "about ", "detected": "about ", "earliest": "after ", "latest": "no later than "}
+_EdgePlace = Literal["table", "list", "from", "until"]
+_EDGE_WORDS: dict[_EdgePlace, dict[str, str]] = {
+    "table": {"earliest": "after {}", "latest": "no later than {}"},
+    "list": {"earliest": "after {}", "latest": "by {}"},
+    "from": {"earliest": "{} at the earliest", "latest": "{} or earlier"},
+    "until": {"earliest": "at least {}", "latest": "{} at the latest"},
+}
 _MEANINGS = {"earliest": Meaning.LAST_LINE, "latest": Meaning.DETECTED}
 
 
@@ -28,9 +35,11 @@ def with_bound(at: Instant, bound: str) -> Instant:
     return at.meant_as(_MEANINGS[bound]) if bound in _MEANINGS and bound_of(at.meaning) != bound else at
 
 
-def word_edge(bound: str, time: str = "", *, is_short: bool = False) -> str:
-    """Return a time with its bound, such as `no later than 02:14`. The list and the chart have the short form."""
-    return ("by " if is_short and bound == "latest" else _EDGE_WORDS.get(bound, "")) + time
+def word_edge(bound: str, time: str = "", place: _EdgePlace = "table") -> str:
+    """Return a time with its bound, in the words for a table, for the list, or for after `from` or `until`."""
+    if bound in ("about", "detected"):
+        return f"about {time}"
+    return _EDGE_WORDS[place].get(bound, "{}").format(time)
 
 
 def bounded_duration(seconds: float, bound: str) -> str:

@@ -40,11 +40,12 @@ def date_past_failure(total: SubjectTotal, *, with_duration: bool = True) -> str
 
 
 def _word_span(total: SubjectTotal, start: Instant, end: Instant) -> str:
-    """Return ` between … and …`, or the words of the table if that has a bound, as in ` from … until after …`."""
+    """Return ` between … and …`, or each bound of the table, as in ` from … until at least …`."""
     start_bound, end_bound = as_estimate(total.first).start_bound, as_estimate(total.last).end_bound
     if start_bound == end_bound == "exact" or is_one_time(start, end):
         return between_times(start, end)
-    return f" from {word_edge(start_bound, start.utc_words())} until {word_edge(end_bound, end.utc_words())}"
+    first, last = word_edge(start_bound, start.utc_words(), "from"), word_edge(end_bound, end.utc_words(), "until")
+    return f" from {first} until {last}"
 
 
 def _word_duration(totals: Sequence[SubjectTotal]) -> str:

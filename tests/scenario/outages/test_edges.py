@@ -104,7 +104,7 @@ def test_headline_keeps_the_bound_of_a_start():
     case = shared_case(EPISODES / "45-nic-renamed/cluster.tgz")
     first = min(leading_rows(case), key=lambda row: row.start_us)
     assert first.start_bound == "latest"
-    assert f"no later than {first.start.utc_words()}" in case.summary.headline
+    assert f"from {first.start.utc_words()} or earlier" in case.summary.headline
 
 
 def test_headline_keeps_the_bound_of_an_end():
