@@ -79,15 +79,11 @@ def recorded_boots(view: TimelineIndex, node: str) -> list[BootRecord]:
         for previous, row in zip((None, *rows), rows, strict=False)
         if row.what == "reboot" and not _has_lost_first_entries(row, previous, logins)
     ]
-    first_entries = SortedTimes.build(row.at for row in listed)
-    unlisted = [login for login in logins if not _is_truncated_copy(login, first_entries)]
-    return sorted([*listed, *unlisted], key=lambda record: record.at.us)
-
-
-def _is_truncated_copy(login: BootRecord, first_entries: SortedTimes) -> bool:
-    """Return whether `last` gives only the minute of a boot whose first journal entry has the seconds too."""
-    login_us = login.at.us
-    return login_us % MINUTE == 0 and first_entries.any_between(login_us + 1, login_us + MINUTE - 1)
+    # Without -F, `last` truncates its times to minutes. A first journal entry within that minute is the better time.
+    if all(login.at.us % MINUTE == 0 for login in logins):
+        first_entries = SortedTimes.build(row.at for row in listed)
+        logins = [each for each in logins if not first_entries.any_between(each.at.us + 1, each.at.us + MINUTE - 1)]
+    return sorted([*listed, *logins], key=lambda record: record.at.us)
 
 
 @remembered
