@@ -364,7 +364,8 @@
   because: "the mount point {error.fields.path} was unusable, likely because an old share was still mounted there"
   sample: "create storage failed: mkdir /mnt/pve/nas: File exists"
   fix:
-    - text: "Check on every node whether a share is still mounted at {error.fields.path}, because removing a storage does not unmount it. If no guest uses that share, unmount it and add the storage again"
+    - text: "Check whether a share is still mounted at {error.fields.path}, because removing a storage does not unmount it. If no guest uses that share, unmount it and add the storage again"
+      on: "every node"
       command: "grep -F ' {error.fields.path} ' /proc/mounts"
 
 - id: iscsi-login

@@ -9,8 +9,7 @@ phrases:
 headline:
   subject: "{guests}"
   says: "possibly lost the data of {loss.fields.volumes} in a restore"
-  because: "its backups did not always include that data"
-  because_many: "their backups did not always include that data"
+  because: "the backups did not always include that data"
   consequence: "{loss.fields.type}."
 check: {name: "Restores of containers with mount points that have no backup", fallback: true}
 course: event
