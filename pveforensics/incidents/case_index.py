@@ -454,6 +454,12 @@ class CaseIndex:
     def _logs_by_end(self) -> Mapping[tuple[str, Instant | None], Sequence[Coverage]]:
         return group_by_key(((name, log.end), log) for name, node in self.nodes.items() for log in node.logs)
 
+    @cached_property
+    def edges_of_partial_logs(self) -> set[tuple[str, Instant]]:
+        """The node and time at which each period of a log that is not complete begins and ends."""
+        partial = (log for node in self.nodes.values() for log in node.logs if not log.whole)
+        return {(log.node, edge) for log in partial for edge in (log.start, log.end)}
+
     def with_lost_quorum_first(self, lines: Sequence[Evidence]) -> list[Evidence]:
         """Return the lines of a loss of quorum. The error with which pmxcfs loses corosync does not state that loss."""
         at = self.time_of(lines[0]) if lines else None

@@ -1,12 +1,17 @@
 """Narrows or widens the edges of a finished row by what the logs of its nodes show around it."""
 
 from collections.abc import Iterator
+from itertools import pairwise
 
 from msgspec.structs import replace
 
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Interval, OutageRow, RowEdge
-from pveforensics.timebase import Instant
+from pveforensics.sources.logs.coverage import HOLE_US
+from pveforensics.timebase import MINUTE, Instant
+
+_BOOT_US = 5 * MINUTE
+"""The services of a node write their first lines within this time of its boot."""
 
 
 def bound_edges(index: CaseIndex, row: OutageRow) -> OutageRow:
@@ -31,13 +36,23 @@ def _started_by_boot(index: CaseIndex, row: OutageRow, last_sign: Instant) -> Ou
 
 def _across_gaps(index: CaseIndex, row: OutageRow, until: Instant) -> OutageRow:
     """Its subject can have returned at any time that the logs lack. A node is also watched by its peers."""
-    gaps = () if row.kind == "node" else _find_within(index, row, until, "node", "no_log")
-    unwatched_from = min((gap.start for gap in gaps if gap.start), default=None)
-    if unwatched_from is None:
+    gaps = (gap.start for gap in _find_within(index, row, until, "node", "no_log") if gap.start)
+    unwatched_from = min((*gaps, *_find_silences(index, row, until)), default=None)
+    if unwatched_from is None or row.kind == "node":
         return row
     limits = RowEdge(unwatched_from, row.end_edge.latest)
     end_bound = "latest" if limits.latest else row.end_bound
     return _with_doubt(replace(row, end_limits=limits, end_bound=end_bound, end_close=False), "at_most")
+
+
+def _find_silences(index: CaseIndex, row: OutageRow, until: Instant) -> Iterator[Instant]:
+    """Yield the start of each long silence of a partial log that no boot explains. Any of them can be a gap."""
+    for node in dict.fromkeys(line.node for line in row.evidence):
+        for (_, last), (resumed, _) in pairwise(index.node_series(node).coverage.touching(row.start_us, until.us)):
+            has_booted = index.returns_of(node).any_between(resumed.us - _BOOT_US, resumed.us + _BOOT_US)
+            is_of_partial_log = not index.edges_of_partial_logs.isdisjoint(((node, last), (node, resumed)))
+            if is_of_partial_log and resumed.us - last.us > HOLE_US and not has_booted:
+                yield last
 
 
 def _across_steps(index: CaseIndex, row: OutageRow, until: Instant) -> OutageRow:

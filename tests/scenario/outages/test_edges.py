@@ -41,6 +41,12 @@ def start(minute):
     return logged(minute, *texts, f"pvedaemon[1850]: <root@pam> end task {task} OK")
 
 
+def stop(minute):
+    task = f"UPID:oak:0000{minute:04X}:00001000:{at(minute).us // 10**6:08X}:qmstop:100:root@pam:"
+    texts = (f"pvedaemon[1850]: <root@pam> starting task {task}", "systemd[1]: 100.scope: Deactivated successfully.")
+    return logged(minute, *texts, f"pvedaemon[1850]: <root@pam> end task {task} OK")
+
+
 def row_of_guest(folder, lines, step=(0, 0)):
     """Return the only row of VM 100. `step` has the minute at which the clock was stepped, and by how many minutes."""
     stepped_at, size = step
@@ -70,6 +76,24 @@ def test_guest_can_have_returned_in_a_gap_of_the_log(tmp_path):
     row = row_of_guest(tmp_path, lines)
     assert row.end_edge == RowEdge(at(2 * HOUR), at(15 * HOUR))
     assert (row.start_bound, row.end_bound, row.bound) == ("exact", "latest", "at_most")
+
+
+@pytest.mark.parametrize("last_routine", [0, 2 * HOUR])
+def test_guest_can_have_returned_in_a_gap_of_a_log_without_kernel_lines(tmp_path, last_routine):
+    lines = [*routine(0, last_routine), *start(60), *stop(100), *routine(70 * HOUR, 75 * HOUR), *start(72 * HOUR)]
+    row = row_of_guest(tmp_path, lines)
+    assert row.end_edge == RowEdge(at(max(100, last_routine)), at(72 * HOUR))
+    assert row.bound == "at_most"
+
+
+def test_short_stop_in_a_quiet_log_is_exact(tmp_path):
+    row = row_of_guest(tmp_path, [*start(0), *stop(30 * HOUR), *start(30 * HOUR + 10), *routine(70 * HOUR, 71 * HOUR)])
+    assert (possible_minutes(row), row.bound) == ((10, 10), "exact")
+
+
+def test_complete_log_of_a_node_in_emergency_mode_is_quiet_without_a_gap():
+    rows = [row for row in leading_rows(recording_case("emergency-mode")) if row.kind == "guest"]
+    assert {row.end_bound for row in rows} == {"exact"}
 
 
 def test_gap_after_the_return_changes_nothing(tmp_path):
