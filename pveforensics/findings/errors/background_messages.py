@@ -63,7 +63,6 @@ class _RepeatedMessage(NamedTuple):
     node: str
     program: str
     subject: ErrorSubject
-    endangers_data: bool
     onset: Instant
     last: Instant
     is_new: bool
@@ -100,7 +99,7 @@ def find_background(
         endangers_data = structure.endangers_data(program, alike[0].message)
         if structure.concerns_storage_path(program, alike[0].message):
             endangers_data |= _continues(events, onset, last, work.log_ends_us[node])
-        message = _RepeatedMessage(node, program, subject, endangers_data, onset, last, is_new)
+        message = _RepeatedMessage(node, program, subject, onset, last, is_new)
         if (is_new and endangers_data) or not work.shows_subject_of(message) or failures.show_effect_of(message):
             continue
         places.update(map(_line_of, events))

@@ -24,7 +24,6 @@ class ErrorMessage(NamedTuple):
     program: str
     text: str
     evidence: tuple[Evidence, ...]
-    weight: int = 0
     signature: str = ""
 
 
@@ -64,7 +63,7 @@ class ErrorMessages:
                 self._weights[wording] = self._weigh(*wording)
             weight, signature = self._weights[wording]
             if weight >= TROUBLE and self._harmless.isdisjoint((line.path, line.line) for line in message.evidence):
-                errors.append(message._replace(weight=weight, signature=signature))
+                errors.append(message._replace(signature=signature))
         return errors
 
     def _weigh(self, program: str, text: str) -> tuple[int, str]:

@@ -32,15 +32,13 @@ class ChoiceReason(StrEnum):
 class NodeChoice(Struct, frozen=True):
     """The node that HA chooses, or None, and the reason.
 
-    `candidates` are the nodes that the rules leave, before their load is compared. `guests` is the number of guests
-    that HA counts on the chosen node. `rule` is the ID of the guest's group or node affinity rule, and `related` are
-    the guests that it is kept apart from or together with, if they decided.
+    `candidates` are the nodes that the rules leave, before their load is compared. `rule` is the ID of the guest's
+    group or node affinity rule, and `related` are the guests that it is kept apart from or together with, if they decided.
     """
 
     node: str | None
     reason: ChoiceReason
     candidates: tuple[str, ...] = ()
-    guests: int = 0
     rule: str = ""
     related: tuple[str, ...] = ()
 
@@ -116,7 +114,7 @@ def choose_by_count(choice: NodeChoice, counts: Mapping[str, int]) -> NodeChoice
     fewest = min(counts[node] for node in choice.candidates)
     emptiest = [node for node in choice.candidates if counts[node] == fewest]
     reason = ChoiceReason.FEWEST_GUESTS if len(emptiest) == 1 else ChoiceReason.FIRST_NAME
-    return replace(choice, node=emptiest[0], reason=reason, guests=fewest)
+    return replace(choice, node=emptiest[0], reason=reason)
 
 
 def ha_targets(configuration: Configuration, resource: HaResource, home: str) -> tuple[HaTarget, ...]:

@@ -139,7 +139,7 @@ def _without_choices(guest: GuestOutcome) -> GuestOutcome:
     if not guest.moves:
         return guest
     move = guest.moves[0]
-    choice = replace(move.choice, node=None, reason=ChoiceReason.SCHEDULER, guests=0, related=())
+    choice = replace(move.choice, node=None, reason=ChoiceReason.SCHEDULER, related=())
     return replace(guest, moves=(replace(move, choice=choice, obstacle=None),))
 
 
