@@ -41,13 +41,9 @@ class FleetTotals(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """The clusters with logs from the last `recent_days`."""
     stale_clusters: int = 0
     """The clusters without logs from the last `stale_days`."""
-    clusters_with_ongoing: int = 0
-    """The clusters with an ongoing failure, without the stale ones."""
     clusters_with_recurrences: int = 0
     clusters_with_risks: int = 0
     """The clusters with a configuration risk whose status is `present`."""
-    clusters_sharing_names: int = 0
-    """The clusters that have the same cluster name and node names as another one."""
     clusters_matched_by_name: int = 0
     """The clusters that have no usable machine ids."""
 

@@ -366,7 +366,6 @@ class Finding(msgspec.Struct, HasSubject, frozen=True, kw_only=True, gc=False):
     logged_end: Time = None
     recovery_proof: list[str] = []
     start_meaning: str = "itself"
-    omitted_repeats: int = 0
     reading: bool = False
     needs_ticket: bool = False
     background: bool = False
@@ -625,7 +624,6 @@ class ExcerptLine(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     text: str = ""
     note: str = ""
     routine: bool = False
-    first_error: bool = False
 
 
 class LogExcerpt(msgspec.Struct, frozen=True, kw_only=True, gc=False):

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.case.schema import Generator, Span
 from pveforensics.compare.changes import find_changes
 from pveforensics.compare.identity import ClusterIdentity, ClusterMatch, same_cluster
-from pveforensics.compare.reports import ComparedReport, seconds_in
+from pveforensics.compare.reports import ComparedReport
 from pveforensics.compare.rows import compare_findings
 from pveforensics.compare.schema import Action, Comparison, Period, Row
 from pveforensics.compare.summary import summarize
@@ -100,7 +100,6 @@ def _period(report: ComparedReport, label: str) -> Period:
         start=report.start.iso() if report.start else None,
         end=report.end.iso() if report.end else None,
         coverage=[Span(start=start.iso(), end=end.iso()) for start, end in report.spans],
-        log_s=round(seconds_in(report.spans), 3),
         complete=document.complete,
         redacted=report.is_redacted,
         version=document.generator.version,

@@ -24,8 +24,8 @@ STATUSES: tuple[RowStatus, ...] = ("new", "worse", "still_there", "cannot_tell",
 class Period(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     """One of the two inputs and the time that its logs cover.
 
-    `label` names it in tables, such as `June`, `18 June` or `Old`. `coverage` has the spans in which any node has logs,
-    and `log_s` is their total length. `nodes` are all known nodes, and `nodes_in_bundle` those that sent files.
+    `label` names it in tables, such as `June`, `18 June` or `Old`. `coverage` has the spans in which any node has logs.
+    `nodes` are all known nodes, and `nodes_in_bundle` those that sent files.
     """
 
     name: str = ""
@@ -37,7 +37,6 @@ class Period(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     start: Time = None
     end: Time = None
     coverage: list[Span] = []
-    log_s: float = 0.0
     complete: bool = True
     redacted: bool = False
     version: str = ""

@@ -131,7 +131,7 @@ class _ExcerptWriter:
         periods = periods_around(sorted(times), extent, self._window)
         cited = SpanIndex(list(citations.lines.values()), lambda line: (line.at.us, line.at.us))
         passages = [self._read(period, citations, cited) for period in periods]
-        self._mark_first_error(passages, incident)
+        self._keep_first_error(passages, incident)
         self._keep_last_lines(passages, incident)
         chosen = choose_lines([passage.lines for passage in passages], sorted(times), extent)
         excerpts = (_make_excerpt(incident, passage, chosen) for passage in passages)
@@ -251,14 +251,13 @@ class _ExcerptWriter:
         is_error = weight > TROUBLE and line.location in self._first_of_kind
         return RatedLine(line, LineRelevance.NOTABLE if weight >= TROUBLE else LineRelevance.ROUTINE, is_error)
 
-    def _mark_first_error(self, passages: Sequence[_Passage], incident: str) -> None:
-        """Mark the first error of an incident's cause, or its first line if it logged no error."""
+    def _keep_first_error(self, passages: Sequence[_Passage], incident: str) -> None:
+        """Keep the first error of an incident's cause, or its first line if it logged no error."""
         candidates = self._lines_of_cause((rated for passage in passages for rated in passage.lines), incident)
         if not candidates:
             return
         first = next((rated for rated in candidates if rated.is_error), candidates[0])
         first.relevance = LineRelevance.REQUIRED
-        first.is_first_error = True
 
     def _keep_last_lines(self, passages: Sequence[_Passage], incident: str) -> None:
         """Keep the last line of each node before its crash, however routine it is. The page opens there."""
@@ -341,7 +340,6 @@ def _for_report(rated: RatedLine) -> ExcerptLine:
         text=shorten(line.message),
         note=rated.note,
         routine=rated.relevance is LineRelevance.ROUTINE,
-        first_error=rated.is_first_error,
     )
 
 

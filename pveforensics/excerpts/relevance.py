@@ -36,7 +36,6 @@ class RatedLine(Struct, eq=False):
     relevance: LineRelevance
     is_error: bool = False
     note: str = ""
-    is_first_error: bool = False
 
 
 def shape_of(line: DatedLine) -> tuple[str, str, str]:

@@ -81,9 +81,8 @@ def _with_omitted(findings: list[Finding], chosen: list[FindingDraft], drafts: l
         else:
             earlier.append((finding.start, finding.end))
             series[key] = earlier
-    omitted = len(drafts) - len(chosen)
     return [
-        replace(finding, omitted_repeats=omitted, omitted_periods=periods.get(draft.finding.id, ()))
+        replace(finding, omitted_periods=periods.get(draft.finding.id, ()))
         for finding, draft in zip(findings, chosen, strict=True)
     ]
 

@@ -210,7 +210,6 @@ def _is_recent(cluster: FleetCluster) -> bool:
 
 def _count_clusters(clusters: Sequence[FleetCluster]) -> FleetTotals:
     times = [time for cluster in clusters for span in cluster.periods for time in (span.start, span.end) if time]
-    namesakes = Counter((cluster.name, *cluster.nodes) for cluster in clusters)
     return FleetTotals(
         clusters=len(clusters),
         customers=len({cluster.customer for cluster in clusters} - {""}),
@@ -220,8 +219,6 @@ def _count_clusters(clusters: Sequence[FleetCluster]) -> FleetTotals:
         stale_days=STALE_DAYS,
         recent_clusters=sum(map(_is_recent, clusters)),
         stale_clusters=sum(cluster.stale for cluster in clusters),
-        clusters_with_ongoing=sum(bool(cluster.ongoing) and not cluster.stale for cluster in clusters),
-        clusters_sharing_names=sum(count for count in namesakes.values() if count > 1),
         clusters_matched_by_name=sum(cluster.sure < SURE_BY_MACHINE_IDS for cluster in clusters),
     )
 

@@ -254,10 +254,8 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
     """The end of an event that has no `end` because it left a node or guest down."""
     published_rule: str = ""
     """The id of the rule in the finished case, if a user's rule and a built-in one share an id."""
-    omitted_repeats: int = 0
-    """How many findings of its rule a limit left out. All findings of the rule have the same number."""
     omitted_periods: tuple[tuple[Instant, Instant | None], ...] = ()
-    """When the same failure occurred in a series before this one, without a finding because of that limit."""
+    """When the same failure occurred in a series before this one, without a finding because its rule found too many."""
     reading: bool = False
     """True for a mere measurement, such as a high load. It can explain a failure, but is none by itself."""
     needs_ticket: bool = False

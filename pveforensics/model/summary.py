@@ -60,7 +60,6 @@ class ExcerptLine(Struct, frozen=True):
     text: str
     note: str = ""
     routine: bool = False
-    first_error: bool = False
 
 
 class LogExcerpt(Struct, frozen=True):

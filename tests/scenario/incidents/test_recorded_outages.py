@@ -46,7 +46,7 @@ def test_each_outage_has_its_own_findings_guests_and_first_error(case, minute, r
     assert {int(row.guest[3:]) for row in rows} == vmids
     has_relapse = minute == "04:52"
     assert any(len(row.total.periods) > 1 for row in rows) is has_relapse
-    assert first_error in next(line.at.iso() for line in lines if line.first_error)
+    assert any(first_error in line.at.iso() for line in lines if not line.routine)
 
 
 def test_only_the_last_fault_is_not_recovered(case):

@@ -94,8 +94,7 @@ def test_lines_of_all_nodes_are_merged_and_explained(tmp_path):
     assert [line.node for line in excerpt.lines[:4]] == ["kiwi", "quince", "kiwi", "quince"]
     assert (excerpt.omitted, excerpt.incomplete_nodes) == (0, ())
     assert [line.text for line in excerpt.lines if line.routine] == ["watering bed one"]
-    assert [line for line in excerpt.lines if line.first_error] == [find(case, "NIC Link is Down")]
-    assert find(case, "NIC Link is Down").first_error
+    assert find(case, "NIC Link is Down").routine is False
     assert find(case, "host: 2 link").note == "Host 2 is quince"
     assert find(case, "Members[1]").note == "Members: quince"
     assert not list(logs_are_shown(case))

@@ -150,7 +150,6 @@ def test_only_the_newest_are_reported_when_there_are_too_many(rule, verdicts, mo
     )
     assert [finding.start.us for finding in said.findings] == [at(900).us, at(5000).us]
     assert "3 occurrences, and only the 2 newest" in said.limits[0]
-    assert [finding.omitted_repeats for finding in said.findings] == [1, 1]
 
 
 def test_the_longest_of_too_many_is_reported_even_if_it_is_the_oldest(rule, verdicts, monkeypatch):

@@ -243,7 +243,7 @@ def test_clusters_are_in_the_order_in_which_to_call(run, monkeypatch):
     )
     assert [each.headline for each in document.clusters] == ["ongoing", "recurs", "healthy", "stale"]
     assert [bool(each.report) for each in document.clusters] == [True, True, True, False]
-    assert (document.totals.clusters_with_ongoing, document.totals.stale_clusters) == (1, 1)
+    assert document.totals.stale_clusters == 1
 
 
 def test_a_recent_severe_fault_comes_before_a_fault_that_stopped_recurring(run):

@@ -84,7 +84,7 @@ def test_the_document_agrees_with_the_queries(document):
         ("acme", "card-hung", 2)
     ]
     assert [(customers[each.cluster_id], each.rule) for each in document.risks] == [("birch", "one-corosync-link")]
-    assert (document.totals.clusters, document.totals.clusters_sharing_names) == (2, 2)
+    assert document.totals.clusters == 2
 
 
 def test_a_fencing_incident_counts_once(document):

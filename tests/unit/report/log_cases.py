@@ -23,7 +23,7 @@ def fenced_with_logs(text: str = "unable to write lrm status file") -> Case:
     first = (
         *routine,
         *errors,
-        excerpt_line("alpha", 600, 4711, LINK_DOWN, note="Host 2 is beta", first_error=True),
+        excerpt_line("alpha", 600, 4711, LINK_DOWN, note="Host 2 is beta"),
         excerpt_line("beta", 601, 810, text, text[:40], note=text[:40]),
         excerpt_line("alpha", 611, 4720, "[QUORUM] This node is within the non-primary component"),
     )

@@ -101,7 +101,7 @@ def test_the_logs_of_a_crash_open_at_the_last_line_of_that_node(incomplete, seco
         log_cases.excerpt_line("beta", 580, 1, "an earlier error"),
         log_cases.excerpt_line("beta", second, 2, "the last message", routine=True),
         log_cases.excerpt_line("alpha", 595, 3, "a message of a peer"),
-        log_cases.excerpt_line("beta", 2400, 4, "journal corrupted or uncleanly shut down", first_error=True),
+        log_cases.excerpt_line("beta", 2400, 4, "journal corrupted or uncleanly shut down"),
     )
     excerpt = LogExcerpt(case.incidents[0].id, cases.t(500), cases.t(2500), lines, incomplete_nodes=incomplete)
     page = page_of(replace(case, log_excerpts=(excerpt,)))
@@ -110,7 +110,7 @@ def test_the_logs_of_a_crash_open_at_the_last_line_of_that_node(incomplete, seco
 
 def test_logs_without_a_cited_line_are_in_the_appendix_and_highlight_nothing():
     case = cases.fenced()
-    lines = (log_cases.excerpt_line("beta", 590, 1, "an unrelated error", first_error=True),)
+    lines = (log_cases.excerpt_line("beta", 590, 1, "an unrelated error"),)
     page = page_of(replace(case, log_excerpts=(LogExcerpt(case.incidents[0].id, cases.t(500), cases.t(620), lines),)))
     (row,) = rows_of(page)
     assert "first" not in row.partition(">")[0]
