@@ -1,6 +1,5 @@
 """The outages and guest downtimes of an incident in the one form against which actions are judged."""
 
-from bisect import bisect
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 
@@ -12,7 +11,7 @@ from pveforensics.common.span_index import SpanIndex
 from pveforensics.incidents.failures import is_failure
 from pveforensics.incidents.incident_view import IncidentView
 from pveforensics.incidents.totals import sum_by_subject
-from pveforensics.model import Ending, Finding, OutageRow
+from pveforensics.model import Finding, OutageRow
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Outage, SeenIn
 from pveforensics.setup.service_table import AUTOSTART
@@ -79,8 +78,7 @@ def find_disruptions(
     """Return what was out in an incident. The rows of a guest stand for its lock and its failed tasks."""
     failures = list(filter(is_failure, view.problems))
     reporters = {seen.capability: failure for failure in failures for seen in failure.observations}
-    repairable = _split_at_recoveries(_without_lost_data(outages, failures), view.group)
-    reported = (found for outage in repairable for found in _of_outage(outage, reporters.get(outage.capability)))
+    reported = (found for outage in outages for found in _of_outage(outage, reporters.get(outage.capability)))
     every = _with_downtimes(reported, rows, first_sign)
     if all(disruption.is_of_job for disruption in every):
         return every or list(_of_unknown_function(failures[0], first_sign))
@@ -90,18 +88,6 @@ def find_disruptions(
     return [
         replace(one, is_side_effect=_follows_others(one, failures[0]) or _follows_node(one, losses)) for one in every
     ]
-
-
-def _split_at_recoveries(outages: Iterable[Outage], main_failures: Sequence[Finding]) -> Iterator[Outage]:
-    """Yield the outages of storages in parts. An error during a relapse does not show that an earlier step failed."""
-    recoveries_us = sorted(main.end.us for main in main_failures if main.end and main.ending is Ending.RECOVERY)
-    for outage in outages:
-        if outage.capability.aspect is not Aspect.STORAGE or not outage.has_fallen_silent:
-            yield outage
-            continue
-        *earlier, last = group_by_key((bisect(recoveries_us, seen.at.us), seen) for seen in outage.failures).values()
-        yield from (replace(outage, failures=tuple(part), worked_again=None) for part in earlier)
-        yield replace(outage, failures=tuple(last))
 
 
 def _with_downtimes(reported: Iterable[Disruption], rows: Sequence[OutageRow], first_sign: Instant) -> list[Disruption]:
@@ -115,16 +101,6 @@ def _with_downtimes(reported: Iterable[Disruption], rows: Sequence[OutageRow], f
         last_failure_us = start_us if first.is_lasting else first.last_failure_us
         downtimes += (replace(first, start_us=start_us, last_failure_us=last_failure_us), *later)
     return [*_join_alike(chain.from_iterable(by_resource.values())), *downtimes]
-
-
-def _without_lost_data(outages: Sequence[Outage], failures: Sequence[Finding]) -> list[Outage]:
-    """Leave out the writes that a start on a replica lost. No later action fails because they stay lost."""
-    losses = (failure for failure in failures if failure.impact.effect == "data_lost" and failure.jobs)
-    of_failovers = (loss for loss in losses if loss.class_ == "ha_replication_mismatch")
-    lost = {seen.capability for loss in of_failovers for seen in loss.observations}
-    return [
-        outage for outage in outages if outage.capability not in lost or outage.capability.aspect is not Aspect.OTHER
-    ]
 
 
 def _of_period(rows: Sequence[OutageRow], first_sign: Instant) -> Disruption:
