@@ -39,7 +39,6 @@ from pveforensics.model import (
     Interval,
 )
 from pveforensics.model.actions import SHUTDOWN_TIMEOUT_US, Action
-from pveforensics.model.outages import Aspect, Capability
 from pveforensics.sources.task_types import TASK_TYPES
 from pveforensics.timebase import MINUTE, SECOND
 
@@ -117,20 +116,6 @@ def _without_successor(down: Interval) -> Interval:
     return replace(down, end=None, fields=fields, evidence=down.evidence[:-1])
 
 
-def _with_observed_end(index: CaseIndex, down: Interval) -> Interval:
-    """Return a downtime whose start of the guest is not logged with the earliest sign that any observer has of it."""
-    if down.start is None or down.end is None or down.fields.get("end_basis") != "seen_running":
-        return down
-    outage = index.outages.during(Capability(Aspect.RUNNING, down.guest), down.start.us)
-    sign = outage.worked_again if outage else None
-    if sign is None or not down.start < sign.at < down.end:
-        return down
-    basis = "seen_running" if sign.at.meaning.is_latest else ""
-    return replace(
-        down, end=sign.at, fields={**down.fields, "end_basis": basis}, evidence=down.evidence + sign.evidence
-    )
-
-
 def _read_downtime(index: CaseIndex, down: Interval) -> GuestOutage:
     """Return a downtime with what its own lines show."""
     age = down.fields.get("data_age_s", "")
@@ -202,7 +187,7 @@ class _OutageFinder:
         for down in self._index.record_of(guest).downtimes:
             if down.is_planned and "id_reused" in down.fields:
                 continue  # It is only the time between two guests.
-            outage = _read_downtime(self._index, _with_observed_end(self._index, _without_successor(down)))
+            outage = _read_downtime(self._index, _without_successor(down))
             node_ends = _node_ends(self._index, outage, self._ends, previous)
             node_ends = [end for end in node_ends if not _had_failed_to_start(outage, end, naming)]
             outage = self._attribute(outage, [*node_ends, *self._guest_ends(outage, naming)], naming)
