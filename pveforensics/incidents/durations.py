@@ -11,8 +11,8 @@ BRIEF_S = 5
 """A guest takes longer than this to shut down and boot, which the length of its stop leaves out."""
 _FEWEST_MINUTES = 2
 _NEGLIGIBLE_SHARE = 0.1
-_EdgePlace = Literal["table", "list", "from", "until"]
-_EDGE_WORDS: dict[_EdgePlace, dict[str, str]] = {
+_EdgeContext = Literal["table", "list", "from", "until"]
+_EDGE_WORDS: dict[_EdgeContext, dict[str, str]] = {
     "table": {"earliest": "after {}", "latest": "no later than {}"},
     "list": {"earliest": "after {}", "latest": "by {}"},
     "from": {"earliest": "{} at the earliest", "latest": "{} or earlier"},
@@ -35,11 +35,11 @@ def with_bound(at: Instant, bound: str) -> Instant:
     return at.meant_as(_MEANINGS[bound]) if bound in _MEANINGS and bound_of(at.meaning) != bound else at
 
 
-def word_edge(bound: str, time: str = "", place: _EdgePlace = "table") -> str:
+def word_edge(bound: str, time: str = "", context: _EdgeContext = "table") -> str:
     """Return a time with its bound, in the words for a table, for the list, or for after `from` or `until`."""
     if bound in ("about", "detected"):
         return f"about {time}"
-    return _EDGE_WORDS[place].get(bound, "{}").format(time)
+    return _EDGE_WORDS[context].get(bound, "{}").format(time)
 
 
 def bounded_duration(seconds: float, bound: str) -> str:

@@ -186,7 +186,7 @@ def clock_of(doc: schema.Document) -> ReportClock:
 
 def bounded_timestamp(row: schema.StoryStatement) -> str:
     """Return the time of a row as `timestamp` does, after a word such as `by` if it is only a bound."""
-    return word_edge(row.bound, timestamp(row.at), place="list")
+    return word_edge(row.bound, timestamp(row.at), context="list")
 
 
 def timestamp(time: str | None, otherwise: str = "Unknown") -> str:

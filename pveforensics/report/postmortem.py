@@ -161,7 +161,7 @@ class _Postmortem(MarkupWriter):
         failure = self.outline.failure
         if failure and (row := self.outline.first_sign):
             basis = " (inferred)" if row.basis == "inferred" else ""
-            when = (word_edge(row.bound, place="list") or "at ") + timestamp(row.at)
+            when = (word_edge(row.bound, context="list") or "at ") + timestamp(row.at)
             yield self._prose(f"First sign{basis}, {when}: {row.text}", time_us(row.at))
         if failure and failure.detection:
             yield self._prose(failure.detection, time_us(failure.start))

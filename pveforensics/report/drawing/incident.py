@@ -92,7 +92,7 @@ def _labeled_events(rows: Sequence[schema.StoryRow]) -> list[tuple[int, schema.S
 def _event_label(key: str, us: int, row: schema.StoryRow, clock: ReportClock) -> EventLabel:
     """Return the label of a row. A time that is not exact is qualified, as in `By 02:16:05`."""
     is_estimate = row.bound == "exact" and row.basis == "inferred"
-    qualifier = word_edge("about" if is_estimate else row.bound, place="list").capitalize()
+    qualifier = word_edge("about" if is_estimate else row.bound, context="list").capitalize()
     text = plain_prose(row.label or row.text.removesuffix("."), clock, us)
     return EventLabel(key, row.evidence, us, qualifier + clock.stamp(us), qualifier + clock.utc.stamp(us), text)
 

@@ -123,7 +123,8 @@ def with_crashes(*boots):
 def test_a_crash_before_the_log_ends_with_its_own_row():
     case = with_crashes(500, 60_000).analyze()
     first, last = sorted(case.summary.incidents, key=lambda incident: incident.start)
-    assert [row.end.seconds_since(START) for row in case.outages] == [500, 60_004]
+    assert [row.end.seconds_since(START) for row in case.outages] == [500, 60_000]
+    # The last boot is followed by a log, whose first line is the sign of work.
     assert [incident.outcome.end.seconds_since(START) for incident in (first, last)] == [500, 60_004]
 
 

@@ -524,7 +524,7 @@ def test_a_stop_near_an_old_error_is_not_read_without_the_start_of_days_later(tm
         simulation.task("alpha", day * DAY, kind, 101)
     case = analyzed(simulation, tmp_path, pack)
     states = {(state.subject, state.state, state.start, state.end) for state in case.history.intervals}
-    assert [round(end.seconds_since(start) / DAY) for _, _, start, end in down(states, "vm:101")] == [2, 1]
+    assert [round(end.seconds_since(start) / DAY) for _, _, start, end in sorted(down(states, "vm:101"))] == [2, 1]
 
 
 def test_listed_tasks_and_the_logins_of_nodes_are_not_stated_as_omitted(tmp_path, pack):
