@@ -61,10 +61,11 @@ def withdraw_unsafe_repairs(document: schema.Document) -> schema.Document:
 
 
 def _withdraw(repair: schema.Repair, note: str) -> schema.Repair:
-    safe = (step for step in repair.steps if (step.command or "").startswith(_ALWAYS_SAFE))
+    safe = [step for step in repair.steps if (step.command or "").startswith(_ALWAYS_SAFE)]
     stop = schema.RepairStep(role="protect", text=f"Stop here. {note}")
-    # The goal is printed as the next step, and can be that advice in short.
-    return replace(repair, goal=_WITHDRAWN_GOAL, steps=[*safe, stop], afterward=[])
+    # The goal is printed as the next step, and can be that advice in short. One that protects data must stay.
+    goal = repair.goal if safe else _WITHDRAWN_GOAL
+    return replace(repair, goal=goal, steps=[*safe, stop], afterward=[])
 
 
 def _withdraw_copies(steps: Sequence[schema.AdvisedStep], notes: Mapping[str, str]) -> Iterator[schema.AdvisedStep]:

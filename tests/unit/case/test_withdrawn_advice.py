@@ -276,3 +276,13 @@ def test_the_other_repairs_of_0_13_stay(procedure: str, step: dict[str, str]) ->
 def test_the_unguarded_rejoins_of_0_13_are_withdrawn(rule: str, text: str) -> None:
     (step,) = parse_document(stored(rule, {"text": text}, "0.13.0")).steps
     assert NOTE in step.remedy.text
+
+
+def test_a_withdrawn_repair_that_still_protects_data_keeps_its_goal() -> None:
+    goal = "Disable replication job 100-0, and save the newer data."
+    report = stored_repair("stale-lock", goal, {"text": "Check it.", "expect": "No start has ended with `OK`."})
+    report["repairs"][0]["steps"].insert(
+        0, {"role": "protect", "text": "Disable it.", "command": "pvesr disable 100-0"}
+    )
+    (repair,) = parse_document(report).repairs
+    assert (repair.goal, [NOTE in step.text for step in repair.steps]) == (goal, [False, True])
