@@ -85,7 +85,8 @@ def test_later_output_ends_a_failure(name, tmp_path):
     lines, command, healthy, _ = FAILURES[name]
     case = analyzed(tmp_path, lines, output(command, healthy))
     assert case.summary.status == "recovered"
-    assert " min" not in case.summary.headline  # The output does not show when the failure ended.
+    # The output does not show when the failure ended, so it only bounds the duration.
+    assert " min" not in case.summary.headline.replace("up to 29 min", "")
     assert all(node.state != "no_quorum" for node in case.at_end.nodes)
     [ended] = [finding for finding in restore_case(make_document(case)).findings if finding.recovered_by]
     assert ended.recovered_by.iso() == "2026-05-04T10:29:00.000Z"
