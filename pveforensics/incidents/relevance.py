@@ -311,10 +311,9 @@ class RelevanceTest:
     @cached_property
     def has_lost_connection(self) -> bool:
         """Whether a node, a guest or a server could not be reached."""
-        aspects = {seen.capability.aspect for failure in self.failures for seen in failure.observations}
         is_of_network = any(failure.class_ == "network_failure" for failure in self.failures)
-        is_of_share = Aspect.STORAGE in aspects and PARTS["network"] in self._parts
-        return is_of_network or is_of_share or not aspects.isdisjoint(_ASPECTS_OF_CONNECTIONS)
+        is_of_share = Aspect.STORAGE in self._aspects and PARTS["network"] in self._parts
+        return is_of_network or is_of_share or not self._aspects.isdisjoint(_ASPECTS_OF_CONNECTIONS)
 
     def _is_of_failed_part(self, action: Action) -> bool:
         """Return whether an action concerns the part of the setup that failed, such as the cluster network."""
@@ -338,14 +337,21 @@ class RelevanceTest:
 
     def _sets_up(self, action: Action, disruption: Disruption | None) -> bool:
         """Return whether an action concerns the settings of a function that failed, such as the backup jobs."""
-        observed = (seen.capability.aspect for failure in self.failures for seen in failure.observations)
         vmid = disruption.guest.partition(":")[2] if disruption else ""
-        aspects = [disruption.aspect] if disruption else list(observed)
+        aspects = {disruption.aspect} if disruption else self._aspects
         # A guest that waits for its migration needs whatever that needs.
-        if disruption and any(map(has_held_up_guest, self.failures)):
-            aspects += observed
+        if self._has_held_up_guest:
+            aspects = aspects | self._aspects
         prefixes = (prefix.format(vmid=vmid) for aspect in aspects for prefix in _SETTINGS_OF_ASPECTS.get(aspect, ()))
         return str(action.resource).startswith(tuple(prefixes))
+
+    @cached_property
+    def _has_held_up_guest(self) -> bool:
+        return any(map(has_held_up_guest, self.failures))
+
+    @cached_property
+    def _aspects(self) -> set[Aspect]:
+        return {seen.capability.aspect for failure in self.failures for seen in failure.observations}
 
     def _may_bear(self, action: Action, disruption: Disruption | None) -> bool:
         """Return whether an action on an affected node may have to do with the failures, although nothing shows how."""
@@ -392,8 +398,7 @@ class RelevanceTest:
     @cached_property
     def is_short_of_space(self) -> bool:
         """Whether a storage or a file system was full."""
-        aspects = {seen.capability.aspect for failure in self.failures for seen in failure.observations}
-        return bool(self._full_storages) or Aspect.SYSTEM_DISK in aspects or self.says(*_WORDS_FOR_NO_SPACE)
+        return bool(self._full_storages) or Aspect.SYSTEM_DISK in self._aspects or self.says(*_WORDS_FOR_NO_SPACE)
 
     @cached_property
     def _full_storages(self) -> set[str]:
