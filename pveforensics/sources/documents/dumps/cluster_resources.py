@@ -30,7 +30,7 @@ def _read(page: DocumentPage) -> DocumentReading:
     for text in output.printed():
         if found := _ROW.match(text):
             row = {column: found[column] for column in ("vmid", "guest", "status")}
-            # The full row has a name, a pool and tags, which `--redact` could not tell apart without the header.
+            # The full row has a name, a pool and tags, which `--redact` could not distinguish without the header.
             quoted = f"{found['type']}/{found['vmid']}: {found['status']}"
             rows.append(((found["node"], _KINDS[found["type"]]), row | cite_line(output.number, quoted)))
     at = time_in_file_name(page.path)
