@@ -34,7 +34,7 @@ from pveforensics.timebase import FOREVER_US, SECOND
 
 BOOTS = frozenset({"boot_started", "boot_separator"})
 
-ABOUT = frozenset({"lock.guest_locked", "guest.cleanup", "service.oom_killed"})
+ABOUT = frozenset({"lock.guest_locked", "guest.cleanup"})
 """Events whose analysis needs every action on their guest, on any node and at any time."""
 
 _MOST_RESTORED = 100_000
@@ -88,7 +88,7 @@ def select_routine_lines(
     of a guest, or belongs to a storm. So do those of a ticket's periods, and the activity that a report
     can list. A file with few routine lines keeps them all.
     """
-    guests = {number.encode() for number in (*_guests_with_locks(scans), *known.locked)}
+    guests = {number.encode() for number in (*_guests_named_by(ABOUT, scans), *known.locked)}
     moments = {scan.path: FileTimes(scan, clocks[scan.path]) for scan in scans}
     boots = list(_downtimes_before_boots(scans, moments))
     ends = list(_ends_of_logs(scans, moments, node_of_path))
@@ -108,7 +108,8 @@ def select_routine_lines(
     for number, log in logs.items():
         across.add(number, log, nodes[number])
         log.unload()
-    across.tasks.apply_limit(guests)
+    killed = {number.encode() for number in _guests_named_by({"service.oom_killed"}, scans)}
+    across.tasks.apply_limit(guests | killed)
     places = across.select((*boots, *ends), news)
     by_node = group_by_key((node_of_path.get(scan.path), scan) for scan in scans)
     disk_errors = {node: find_error_times(own, moments) for node, own in by_node.items()}
@@ -242,10 +243,10 @@ def _pids_of_logins(scans: Sequence[ScannedLog]) -> set[bytes]:
     return {record.pid.encode() for scan in scans for record in scan.records if record.kind in _LOGIN_KINDS}
 
 
-def _guests_with_locks(scans: Sequence[ScannedLog]) -> Iterator[str]:
-    """Yield the VMIDs of the guests whose complete history is needed."""
+def _guests_named_by(kinds: Collection[str], scans: Sequence[ScannedLog]) -> Iterator[str]:
+    """Yield the VMIDs in the events of these kinds."""
     for scan in scans:
-        for record in (record for record in scan.records if record.kind in ABOUT):
+        for record in (record for record in scan.records if record.kind in kinds):
             number = record.fields.get("vmid") or record.fields.get("unit", "").removesuffix(".scope")
             if number.isdigit():
                 yield number
