@@ -1,11 +1,14 @@
 """Converts the times in command output to the common clock, and finds the newest time of a bundle."""
 
 import re
+from collections.abc import Iterator, Mapping
+from typing import NamedTuple
 
 from pveforensics.index.by_node import remembered
 from pveforensics.index.copies_of_etc_pve import written_files
+from pveforensics.index.evidence import lines_of_rows
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import NodeClock
+from pveforensics.model import Evidence, NodeClock
 from pveforensics.timebase import (
     QUARTER,
     SECOND,
@@ -32,6 +35,26 @@ def row_time(view: TimelineIndex, node: str, text: str, boot_id: str = "") -> In
     else:
         own = stated_moment(word) or _local_moment(word, view.timeline.clocks.get(node, NodeClock()).timezone or "")
     return None if own is None else from_node_clock(view, node, own, boot_id)
+
+
+class DatedRow(NamedTuple):
+    """A row of command output with its time, the node of that output, and its lines."""
+
+    at: Instant
+    node: str
+    row: Mapping[str, str]
+    evidence: tuple[Evidence, ...]
+
+
+def dated_rows(view: TimelineIndex, kind: str, column: str) -> Iterator[DatedRow]:
+    """Yield the rows that have a time in a column, once for all collections of a node."""
+    seen = set()
+    for dump in view.dumps(kind):
+        for row in dump.rows:
+            identity = (row.get("node", dump.node), row.get(column), row["text"])
+            if identity not in seen and (at := row_time(view, dump.node, row.get(column, ""))):
+                seen.add(identity)
+                yield DatedRow(at, dump.node, row, lines_of_rows(dump, row))
 
 
 def time_of_hex(view: TimelineIndex, node: str, digits: str | None) -> Instant | None:

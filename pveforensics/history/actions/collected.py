@@ -4,12 +4,10 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import partial
 from itertools import filterfalse
-from typing import NamedTuple
 
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
-from pveforensics.common.setting_values import shown_options
 from pveforensics.history.actions.commands import interpret_command, is_read_only, with_command
 from pveforensics.history.actions.edits import with_answer, with_options
 from pveforensics.history.actions.logins import logins_at
@@ -20,11 +18,12 @@ from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_requests import guest_requests
 from pveforensics.history.jobs.tasks import NodeTask, tasks_of_node
 from pveforensics.history.storage.resumed_writers import find_resume_by_monitor
+from pveforensics.index.cluster_log import updates_without_journal
 from pveforensics.index.evidence import lines_of_rows, whole_number
-from pveforensics.index.row_times import row_time
+from pveforensics.index.row_times import DatedRow, dated_rows, row_time
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
-from pveforensics.model import Event, Evidence
+from pveforensics.model import Event
 from pveforensics.model.actions import TRUSTED_KEYS, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
@@ -51,26 +50,6 @@ _ZFS_SETTINGS = ("zfs set", "zfs inherit", "zfs rename", "zpool set")
 """These commands are listed as changes, with their values."""
 _SUFFIX_OF_COPY = LazyPattern(r"(?:\.~\d+)?~$|[._-](?:bak|backup|old|orig|save)(?:[._-]?\d[\d._-]*)?$")
 _SAVED_GUEST_FILE = LazyPattern(r"/root/\d+\.conf")
-_GUEST_UPDATE = LazyPattern(r"update (?P<type>VM|CT) (?P<vmid>\d+):(?! (?:resize|move) )")
-"""The resize and the move of a disk log such a line too, but they are tasks."""
-
-
-class _DatedRow(NamedTuple):
-    at: Instant
-    node: str
-    row: Mapping[str, str]
-    evidence: tuple[Evidence, ...]
-
-
-def _dated_rows(view: TimelineIndex, kind: str, column: str) -> Iterator[_DatedRow]:
-    """Yield the rows that have a time in a column, once for all collections of a node."""
-    seen = set()
-    for dump in view.dumps(kind):
-        for row in dump.rows:
-            identity = (row.get("node", dump.node), row.get(column), row["text"])
-            if identity not in seen and (at := row_time(view, dump.node, row.get(column, ""))):
-                seen.add(identity)
-                yield _DatedRow(at, dump.node, row, lines_of_rows(dump, row))
 
 
 def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
@@ -97,7 +76,7 @@ def find_changed_files(view: TimelineIndex) -> Iterator[Action]:
 
 def find_published_keys(view: TimelineIndex) -> Iterator[Action]:
     """Yield when the cluster got its copy of a new SSH host key. `pvecm updatecerts` logs nothing."""
-    keys = list(_dated_rows(view, "ssh_host_keys", "modified"))
+    keys = list(dated_rows(view, "ssh_host_keys", "modified"))
     created = {(key.node, key.row["fingerprint"]): key.at for key in keys if key.row["origin"] == "own"}
     for at, _, row, lines in keys:
         node = row.get("node", "")
@@ -108,7 +87,7 @@ def find_published_keys(view: TimelineIndex) -> Iterator[Action]:
             yield Action(at, node, Verb.CHANGE, trust, ActionTrace.FILE_TIME, lines, is_harmless=True, phrase=phrase)
 
 
-def _is_part_of_reload(view: TimelineIndex, listed: _DatedRow) -> bool:
+def _is_part_of_reload(view: TimelineIndex, listed: DatedRow) -> bool:
     """Return whether the task that applies the network configuration renamed or generated a file."""
     path = listed.row["path"]
     is_renamed = path == INTERFACES and not _was_written(listed.row)
@@ -118,7 +97,7 @@ def _is_part_of_reload(view: TimelineIndex, listed: _DatedRow) -> bool:
     return any(_began_within(task, listed.at.us - _SAME_LINE_US, listed.at.us + SECOND) for task in tasks)
 
 
-def _without_saved_copies(changes: Sequence[_DatedRow]) -> Iterator[_DatedRow]:
+def _without_saved_copies(changes: Sequence[DatedRow]) -> Iterator[DatedRow]:
     """Yield the changes, except for the copies made before an edit. A file that was only renamed has no original left."""
     edited_us = {(listed.node, listed.row["path"]): listed.at.us for listed in changes}
     for listed in changes:
@@ -139,7 +118,7 @@ def find_changed_paths(view: TimelineIndex) -> Iterator[Action]:
             yield _file_action(listed, ResourceKind.PATH)
 
 
-def _is_made_for_failed_start(view: TimelineIndex, listed: _DatedRow) -> bool:
+def _is_made_for_failed_start(view: TimelineIndex, listed: DatedRow) -> bool:
     """Return whether a directory was created or filled in a login, right before the start that followed a failed one."""
     at, node, row, _ = listed
     if row["type"] != "directory" or row["volume"] or not logins_at(view, node, at.us - SECOND, at.us + SECOND):
@@ -187,16 +166,16 @@ def _was_written(row: Mapping[str, str]) -> bool:
     return abs(whole_number(row["changed"]) - whole_number(row["modified"])) <= 1
 
 
-def _changes_apart_from_boots(view: TimelineIndex, kind: str) -> Iterator[_DatedRow]:
+def _changes_apart_from_boots(view: TimelineIndex, kind: str) -> Iterator[DatedRow]:
     """Yield the listed changes, except those of metadata during a boot. systemd-tmpfiles sets owners and modes then."""
-    for listed in _dated_rows(view, kind, "changed"):
+    for listed in dated_rows(view, kind, "changed"):
         at, node, row, _ = listed
         is_booting = view.starts_of_boots(node).any_between(at.us - _EARLY_BOOT_US, at.us + _EARLY_BOOT_US)
         if not is_booting or _was_written(row) or logins_at(view, node, at.us - SECOND, at.us + SECOND):
             yield listed
 
 
-def _file_action(listed: _DatedRow, kind: ResourceKind) -> Action:
+def _file_action(listed: DatedRow, kind: ResourceKind) -> Action:
     at, node, row, lines = listed
     resource = resource_on(node, kind, row["path"])
     action = Action(at, resource.node, Verb.CHANGE, resource, ActionTrace.FILE_TIME, lines, is_inferred=True)
@@ -217,7 +196,7 @@ def _is_usual_directory(row: Mapping[str, str]) -> bool:
 
 def find_network_runs(view: TimelineIndex) -> Iterator[Action]:
     """Yield the runs of ifupdown2. After an error it still applies the rest, so its exit status proves no failure."""
-    for at, node, row, lines in _dated_rows(view, "network_runs", "time"):
+    for at, node, row, lines in dated_rows(view, "network_runs", "time"):
         # The networking unit runs ifup and ifdown for all interfaces, and the journal shows that.
         if row["program"] == "ifreload" or row["interfaces"] not in ("", "lo"):
             command = f"{row['program']} {row['interfaces'] or '-a'}"[:_LONGEST_COMMAND]
@@ -227,9 +206,9 @@ def find_network_runs(view: TimelineIndex) -> Iterator[Action]:
 
 def find_storage_commands(view: TimelineIndex) -> Iterator[Action]:
     """Yield the commands that LVM archived, and those in `zpool history` that are not listed as changes."""
-    for listed in _dated_rows(view, "lvm_commands", "time"):
+    for listed in dated_rows(view, "lvm_commands", "time"):
         yield from _storage_actions(view, listed, listed.row["program"], ResourceKind.VOLUME_GROUP, listed.row["vg"])
-    for listed in _dated_rows(view, "zpool_history", "at"):
+    for listed in dated_rows(view, "zpool_history", "at"):
         at, node, row, _ = listed
         if row["of_job"] or not row["arguments"] or row["action"] in _ZFS_SETTINGS:
             continue
@@ -240,7 +219,7 @@ def find_storage_commands(view: TimelineIndex) -> Iterator[Action]:
 
 
 def _storage_actions(
-    view: TimelineIndex, listed: _DatedRow, program: str, kind: ResourceKind, name: str
+    view: TimelineIndex, listed: DatedRow, program: str, kind: ResourceKind, name: str
 ) -> Iterator[Action]:
     """Yield a removal of volumes, or an action on the guest whose volume a command names, or on its pool or group."""
     at, node, row, lines = listed
@@ -273,17 +252,10 @@ def find_monitor_resumes(view: TimelineIndex) -> Iterator[Action]:
 
 def find_updates_without_journal(view: TimelineIndex) -> Iterator[Action]:
     """Yield the edits of guests that only the cluster log has, because the journal of their node is missing."""
-    logged = SortedTimes.build(at for at, _ in view.events_of_all("guest.updated"))
-    for at, _, row, lines in _dated_rows(view, "clusterlog", "time"):
-        update = _GUEST_UPDATE.match(row["msg"])
-        if update and not logged.any_between(at.us - _SAME_LINE_US, at.us + _SAME_LINE_US):
-            node = view.resolve(row.get("node", ""))
-            guest = guest_resource(f"{update['type'].lower()}:{update['vmid']}")
-            # The values may be secret.
-            shown = shown_options(row["msg"][update.end() :].strip())
-            cited = tuple(replace(line, text=f"{update[0].strip()} {shown}", at=at, derived=True) for line in lines)
-            edit = Action(at, node, Verb.CHANGE, guest, ActionTrace.TASK, cited, row.get("user", ""))
-            # The names of the options decide whether the edit can bear on a failure.
-            options = with_options(edit, shown).options
-            edit = replace(edit, part=CONFIGURATION, options=options, logged_options=shown)
-            yield with_answer(view, edit, row.get("tag", ""))
+    for update in updates_without_journal(view):
+        guest = guest_resource(update.guest)
+        edit = Action(update.at, update.node, Verb.CHANGE, guest, ActionTrace.TASK, update.lines, update.user)
+        # The names of the options decide whether the edit can bear on a failure.
+        options = with_options(edit, update.options).options
+        edit = replace(edit, part=CONFIGURATION, options=options, logged_options=update.options)
+        yield with_answer(view, edit, update.program)

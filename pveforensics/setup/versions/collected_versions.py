@@ -8,6 +8,7 @@ from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.setting_values import is_listed_key
 from pveforensics.index.by_node import remembered
+from pveforensics.index.cluster_log import updates_without_journal
 from pveforensics.index.evidence import whole_number
 from pveforensics.index.row_times import row_time
 from pveforensics.index.timeline_index import TimelineIndex
@@ -161,6 +162,15 @@ def _logged_requests(view: TimelineIndex) -> Iterator[VersionOfFile]:
             seen.add(identity)
             settings = _with_deletions(list(_parse_options(guest, event.fields["options"], event.evidence[0])))
             yield file_of_guest(guest), FileVersion(ValueSource.LOG, settings, at, at, event.fields["user"], event.node)
+
+
+def requests_in_cluster_log(view: TimelineIndex) -> Iterator[VersionOfFile]:
+    """Yield the requests that no journal has, such as the last ones of a node that lost its power."""
+    for update in updates_without_journal(view):
+        for line in update.lines[:1]:
+            settings = _with_deletions(list(_parse_options(update.guest, update.options, line)))
+            version = FileVersion(ValueSource.LOG, settings, update.at, update.at, update.user, update.node)
+            yield file_of_guest(update.guest), version
 
 
 def _parse_options(guest: str, options: str, line: Evidence) -> Iterator[SettingLine]:

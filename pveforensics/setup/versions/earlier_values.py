@@ -12,7 +12,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model.changes import ValueSource
 from pveforensics.setup.basis import Basis, Dated
 from pveforensics.setup.versions.baselines import baseline_versions
-from pveforensics.setup.versions.collected_versions import active_version, earlier_versions
+from pveforensics.setup.versions.collected_versions import active_version, earlier_versions, requests_in_cluster_log
 from pveforensics.setup.versions.differences import FileVersion, fulfills
 from pveforensics.setup.versions.settings import UNSET, FileId, SettingKey, properties_of
 from pveforensics.timebase import FOREVER_US, Instant
@@ -102,9 +102,8 @@ def _until_us(version: FileVersion) -> int:
 @remembered
 def dated_versions(view: TimelineIndex) -> Mapping[FileId, Sequence[FileVersion]]:
     """Return the earlier versions of each file that has any with a time, the oldest first."""
-    versions = [
-        (file, version) for file, version in (*baseline_versions(view), *earlier_versions(view)) if version.until
-    ]
+    known = (*baseline_versions(view), *earlier_versions(view), *requests_in_cluster_log(view))
+    versions = [(file, version) for file, version in known if version.until]
     return dict(group_by_key(sorted(versions, key=lambda entry: _until_us(entry[1]))))
 
 
