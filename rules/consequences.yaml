@@ -7,7 +7,8 @@
 # - `effect_error`: The effect must state an error with this `means` in errors.yaml. If both findings name guests, they must share one.
 # - `shared`: What the findings must have in common: a node (`same`), a `guest`, a `vmid` (also that of a subject), a `storage`, a replication
 #   `job`, a `device` or `unit` of one node, a cited `line`, or nothing (`any`). With `other`, the effect must be on a node that the cause does not
-#   involve. `dependency` is like `same`, unless the configuration shows that the storage or file system of the effect does not use the NIC,
+#   involve, and a disk that it lacks must have stayed on a node of the cause.
+#   `dependency` is like `same`, unless the configuration shows that the storage or file system of the effect does not use the NIC,
 #   bridge or disk of the cause. With `server`, two storages of a node have the same server.
 # - `within`: The maximum time between the end of the cause and the start of the effect.
 # - `after_recovery`: How long a cause that is known to be over can still have this effect, up to `within`. The default is 0,
@@ -1334,7 +1335,16 @@
   shared: other
   within: 15m
   after_recovery: 3m
-  because: HA recovers the guests of a node that it considers lost, even where their disks are missing
+  because: a guest that is taken over from a lost node arrives without its local disks
+
+- causes: [fencing, unclean_boot, kernel_crash, node_lost]
+  effects: ha_replication_mismatch
+  effect_rules: ha-start-without
+  shared: guest
+  within: 15m
+  after_recovery: 3m
+  only_related: true
+  because: HA tried to start a guest of the lost node
 
 - causes: ha_replication_mismatch
   cause_rules: started-without

@@ -43,7 +43,6 @@ from pveforensics.history.guests.data_ages import find_data_ages
 from pveforensics.history.guests.starts import find_failed_restarts
 from pveforensics.history.jobs import backup_runs, backup_server, failed_tasks, replication, unfinished_tasks, zfs_send
 from pveforensics.history.jobs.backup_hangs import find_hung_backups
-from pveforensics.history.jobs.failed_tasks import find_unreplicated_disks
 from pveforensics.history.network import (
     bonds,
     dead_links,
@@ -190,7 +189,6 @@ _FIELD_FINDERS = (
     services.find_idle_services,
     services.find_sdn_users,
     find_use_of_imported_pools,
-    find_unreplicated_disks,
     container_disks.find_subvolumes_of_full_storages,
     removed_storages.find_failed_cleanups,
     lost_votes.find_failed_qdevice_clients,

@@ -223,7 +223,12 @@ def has_left_data(finding: Finding) -> bool:
     return finding.rule == "came-back-with-old-data"
 
 
+def is_failed_failover(finding: Finding) -> bool:
+    """Return whether HA recovered a guest on a node that lacked its disk."""
+    return finding.rule == "started-without-its-disk" and finding.facts[0].first.fields["left_by"] == "recovery"
+
+
 def has_left_disk(finding: Finding) -> bool:
-    """Return whether HA moved a guest away from a disk, which somebody then took out of its configuration."""
+    """Return whether a guest was moved away from a disk, which somebody then took out of its configuration."""
     starts = matches_of([finding], "start") if finding.rule == "started-without-its-disk" else []
-    return any(start.fields.get("dropped") for start in starts)
+    return any(start.fields["dropped_disks"] for start in starts)

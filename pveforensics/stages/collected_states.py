@@ -39,7 +39,7 @@ from pveforensics.outages.symptoms import (
     replication_runs,
 )
 from pveforensics.outages.symptoms.backup_states import find_guest_backups, find_outdated_backups
-from pveforensics.outages.symptoms.disks_left_behind import find_disks_left_behind, find_dropped_disks
+from pveforensics.outages.symptoms.disks_left_behind import find_disks_left_behind
 from pveforensics.outages.symptoms.lone_losses import find_lone_losses
 from pveforensics.outlook import failback, listed_ha_guests, pending_faults
 from pveforensics.outlook.risks import cluster, guests, storage_growth
@@ -91,7 +91,6 @@ _FIELD_FINDERS = (
     find_lost_servers,
     find_lone_losses,
     find_disks_left_behind,
-    find_dropped_disks,
     cut_off_guests.find_guests_behind_nics,
     recorded_uplinks.find_extent,
     backup_freezes.find_unsafe_retries,

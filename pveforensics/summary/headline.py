@@ -7,7 +7,15 @@ from collections.abc import Iterator, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.certainty import doubt_about
-from pveforensics.incidents.failures import has_left_data, is_power_off, last_lines_of, lines_of, runs_twice
+from pveforensics.incidents.failures import (
+    has_left_data,
+    is_failed_failover,
+    is_orderly_shutdown,
+    is_power_off,
+    last_lines_of,
+    lines_of,
+    runs_twice,
+)
 from pveforensics.incidents.length_words import describe_length
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
@@ -130,6 +138,9 @@ def _put_in_order(logs: LogContext, incident: AssessedIncident, main: Sentence) 
     """Return the main failure, after the one during which it happened. Only a failure that lasts always comes first."""
     view, interrupted = incident.view, incident.interrupted_fault
     earlier = view.failures_under_repair or ([interrupted] if interrupted else [])
+    if is_failed_failover(view.head) and is_orderly_shutdown(incident.cause.finding):
+        shutdown = state_failure(logs, [incident.cause.finding])
+        return [main, shutdown._replace(clause=f"The outage began when {in_mid_sentence(shutdown.clause, logs.nodes)}")]
     if not earlier or incident.lasting_failures or incident.has_relapsed or doubt_about(view.head):
         return [main]
     first = state_failure(logs, earlier)._replace(cause=word_reason(earlier[:1]))

@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.failures import has_left_data, has_left_disk
-from pveforensics.model import Finding, SentenceBasis
-from pveforensics.model.hedges import hedge
+from pveforensics.model import Finding, SentenceBasis, join_names
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.newer_data import IN_DOUBT, NewerData
 from pveforensics.model.wording import list_guests, list_nodes
 
@@ -51,16 +51,22 @@ def describe_left_data(findings: Sequence[Finding]) -> str:
 
 
 def _describe_dropped_disks(findings: Sequence[Finding]) -> Iterator[str]:
-    for match in (match for failure in filter(has_left_disk, findings) for match in failure.facts):
-        start, move = match.steps["start"].fields, match.steps["moved"].fields
-        if not start.get("dropped"):
-            continue
-        guest = list_guests([start["guest"]])
-        name = start["volume"] or start["named_volume"] or f"on storage {start['lacked_name']}"
-        yield (
-            f"{guest} no longer has its disk {name}, which {move['to']} lacked. "
-            f"Unless it was copied, the data of that disk is missing from {guest}, but may still be on {move['from']}."
-        )
+    for start in (match.fields for match in matches_of(filter(has_left_disk, findings), "start")):
+        if start["dropped_disks"]:
+            guest = list_guests([start["guest"]])
+            # Unless an error names the disk, only the request that added it may show that it existed.
+            adverb = hedge(likely_if(not start.get("dropped")))
+            yield (
+                f"{guest} {adverb}no longer has its {_name_disks(start['dropped_disks'], start['dropped_storage'])}. "
+                f"Unless it was copied, that data is missing from {guest}, but may still be on {start['left_on']}."
+            )
+
+
+def _name_disks(dropped: str, storage: str) -> str:
+    """Return words such as `disk scsi1 on storage ssd`. An error may name only the storage."""
+    names = [name for name in dropped.split() if name != storage]
+    noun = "disks" if len(names) > 1 else "disk"
+    return " ".join(filter(None, (noun, join_names(names), storage and f"on storage {storage}")))
 
 
 def _describe_starts(recoveries: Sequence[_Recovery]) -> Iterator[str]:

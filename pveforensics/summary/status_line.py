@@ -50,6 +50,11 @@ _BAD_GUESTS = {
     "presumably_down": ("{} is presumably down", "{} are presumably down"),
     "likely_down": (f"{{}} is {_LIKELY}down", f"{{}} are {_LIKELY}down"),
     "without_storage": ("The storage of {} has failed",) * 2,
+    "without_disk": ("{} is running without one of its disks", "{} are running without some of their disks"),
+    "likely_without_disk": (
+        f"{{}} is {_LIKELY}running without one of its disks",
+        f"{{}} {_LIKELY}lack some of their disks",
+    ),
     "hung": ("{} is not responding", "{} are not responding"),
 }
 _OTHER_GUESTS = {

@@ -4,6 +4,7 @@ goal: "Check that {home} has the disks of {guest}. Then [[take {ha_guest} out of
 goal_many: "Find the nodes that have the current disks of {subjects}. Then take each guest out of HA, move its configuration to that node, and start it there."
 goal_when:
   - {text: "Find the current disks of {every_guest} before any further start.", unless: home}
+  - {text: "Check that {home} has the missing disk of {guest}. Then migrate the guest back from {node} to {home}, and start it there.", when: is_split}
 table: {Guest: guest, Configuration on: node, Disks on: home}
 cautions:
   - "Do not create a new disk for {guest} or restore a backup over it until you have checked for its data[[ on {home}]]."
@@ -12,7 +13,7 @@ forbids: ["ha-manager set {guest} --state started", "retry start of {vmid}"]
 tested:
   extent: repair
   version: Proxmox VE 9.1.7
-  limits: The VM was not replicated.
+  limits: The VM was not replicated. The migration back and the removal of the option `shared` were not tested.
   stopped_when: the former node no longer had the disk
 steps:
   - {include: mind-replica}
@@ -30,7 +31,7 @@ steps:
     each: storages
     command: "timeout -k 5 20 pvesm list {item} --vmid {vmid}"
     expect: "the output lists {volumes}."
-    otherwise: "Stop, and restore the latest backup to a new VMID."
+    otherwise: "Stop, and check that the storage is active and mounted there. Look on the other nodes too. Only if no node has the disks, restore the latest backup to a new VMID."
   - role: check
     text: "Check that the disks of {guest} are on {home}."
     on: "{home}"
@@ -51,6 +52,17 @@ steps:
     command:
       - "mv /etc/pve/nodes/{node}/{config_dir}/{vmid}.conf /etc/pve/nodes/{home}/{config_dir}/"
       - "{tool} start {vmid}"
+    unless: is_split
+  - role: change
+    text: "Migrate {guest} back, because its other disks are on {node}."
+    on: "{node}"
+    command: "{tool} migrate {vmid} {home}"
+    when: is_split
+  - role: change
+    text: "Start {guest}."
+    on: "{home}"
+    command: "{tool} start {vmid}"
+    when: is_split
   - role: verify
     text: "Verify that {guest} is running."
     on: "{home}"
@@ -63,7 +75,31 @@ steps:
     command: "pvesr enable {item}"
   - role: change
     text: "Replicate the disks of {every_guest} or move them to shared storage, and only then enable HA again. Until then, there is no failover."
+    when: may_be_ha
     hands_over: true
+  - role: check
+    text: "Check whether storage {marked} is a local directory. A share that is not mounted looks the same."
+    on: "every node"
+    command:
+      - "timeout -k 5 20 findmnt -T {path}"
+      - "grep -v '^#' /etc/fstab; grep -rs --include='*.mount' -e ^What= -e ^Where= /etc/systemd/system"
+    expect: "every node has a local file system such as ext4, xfs or zfs there, and neither fstab nor a mount unit names a share for that path."
+    otherwise: "Stop, and keep the option `shared`. Mount the share on the nodes that lack it."
+    when: marked
+    unless: is_mount_point
+  - role: change
+    text: "Remove the option `shared` from storage {marked}, so that a migration copies its disks."
+    on: "{home}"
+    command: "pvesm set {marked} --shared 0"
+    when: marked
+    unless: is_mount_point
+  - role: check
+    text: "Check what is mounted for storage {marked}, which is marked as shared."
+    on: "every node"
+    command: "timeout -k 5 20 findmnt -T {path}"
+    expect: "the same share or cluster file system on every node."
+    otherwise: "Stop, and do not migrate guests with disks on {marked} yet. If a node lacks the share, mount it there. If each node has a disk of its own, the option `shared` is wrong and must be cleared."
+    when: [marked, is_mount_point]
 examples:
   - name: recovered away from a local disk
     lines:

@@ -1,6 +1,6 @@
-"""Finds the guests that HA left on a node without their disks, or in the error state."""
+"""Finds the guests that are on a node without their disks, or in the error state."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
@@ -8,6 +8,7 @@ from pveforensics.advice.needs import Need
 from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.pve_versions import VERSIONS_WITH_HA_GROUPS
 from pveforensics.history.guests.guest_changes import GuestChangeKind, guest_changes, since_last_run
 from pveforensics.model import Finding, GuestState
@@ -18,8 +19,8 @@ from pveforensics.outlook.placement.checks import PlacementRow, check_guest
 from pveforensics.setup.parts import ALWAYS_SHARED, Disk, HaResource
 from pveforensics.timebase import FOREVER_US
 
-_RECOVERY_RULE = "started-without-its-disk"
-_DISK_RULES = (_RECOVERY_RULE, "ha-start-without-disk")
+_LEFT_DISK_RULE = "started-without-its-disk"
+_DISK_RULES = (_LEFT_DISK_RULE, "ha-start-without-disk")
 _ERROR_RULE = "service-in-error"
 _START_RULES = ("start-fails", "guest-start-failed")
 _FIRST_VERSION_WITH_PURGE = (5, 0, 7)
@@ -53,16 +54,23 @@ class _HaGuests:
         current = [finding for finding in findings if self._context.gate.is_open(finding)]
         errors = [finding for finding in findings if finding.rule == _ERROR_RULE]
         is_in_error = bool(errors) and self.is_in_error(guest, errors[-1])
+        return _with_error_state(
+            self._choose(guest, current, findings, is_in_error=is_in_error), is_in_error=is_in_error
+        )
+
+    def _choose(
+        self, guest: str, current: Sequence[Finding], findings: Sequence[Finding], *, is_in_error: bool
+    ) -> Iterable[Need]:
+        lacks_disk = self.lacks_disk(guest, current)
+        if lacks_disk and _left_disk(guest, current):
+            return self.disk_needs(guest, current)
+        if guest in self._on_unused_replica and self._run_state(guest) == "stopped":
+            return self.return_needs(guest, current or findings[-1:])
         # Without a recovery, the disk may merely be unavailable. The repair of the error state checks that first.
-        was_recovered = any(finding.rule == _RECOVERY_RULE for finding in current)
-        needs: Iterable[Need] = ()
-        if self.lacks_disk(guest, current) and (was_recovered or not is_in_error):
-            needs = self.disk_needs(guest, current)
-        elif guest in self._on_unused_replica and self._run_state(guest) == "stopped":
-            needs = self.return_needs(guest, current or findings[-1:])
-        elif is_in_error:
-            needs = [self.error_need(guest, current or errors[-1:])]
-        return _with_error_state(needs, is_in_error=is_in_error)
+        if lacks_disk and (self._home(guest) or not is_in_error):
+            return self.disk_needs(guest, current)
+        errors = [finding for finding in findings if finding.rule == _ERROR_RULE]
+        return [self.error_need(guest, current or errors[-1:])] if is_in_error else ()
 
     def return_needs(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the needs of a guest that never started on its replica, so that moving it back loses nothing."""
@@ -87,16 +95,18 @@ class _HaGuests:
             return False
         if guest in self._configuration.guests and not self._local_disks(guest):
             return False
-        home = self._home(guest)
+        home = _left_disk(guest, findings).get("left_on") or self._home(guest)
         return not home or home != self._context.node_of(guest)
 
     def disk_needs(self, guest: str, findings: Sequence[Finding]) -> Iterator[Need]:
         """Yield the need to move a guest back, after the need to stop its replication if it has any."""
         context = self._context
-        # Unless the start failed right after the recovery, the guest may have run and left newer data elsewhere.
-        has_failed_at_once = any(finding.rule == _RECOVERY_RULE for finding in findings)
-        home = self._home(guest) if has_failed_at_once else ""
-        disks = self._local_disks(guest)
+        start = _left_disk(guest, findings)
+        home = start.get("left_on", "")
+        local = self._local_disks(guest)
+        # A migration has taken the disks along that are not on a storage with the option `shared`.
+        disks = [disk for disk in local if start.get("left_by") != "migration" or self._is_marked_shared(disk, start)]
+        is_split = len(disks) < len(local)
         storages = {disk.storage for disk in disks}
         disks += (disk for disk in self._own_cdrom_volumes(guest) if disk.storage in storages)
         jobs = [job.id for job in self._configuration.jobs_of(guest.partition(":")[2]) if not job.disabled]
@@ -109,10 +119,14 @@ class _HaGuests:
             "storages": sorted(storages),
             "volumes": [disk.name for disk in disks],
             "jobs": jobs,
+            "is_split": is_split,
+            **self._facts_of_shared_option(start.get("left_storage", "")),
             **self._replicas_beside(guest, home),
         }
-        if home and jobs:
-            yield Need("stranded-guest-replication", guest, facts, findings, guests=(guest,))
+        # Even if this disk is gone, the former node may have the newest data of the others.
+        former = home or self._home(guest)
+        if former and jobs:
+            yield Need("stranded-guest-replication", guest, {**facts, "home": former}, findings, guests=(guest,))
         yield Need(
             "guest-without-disk",
             subject=guest,
@@ -189,6 +203,17 @@ class _HaGuests:
                 disks.append(disk)
         return disks
 
+    def _is_marked_shared(self, disk: Disk, start: Mapping[str, str]) -> bool:
+        storage = self._configuration.storage(disk.storage)
+        return disk.storage == start["left_storage"] or (storage is not None and storage.shared)
+
+    def _facts_of_shared_option(self, storage_id: str) -> RepairFacts:
+        """Return the directory that is still marked as shared. With `is_mountpoint`, a share may belong there."""
+        storage = self._configuration.storage(storage_id)
+        if storage is None or storage.type != "dir" or not storage.marked_shared:
+            return {}
+        return {"marked": storage.id, "path": storage.directory, "is_mount_point": bool(storage.required_mount_point)}
+
     def _own_cdrom_volumes(self, guest: str) -> list[Disk]:
         """Return the guest's own volumes in CD/DVD drives. A start needs them, but replication skips them."""
         configured = self._configuration.guests.get(guest)
@@ -208,6 +233,12 @@ class _HaGuests:
         can_keep_rules = (self._manager.version or ()) >= _FIRST_VERSION_WITH_PURGE
         may_have_rules = self._context.major_version(self._context.node_of(guest)) not in VERSIONS_WITH_HA_GROUPS
         return {"purge": "0" if can_keep_rules else "", "may_lose_rules": may_have_rules and not can_keep_rules}
+
+
+def _left_disk(guest: str, findings: Sequence[Finding]) -> Mapping[str, str]:
+    """Return the fields of the last start of a guest whose disk had stayed on another node, if there is one."""
+    starts = matches_of((finding for finding in findings if finding.rule == _LEFT_DISK_RULE), "start")
+    return next((start.fields for start in reversed(starts) if start.fields["guest"] == guest), {})
 
 
 def _with_error_state(needs: Iterable[Need], *, is_in_error: bool) -> Iterator[Need]:

@@ -7,7 +7,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.states.context import StateContext
 from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.causes.repaired_causes import IN_MEMORY, is_link_of_disk
-from pveforensics.incidents.failures import is_skipped_at_boot
+from pveforensics.incidents.failures import is_failed_failover, is_skipped_at_boot
 from pveforensics.incidents.fix.evident_repairs import is_mount_source
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model.actions import CRON_JOB, Verb
@@ -72,8 +72,9 @@ def _cron_job(incident: AssessedIncident) -> Iterator[Need]:
 def _guests_with_local_disks(context: StateContext, incident: AssessedIncident) -> Iterator[Need]:
     """Yield the guests that HA moved away from their disks, and that have only been taken out of HA since."""
     configuration = context.configuration
-    findings = (finding for finding in incident.view.findings if finding.rule == "started-without-its-disk")
-    moves = {guest: finding for finding in findings for guest in finding.guests}
+    moves = {
+        guest: finding for finding in filter(is_failed_failover, incident.view.findings) for guest in finding.guests
+    }
     for guest, move in moves.items():
         configured = configuration.guests.get(guest)
         is_outside_ha = configuration.resources is not None and guest not in context.ha_resources

@@ -145,7 +145,7 @@ def _requirement(view: TimelineIndex, finder: SymptomFinder, guest: Guest, obsta
         details["removes"] = f"{line.line}{{/^{unmet.key}/d}}"  # This is an expression for sed.
     # A guest that HA took away from its disks has findings and repairs that know where its data is.
     is_disk = unmet.resources[1].kind is ResourceKind.VOLUME and unmet.purpose is RequirementPurpose.RUN
-    is_stranded = is_disk and bool(guest.landed or guest.came_from)
+    is_stranded = is_disk and bool(guest.landed)
     is_reported = is_stranded or has_own_finding(unmet) or is_inactive_uplink(view, unmet.resource)
     return state_of_obstacle(obstacle, unmet.user.node, details, is_reported=is_reported)
 

@@ -4,13 +4,14 @@ from msgspec.structs import replace
 
 from pveforensics.history.actions.resources import guest_resource
 from pveforensics.history.actions.tasks import action_of_task
+from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.operations.decide import all_operations
 from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
-from pveforensics.model.actions import Action, Verb
+from pveforensics.model.actions import HA, Action, Verb
 from pveforensics.model.dependencies import ResourceKind
-from pveforensics.timebase import SECOND, Instant
+from pveforensics.timebase import MINUTE, SECOND, Instant
 
 
 class OperationTraces:
@@ -26,7 +27,8 @@ class OperationTraces:
             verb = task.definition.verb
             if verb and _is_step(view, task):
                 for guest in task.guest.split():
-                    self._add(task, action_of_task(task, _start_of(view, task), verb, guest_resource(guest)))
+                    trace = action_of_task(task, _start_of(view, task), verb, guest_resource(guest))
+                    self._add(task, _with_target(view, trace))
 
     def __contains__(self, trace: Action) -> bool:
         return id(trace) in self._requests
@@ -59,6 +61,18 @@ class OperationTraces:
         self.traces.append(trace)
         self._requests[id(trace)] = request
         self._by_task[id(task)] = trace
+
+
+def _with_target(view: TimelineIndex, trace: Action) -> Action:
+    """Return the migration with which HA tried another node after a failed start, with that node. No request names it."""
+    if (trace.verb, trace.actor, trace.has_succeeded) != (Verb.MIGRATE, HA, True):
+        return trace
+    relocations = (view.times_of(node, "ha_service_relocating") for node in view.nodes)
+    if not any(times.any_between(trace.at.us - MINUTE, trace.at.us) for times in relocations):
+        return trace
+    moves = moves_of(view, trace.guest).between(MoveKind.MIGRATION, trace.at.us, trace.last_us + MINUTE)
+    target = next((move.target for move in moves if move.source == trace.node), "")
+    return replace(trace, detail=f"to {target}") if target else trace
 
 
 def _is_step(view: TimelineIndex, task: GuestRequest) -> bool:

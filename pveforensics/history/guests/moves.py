@@ -186,6 +186,8 @@ def _stays_of_guest(located: Sequence[GuestChange], sources: Container[str]) -> 
             continue
         yield stay
         arrived_by = _kind_of_arrival(change, was_migrating=was_migrating) or "start"
+        # The target of an offline migration may have logged nothing, but a recovery names its source.
+        previous = change.was if change.what is GuestChangeKind.RECOVERED else previous
         stay = _stay_from(change, node, previous if node != previous else "", arrived_by)
     yield stay
 

@@ -6,7 +6,7 @@ Invalid requests, and attempts that soon succeeded, are marked as ordinary work.
 from __future__ import annotations
 
 from bisect import bisect_left
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from itertools import pairwise
 
 from msgspec.structs import replace
@@ -451,26 +451,6 @@ def _missing_disk(error: str) -> dict[str, str]:
 
 
 _VOLUME_NAME = LazyPattern(r"\b(?:vm|subvol|base)-\d+-disk-\d+")
-
-
-def find_unreplicated_disks(view: TimelineIndex, intervals: Sequence[Interval]) -> Iterator[tuple[int, dict[str, str]]]:
-    """Yield the key of the disk that a failed start lacked, if the replication of its guest skips that disk."""
-    setup = setup_of(view)
-    for position, task in enumerate(intervals):
-        if task.qualified_state != "task.failed" or task.fields["how"] != "start":
-            continue
-        guest = task.fields["guest"]
-        named = _VOLUME_NAME.findall(task.fields["reason"])
-        if not named or not setup.replication(guest, task.start).value:
-            continue
-        # Disks on different storages can have the same name.
-        configured = setup.disks(guest, task.start).or_else(())
-        disks = [disk for disk in configured if f"{disk.storage}:{disk.volume}" == task.fields["volume"]]
-        disks = disks or [disk for disk in configured if disk.name in named]
-        if len(disks) == 1 and not disks[0].replicated:
-            yield position, {"unreplicated_disk": disks[0].key}
-
-
 _ARCHIVE_WRITER = LazyPattern(r"(?:\b(?:zstd|gzip|pigz|lzop|vma_queue_write|tar: -): |/dump/vzdump-).*No space left")
 
 

@@ -263,11 +263,17 @@ def _as_destroyed(
 
 
 def mark_explained_needs(tracked: Sequence[Interval], states: Sequence[Interval]) -> list[Interval]:
-    """Return the states with the unmet requirements of destroyed storages as reported. They would hide that cause."""
+    """Return the states with the needs for destroyed storages and left disks as reported. They would hide the cause."""
     losses = (loss for loss in tracked if loss.qualified_state == "storage.destroyed" and loss.end is None)
     destroyed = {(loss.node, loss.fields["storage"]) for loss in losses}
+    starts = (task for task in tracked if task.qualified_state == "task.failed" and task.fields.get("left_on"))
+    stranded = {(start.node, start.fields["guest"], start.fields["left_storage"]) for start in starts}
 
     def is_explained(need: Interval) -> bool:
-        return need.state == "unmet" and (need.node, need.fields.get("storage")) in destroyed
+        if need.state != "unmet":
+            return False
+        storage = need.fields.get("storage")
+        is_left = need.fields["thing"] == "volume" and (need.node, need.fields.get("guest"), storage) in stranded
+        return is_left or (need.node, storage) in destroyed
 
     return [replace(need, fields={**need.fields, "reported": "yes"}) if is_explained(need) else need for need in states]

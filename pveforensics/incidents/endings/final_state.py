@@ -1,10 +1,11 @@
 """Selects what a status line may say about the failures, nodes and guests at the end of the logs."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.matched_facts import matches_of
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_lasting_stop
+from pveforensics.incidents.failures import has_left_disk, is_lasting_stop
 from pveforensics.incidents.impact.downtime import is_presumably_down
 from pveforensics.incidents.impact.guests_at_end import find_lasting_disk_loss, find_state_of_guest, is_left_shut_down
 from pveforensics.incidents.incident_view import failure_key, is_mirror, is_same_job
@@ -94,7 +95,14 @@ def label_guests(index: CaseIndex, findings: Sequence[Finding], rows: Sequence[O
     ends = sorted({guest for finding in findings if finding.is_node_end for guest in finding.guests})
     guests = dict.fromkeys((*_list_impaired_guests(index, findings), *last_rows, *ends, *_find_stranded_guests(index)))
     labels = {guest: _label_beside_row(index, guest, last_rows.get(guest)) for guest in guests}
+    labels |= dict(_label_dropped_disks(findings, labels))
     return _with_guests_left_off({guest: label for guest, label in labels.items() if label}, of_guests)
+
+
+def _label_dropped_disks(findings: Sequence[Finding], labels: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    for start in matches_of(filter(has_left_disk, findings), "start"):
+        if start.fields["dropped_disks"] and labels.get(start.fields["guest"]) == "running":
+            yield start.fields["guest"], "without_disk" if start.fields.get("dropped") else "likely_without_disk"
 
 
 def _with_guests_left_off(labels: dict[str, str], rows: Sequence[OutageRow]) -> dict[str, str]:

@@ -13,6 +13,7 @@ from msgspec.structs import replace
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.span_index import SpanIndex, index_intervals
 from pveforensics.findings.errors.error_parts import UNRECOGNIZED_RULES
+from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.guest_changes import DOWN
@@ -563,6 +564,9 @@ def _is_same_subject(what: str, cause: Finding, effect: Finding) -> bool:
         return _is_same_subject("same", cause, effect) and not units_of(cause).isdisjoint(units_of(effect))
     if what == "vmid":
         return not _vmids(cause).isdisjoint(_vmids(effect))
+    start = agreed_fields(matches_of([effect], "start")) if what == "other" else {}
+    if start.get("left_on"):
+        return start["left_on"] in cause.nodes and start.get("left_by") != "migration"
     if what in ("any", "other"):
         return what == "any" or not set(effect.nodes).issubset(cause.nodes)
     names = {"same": "nodes", "guest": "guests", "storage": "storages", "job": "jobs", "line": "evidence"}[what]

@@ -5,9 +5,11 @@ from itertools import chain
 
 from msgspec.structs import replace
 
+from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.action_results import STARTUP_US, STOPS, JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.candidate_changes import CandidateChange
+from pveforensics.incidents.failures import is_failed_failover
 from pveforensics.incidents.fix.conclusion import FixKind
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.entries import Entry, ListedActions, Weight
@@ -180,7 +182,11 @@ def _is_incidental(first: JudgedAction, guests: Sequence[str], incident: Assesse
     """Return whether a step is an automatic move that repaired nothing, or the start of bystanders at a boot."""
     action = first.action
     is_of_bystanders = action.actor == START_AT_BOOT and all(row.subject not in guests for row in incident.rows)
-    return is_of_bystanders or (action.is_automatic and action.verb is Verb.MIGRATE and not first.result.is_credited)
+    is_idle_move = action.is_automatic and action.verb is Verb.MIGRATE and not first.result.is_credited
+    # HA also migrates a guest that it could not start, and the next attempts are then on another node.
+    failovers = (failure for failure in incident.view.problems if is_failed_failover(failure))
+    is_retry = any(action.guest in failure.guests and start_us(failure) < action.at.us for failure in failovers)
+    return is_of_bystanders or (is_idle_move and not is_retry)
 
 
 def _finish(

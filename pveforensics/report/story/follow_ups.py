@@ -149,7 +149,9 @@ def _find_candidates(
     done = [measure.text for measure in measures if measure.incident == incident.incident]
     tests = _tests(incident, own, is_open=is_open)
     sequence = report.sequences.get(incident.incident, schema.EventSequence())
-    return _left_to_do(report, repairs, prominent), _prevention(prominent, done), _without_general(tests, sequence)
+    covered = {key for repair in repairs if repair.procedure == "leftover-local-disks" for key in repair.findings}
+    prevention = _prevention((action for action in prominent if covered.isdisjoint(action.finding_ids)), done)
+    return _left_to_do(report, repairs, prominent), prevention, _without_general(tests, sequence)
 
 
 def _without_general(tests: Iterator[FollowUp], sequence: schema.EventSequence) -> Iterator[FollowUp]:

@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.masking import mask_secrets
-from pveforensics.findings.matched_facts import agreed_fields, matches_of
+from pveforensics.findings.matched_facts import agreed_fields
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.causes.aggravations import AddedHarm
 from pveforensics.incidents.disruptions import Disruption
@@ -147,7 +147,7 @@ def _describe_reasons_by_guest(deeds: ListedActions) -> str:
 
 def _describe_dropped_disk(deeds: ListedActions) -> str:
     """Return what became of the disk that a failed start lacked, unless the guest still uses it."""
-    task = agreed_fields(matches_of(deeds.failures[:1], "task"))
+    task = agreed_fields([match.first for failure in deeds.failures[:1] for match in failure.facts])
     if key := task.get("detached_as"):
         return f"That disk is now detached, and the configuration lists it as {key}."
     return "The guest no longer has that disk." if task.get("dropped") and task.get("named_volume") else ""

@@ -9,14 +9,9 @@ headline:
   because: "{start.fields.lacks}"
   reason: "a disk of {guests} was not found"
   weight: 50
-  mechanism: "[[{start.fields.left_why}]]"
 phrases:
-  start.fields.left_why:
-    local: "Storage {start.fields.left_storage} is local to each node, and the disk was still on {start.fields.left_on}."
-    marked_shared: "Storage {start.fields.left_storage} is marked as shared, so a migration does not copy its disks."
   start.fields.lacks:
     disk: "volume {start.fields.volume} was not found"
-    left_disk: "the migration from {start.fields.left_on} had not moved its disk on storage {start.fields.left_storage}"
     unnamed_disk: "a disk was not found"
     storage: "storage {start.fields.lacked_name} was not available there"
     pool: "storage pool {start.fields.lacked_name} was not found"
@@ -33,21 +28,18 @@ merge: {within: 15m, on: any, by: [lacks, lacked_name]}
 find:
   - as: start
     state: task.failed
-    where: {how: start, lacks: {not: ""}}
+    where: {how: start, lacks: {not: ""}, left_on: ""}
     on: same
   - as: managed
     any:
       - {state: task.failed, where: {started_by: ha, upid: "{start.fields.upid}", tid: "{start.fields.tid}"}, on: same}
       - {snapshot: task_log, where: {started_by: ha, tid: "{start.fields.tid}"}, on: same}
       - {event: ha_service_start_failed, where: {sid: "{start.fields.guest}"}, on: same, between: [start.start, start.end + 1m]}
-  - {as: moved, absence: {event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}, coverage: best_effort}
 guests: "{start.fields.guest}"
 diagnose: []
 avoid: []
 fix: []
 prevent:
-  - text: "Check that storage {start.fields.left_storage} is marked as shared only if all nodes see the same data there, because a migration copies no disks of a shared storage"
-    where: {left_why: {not: ""}}
   - text: "If {guests} uses local storage, replicate it to the other nodes, or restrict it to the nodes that have its disks with {ha_restriction}"
     where: {reason: {contains: [logical volume, dataset, zvol, local, pool, not available]}}
 why: |

@@ -1,49 +1,65 @@
 id: started-without-its-disk
+split_from: ha-start-without-disk
 class: ha_replication_mismatch
-title: "HA moved {guests} to {node} without a required disk"
-summary: "HA recovered {guests} from {moved.fields.from} to {node}. A recovery moves only the configuration. The start failed because a disk is not available on {node}[[: “{start.fields.reason}”]].[[ Disk {excluded.fields.unreplicated_disk} is excluded from replication (`replicate=0`).]]"
+title: "{guests} was moved to {node} without a required disk"
+summary: "The start of {start.fields.guest} on {node} failed[[: “{start.fields.reason}”]]. Its disk[[ {start.fields.left_disk}]] {start.fields.left_basis} on {start.fields.left_on}[[ {start.fields.left_why}]]. {start.fields.left_by}"
 headline:
   subject: "{guests}"
   says: "could not start on {node}"
-  because: "{start.fields.unreplicated_disk}"
-  reason: "HA moved {guests} to a node without the disk"
+  because: "the disk[[ {start.fields.left_disk}]] {start.fields.left_basis} on {start.fields.left_on}[[ {start.fields.left_why}]]"
+  because_many: "each guest had a disk that {start.fields.left_basis} on {start.fields.left_on}[[ {start.fields.left_why}]]"
+  reason: "a disk of {guests} {start.fields.left_basis} on {start.fields.left_on}[[ {start.fields.left_why}]]"
   weight: 60
-  mechanism: "HA does not consider disks when it chooses a node, and a recovery moves only the configuration."
+  mechanism: "{start.fields.left_by}"
 phrases:
-  start.fields.unreplicated_disk:
-    "": "HA moved the configuration there without the disk"
-    "*": "its disk {excluded.fields.unreplicated_disk} is excluded from replication (replicate=0)"
-check: "Disks after HA recovery"
+  start.fields.left_by:
+    recovery: "HA does not consider disks when it chooses a node, and a recovery moves only the configuration."
+    migration: "A migration does not copy the disks on a storage that is marked as shared."
+    "*": "Moving the configuration file of a guest does not move its disks."
+  start.fields.left_basis: {shown: stayed, likely: likely stayed}
+  start.fields.left_why:
+    local: "in the local storage {start.fields.left_storage}"
+    marked_shared: "in the local storage {start.fields.left_storage}, which was marked as shared"
+    restricted: "in storage {start.fields.left_storage}, which was not enabled for {node}"
+    no_job: "and had no replication job"
+    excluded: "and was excluded from replication (replicate=0)"
+    other_target: "and was replicated only to {start.fields.replicated_to}"
+    no_replica: "and had no usable replica on {node}"
+check: "Disks after a guest changed nodes"
 component: ha
 course: event
-impact: {effect: down, text: "Disk missing on the recovery node"}
+impact: {effect: down, text: "Disk missing on the new node"}
 proof: [start, moved]
 criticality: catastrophic
 severity_reason: "the guest cannot run on the node to which HA moved it"
+criticality_when:
+  - {to: high, because: "the guest cannot run on a node that lacks its disk", when: {state: task.failed, where: {guest: "{start.fields.guest}", left_by: [migration, unknown]}, on: same, between: [start.start, start.start]}}
 confidence: 0.95
 per: node
-merge: {within: 15m, on: same}
+merge: {within: 15m, on: same, by: [left_on, left_why, left_storage, replicated_to]}
 find:
-  - as: start
-    state: task.failed
-    where: {how: start, reason: {contains: [no such logical volume, "' does not exist", "dataset does not exist", no zvol device link, Failed to find logical volume, is not available on node]}}
-    on: same
-  # A missing bridge, ISO image or hook script is reported in the same words as a missing disk.
-  - {as: disk, absence: {state: task.failed, where: {guest: "{start.fields.guest}", reason: {contains: ["bridge '", ":iso/", ":snippets/"]}}, on: same, between: [start.start, start.start]}, coverage: best_effort}
-  - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", to: "{start.node}"}, on: any, between: [start.start - 1h, start.start + 5s]}
-  - {as: excluded, state: task.failed, where: {guest: "{start.fields.guest}", unreplicated_disk: {not: ""}}, on: same, between: [start.start, start.start], optional: true}
+  - {as: start, state: task.failed, where: {how: start, left_on: {not: ""}}, on: same}
+  - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", from: "{start.fields.left_on}"}, on: any, between: [start.start - 1h, start.start + 5s], optional: true}
 guests: "{start.fields.guest}"
 diagnose:
-  - text: "Look for the removed disk of {start.fields.guest} on {moved.fields.from}, and keep it until you know that its data is not needed"
-    on: "{moved.fields.from}"
-    where: {start.fields.dropped: "yes"}
+  - text: "Look for the removed disk of {start.fields.guest} on {start.fields.left_on}, and keep it until you know that its data is not needed"
+    on: "{start.fields.left_on}"
+    command: "timeout -k 5 20 pvesm list {start.fields.dropped_storage} --vmid {vmid}"
+    where: {start.fields.dropped_storage: {not: ""}}
+  - text: "Look for the removed disks of {start.fields.guest} on all storages of {start.fields.left_on}, and keep them until you know that their data is not needed"
+    on: "{start.fields.left_on}"
+    where: {start.fields.dropped_disks: {not: ""}, start.fields.dropped_storage: ""}
 avoid: []
 fix: []
 prevent:
   - text: "Use {ha_restriction} to restrict {guests} to the nodes that have its disk or a replica, or use shared storage or ZFS replication"
-    where: {unreplicated_disk: ""}
-  - text: "Once {guests} runs on the node with its data, clear “Skip replication” for {excluded.fields.unreplicated_disk}, or move that disk to shared storage"
-    where: {unreplicated_disk: {not: ""}}
+    where: {left_by: recovery, left_why: {not: [excluded, marked_shared]}}
+  - text: "Once {guests} runs on the node with its data, clear “Skip replication” for {start.fields.left_disk}, or move that disk to shared storage"
+    where: {left_why: excluded, dropped: ""}
+  - text: "Keep every disk of {guests} on replicated ZFS or on shared storage, because a disk that is excluded from replication prevents a failover"
+    where: {left_why: excluded, dropped: "yes"}
+  - text: "Check that storage {start.fields.left_storage} is marked as shared only if all nodes see the same data there, because the option itself shares nothing"
+    where: {left_why: marked_shared}
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
   also recovers the guests of a node that was powered off cleanly.

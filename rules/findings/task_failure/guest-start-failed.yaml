@@ -6,7 +6,7 @@ summary: "{guests} could not be started[[ on {node}]][[ at {task.end}]][[: “{t
 headline:
   subject: "{guests}"
   says: "could not be started[[ on {node}]]"
-  because: "[[the migration from {task.fields.left_on} had not moved its disk on storage {task.fields.left_storage}]][[its helper program {task.fields.helper} failed]]"
+  because: "[[the helper program {task.fields.helper} failed]]"
   detail: "[[{task.fields.quote}]]"
 check: "Failed guest start tasks"
 course: event

@@ -59,11 +59,3 @@ def test_a_disk_below_a_commented_mount_is_no_second_fault():
     needs = (state.fields for state in episode("12-data-disk-not-mounted").history.intervals if state.state == "unmet")
     on_storage = {(need["resource"], need["problem"]) for need in needs if need["storage"] == "ssd"}
     assert on_storage == {("/mnt/ssd", "commented_out")}
-
-
-@pytest.mark.parametrize(
-    ("name", "left_on"), [("11-local-storage-marked-shared", "bne-pve1"), ("03-ha-local-directory", None)]
-)
-def test_only_a_migration_leaves_a_disk_behind(name, left_on):
-    starts = (state.fields for state in episode(name).history.intervals if state.fields.get("volume"))
-    assert {start.get("left_on") for start in starts if start.get("how") == "start"} == {left_on}

@@ -441,12 +441,12 @@ def test_logins_of_the_old_node_before_the_recovery_leave_the_loss_open(on_new_n
 
 
 @pytest.mark.parametrize(
-    ("volume", "excluded"), [("ssd:100/vm-100-disk-0.raw", "scsi1"), ("local-zfs:vm-100-disk-0", "")]
+    ("volume", "disk"), [("ssd:100/vm-100-disk-0.raw", "scsi1"), ("local-zfs:vm-100-disk-0", "scsi0")]
 )
-def test_a_failed_start_tells_disks_of_the_same_name_apart(volume, excluded):
+def test_a_failed_start_tells_disks_of_the_same_name_apart(volume, disk):
     guest = vm(scsi0="local-zfs:vm-100-disk-0", scsi1="ssd:100/vm-100-disk-0.raw,replicate=0")
     log = RECOVERED.rpartition("Mar 14 01:12:12")[0]
     log += guest_task("01:12:12", "beta", "qmstart").replace(" OK", f" volume '{volume}' does not exist")
     report = case({**tree(guest, home="beta", jobs=job()), "beta/var/log/syslog": log}, rules=False)
     (start,) = (state for state in report.history.intervals if state.qualified_state == "task.failed")
-    assert start.fields.get("unreplicated_disk", "") == excluded
+    assert (start.fields["left_disk"], start.fields["left_why"] == "excluded") == (disk, disk == "scsi1")
