@@ -1376,7 +1376,7 @@
 
 - causes: ha_replication_mismatch
   effects: ha_replication_mismatch
-  cause_rules: ran-on-old
+  cause_rules: [ran-on-old, came-back]
   effect_rules: [came-back, newer-data]
   shared: guest
   within: 1m

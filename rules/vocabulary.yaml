@@ -281,7 +281,7 @@ states:
     excluded: {fields: guest how rule is_group nodes why, seen_by: any}
     unplaced: {fields: sid node source moved_from, seen_by: any}
     incomplete_snapshot: {fields: guest snapshot lock, shown_by: guest_config}
-    restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data interval allowed returned overwritten newer_data moved_back was_due ran_back_by maybe_copied_at migrated_at blocked outlook saved saved_in volumes_listed shared_disks job_basis diverged_at closed_by, seen_by: any}
+    restored: {fields: guest vmid name node_before node_after by jobid age age_s last disks data interval allowed returned overwritten newer_data moved_back was_due ran_back_by missing_from missing_until missing_s arrival other_target maybe_copied_at migrated_at blocked outlook saved saved_in volumes_listed shared_disks job_basis diverged_at closed_by, seen_by: any}
     ran_on_replica: {fields: guest vmid name node_before node_after age data jobid diverged_at closed_by, seen_by: any}
     on_current_replica: {fields: guest node_before node_after, seen_by: any}
     on_unused_replica: {fields: guest node_before node_after jobid, seen_by: any}
@@ -478,7 +478,9 @@ states:
   job:
     stale: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
     failing: {fields: jobid guest target failures error cause ha level age_s age allowed last_written, shown_by: replication_state pvesr_status}
-    failed: {fields: jobid peer refused_by refusing_option admitted_at asked_for_ip guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry no_run_since}
+    failed: {fields: jobid peer refused_by refusing_option admitted_at asked_for_ip unsent_volume guest sid error cause target said_by count closed_by recovered succeeded_at failed_again awaits_retry no_run_since kept_log overwritten_log}
+    last_good_run: {fields: source target inferred failed_at}
+    next_good_run: {fields: source target inferred failed_at}
     replica: {fields: jobid guest target unchanged, shown_by: replication_cfg}
     set_aside: {fields: jobid guest target volume, shown_by: replication_cfg}
     unfinished: {fields: jobid guest sid last died}

@@ -25,16 +25,15 @@ def find_known_facts(
     tasks += (dump.fields for dump in dumps.get("task_log", ()))
     listed = {row["ip"] for dump in dumps.get("members", ()) for row in dump.rows if row.get("ip")}
     ticket, until = _parse_times(options, logs, clocks)
-    peers = _find_addresses(documents, logs, listed)
+    has_jobs = any(dump.rows for kind in ("replication_cfg", "pvesr_list") for dump in dumps.get(kind, ()))
+    peers = _find_addresses(documents, listed, has_jobs=has_jobs)
     return KnownFacts(locked, _periods_of_ticket(ticket), peers, tasks, until.us if until else FOREVER_US)
 
 
-def _find_addresses(documents: Sequence[Document], logs: Sequence[ScannedLog], listed: set[str]) -> NodeAddresses:
-    """Return the addresses of the nodes. If HA has recovered a guest, its replication may then have run back."""
+def _find_addresses(documents: Sequence[Document], listed: set[str], *, has_jobs: bool) -> NodeAddresses:
     members = (member for document in documents for cluster in document.clusters for member in cluster.members)
     every = listed.union(*(member.addresses for member in members))
-    has_failover = any(record.kind == "ha_service_recovered" for log in logs for record in log.records)
-    return NodeAddresses(every, listed if has_failover else ())
+    return NodeAddresses(every, every if has_jobs else ())
 
 
 def _periods_of_ticket(times: TicketTimes) -> list[TimeSpan]:

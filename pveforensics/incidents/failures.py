@@ -228,6 +228,12 @@ def is_failed_failover(finding: Finding) -> bool:
     return finding.rule == "started-without-its-disk" and finding.facts[0].first.fields["left_by"] == "recovery"
 
 
+def is_return_to_old_disks(finding: Finding) -> bool:
+    """Return whether somebody moved a guest back to its own disks, and so left behind all that it had written since."""
+    recoveries = matches_of([finding], "back") if has_left_data(finding) else []
+    return any(recovery.fields.get("arrival") == "return" for recovery in recoveries)
+
+
 def has_left_disk(finding: Finding) -> bool:
     """Return whether a guest was moved away from a disk, which somebody then took out of its configuration."""
     starts = matches_of([finding], "start") if finding.rule == "started-without-its-disk" else []

@@ -5,6 +5,7 @@ from collections.abc import Iterable, Sequence
 from pveforensics.findings.time_order import start_us
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.endings.outcome import EndEvidence, Recovery, date_return, find_recovery
+from pveforensics.incidents.endings.unconfirmed_jobs import find_good_runs
 from pveforensics.incidents.failures import (
     HARMLESS_CLASSES,
     has_left_data,
@@ -52,7 +53,16 @@ def find_end_evidence(
         recovery_despite_data=_find_recovery_despite_data(index, view, impact, rows, main_end),
         restarted_guests=_find_restarted_guests(index, rows),
         is_futile_request=is_futile_request(view, rows),
+        likely_recovery=_date_good_runs(index, view, impact),
     )
+
+
+def _date_good_runs(index: CaseIndex, view: IncidentView, impact: Sequence[AffectedGuest]) -> Instant | None:
+    """Return when the last job likely worked again, if only replication jobs leave an incident in doubt."""
+    jobs = [finding for finding in view.findings if finding.id in index.case.at_end.unconfirmed]
+    rest = view.without(jobs) if jobs else None
+    is_rest_over = rest is None or not has_gone_wrong(index, rest) or _is_shown_over(index, rest, impact)
+    return _latest(run.end for run in find_good_runs(index, jobs)) if is_rest_over else None
 
 
 def _find_restarted_guests(index: CaseIndex, rows: Sequence[OutageRow]) -> frozenset[str]:

@@ -100,7 +100,8 @@ class Change(Struct, HasSubject, frozen=True):
         return self.is_time_exact or (is_recorded and is_narrow)
 
 
-REWRITTEN_FILES = ("file:/etc/pve/ha/resources.cfg", "file:/etc/pve/replication.cfg")
+JOBS_FILE = "file:/etc/pve/replication.cfg"
+REWRITTEN_FILES = ("file:/etc/pve/ha/resources.cfg", JOBS_FILE)
 """Starts, stops and migrations rewrite these files."""
 
 HOST_KEYS = "file:/etc/ssh/ssh_host"

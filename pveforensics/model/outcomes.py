@@ -18,6 +18,8 @@ class OutcomeStatus(enum.StrEnum):
     POSSIBLY_ONGOING = "possibly_ongoing"
     """The failure itself is not confirmed, and no row shows that anything is still out."""
     UNCONFIRMED = "unconfirmed"
+    LIKELY_WORKING = "likely_working"
+    """Logins match a whole run of each replication job that had failed."""
     PARTLY_CONFIRMED = "partly_confirmed"
     """All guests, nodes and storages are back, but something else is in doubt, such as the newest data of a guest."""
     RECOVERED = "recovered"

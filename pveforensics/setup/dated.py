@@ -137,9 +137,14 @@ class Setup:
         """Return the replication jobs of a guest."""
         return jobs_at(self._view, guest.partition(":")[2], at)
 
-    def replica(self, guest: str, nodes: tuple[str, str], lost: Instant | None, at: Instant) -> Dated[Replica] | None:
-        """Return the local disks that a guest found on the second node after the first was `lost`, if it had any."""
-        return ReplicaSearch(self._view, guest, nodes, lost, at).find()
+    def replica(
+        self, guest: str, nodes: tuple[str, str], lost: Instant | None, at: Instant, jobs: Collection[str]
+    ) -> Dated[Replica] | None:
+        """Return the local disks that a guest found on the second node after the first was `lost`, if it had any.
+
+        `jobs` connected the two nodes then, whichever target later moves have given them.
+        """
+        return ReplicaSearch(self._view, guest, nodes, lost, at).find(jobs)
 
     def successful_runs(self, job: str) -> Sequence[Instant]:
         """Return the starts of the known successful runs of a replication job, on whichever node it ran."""

@@ -39,11 +39,19 @@ def word_fix(incident: AssessedIncident) -> FixWords:
     deeds = _describe_changes(fix.changes, groups)
     if incident.trigger and _has_same_words(incident.trigger.action, fix.changes[-1].action):
         deeds += " again"
+    if fix.kind is FixKind.AFTERMATH and _has_lost_data(incident, fix.changes):
+        return FixWords()
     if fix.kind is FixKind.AFTERMATH:
         return FixWords(_describe_return(fix.changes, deeds), lines)
     likely = hedge(likely_if(fix.is_likely))
     result = "worked around" if fix.is_workaround else "fixed"
     return FixWords(f"The fault was {likely}{result} when {deeds}.", lines)
+
+
+def _has_lost_data(incident: AssessedIncident, changes: Sequence[JudgedAction]) -> bool:
+    """Return whether a guest was moved to older disks, for which the move deserves no credit."""
+    moved = {change.action.guest for change in changes if change.action.verb is Verb.MOVE}
+    return any(row.lost_by_failover and row.guest in moved for row in incident.impact)
 
 
 def _group_by_action(changes: Sequence[JudgedAction]) -> list[list[Action]]:

@@ -12,6 +12,7 @@ from pveforensics.incidents.failures import (
     is_failed_failover,
     is_orderly_shutdown,
     is_power_off,
+    is_return_to_old_disks,
     last_lines_of,
     lines_of,
     runs_twice,
@@ -81,7 +82,23 @@ def _write_headline(logs: LogContext, incident: AssessedIncident, rows: _Rows) -
     main = _state_main(logs, incident, rows, with_duration=is_repeat or not (is_as_long or is_same))
     failures = [*_put_in_order(logs, incident, main), *_state_siblings(incident), *_state_effects(logs, incident, main)]
     on_guests = () if is_repeat else _state_guests(incident, guests, rows)
-    return add_names(logs, [*failures, *on_guests, *(_state_threat(logs, incident) or _state_detail(incident, main))])
+    return add_names(
+        logs,
+        [
+            *_state_lost_writes(logs, incident),
+            *failures,
+            *on_guests,
+            *(_state_threat(logs, incident) or _state_detail(incident, main)),
+        ],
+    )
+
+
+def _state_lost_writes(logs: LogContext, incident: AssessedIncident) -> Iterator[Sentence]:
+    """Yield what the response cost a guest, which matters more than the outage that it ended."""
+    stated = (*incident.view.group, *incident.graver_effects)
+    returns = [each for each in incident.view.problems if is_return_to_old_disks(each) and each not in stated]
+    for loss in returns[-1:]:
+        yield Sentence(describe([loss], logs), lines_of([loss]), cause=word_reason([loss]))
 
 
 def write_undated(logs: LogContext, incident: AssessedIncident) -> str:
@@ -261,7 +278,8 @@ def _state_threat(logs: LogContext, incident: AssessedIncident) -> list[Sentence
     stated = (*incident.view.group, *incident.graver_effects)
     threats = (failover for failover in incident.ongoing if has_left_data(failover) and failover not in stated)
     for failover in threats:
-        if not any(recovery.fields["newer_data"] in IN_DOUBT for recovery in matches_of([failover], "back")):
+        recoveries = (recovery.fields for recovery in matches_of([failover], "back"))
+        if not any(fields["newer_data"] in IN_DOUBT or fields["other_target"] for fields in recoveries):
             group = incident.view.with_equals(failover)
             return [Sentence(describe(group, logs, is_state=True), lines_of(group))]
     return []

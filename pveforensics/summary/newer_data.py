@@ -4,6 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.matched_facts import matches_of
+from pveforensics.incidents.durations import bounded_duration
 from pveforensics.incidents.failures import has_left_data, has_left_disk
 from pveforensics.model import Finding, SentenceBasis, join_names
 from pveforensics.model.hedges import hedge, likely_if
@@ -12,6 +13,7 @@ from pveforensics.model.wording import list_guests, list_nodes
 
 _Recovery = Mapping[str, str]
 
+_LIKELY = hedge(SentenceBasis.LIKELY)
 _ONLY_THERE = "The newer data of {guests} exists only on {nodes}, and the next replication overwrites it."
 _FATES: Mapping[str, str] = {
     NewerData.SHOWN: _ONLY_THERE,
@@ -21,7 +23,7 @@ _FATES: Mapping[str, str] = {
         "A replication that failed during its transfer may have discarded the newer data of {guests} on {nodes}. "
         "The next one overwrites whatever is left."
     ),
-    NewerData.LIKELY_GONE: f"Replication has {hedge(SentenceBasis.LIKELY)}overwritten the newer data of {{guests}} on {{nodes}}.",
+    NewerData.LIKELY_GONE: f"Replication {_LIKELY}overwrote the newer data of {{guests}} on {{nodes}} by {{time}}.",
 }
 _MAYBE_COPIED = "The next replication overwrites any newer data of {guests} on {nodes}."
 _BLOCKED = (
@@ -31,6 +33,9 @@ _BLOCKED = (
 _BLOCKED_IN_DOUBT = (
     "Newer data of {guests} may still be on {nodes}. Replication last failed for lack of a common snapshot. "
     "A successful run destroys that data, and so does deleting or recreating the job."
+)
+_NOT_A_TARGET = (
+    f"The newer data of {{guests}} is {_LIKELY}still on {{nodes}}, which is no longer a target of replication."
 )
 _MOVED_BACK = (
     "{guests} ran on {new_nodes} and then on {nodes} again. "
@@ -47,7 +52,17 @@ def describe_hazard(findings: Sequence[Finding]) -> str:
 def describe_left_data(findings: Sequence[Finding]) -> str:
     """Return the sentences on the data that the failovers among these findings left behind, if any did."""
     recoveries = [match.fields for match in matches_of(list(filter(has_left_data, findings)), "back")]
-    return " ".join((*_describe_starts(recoveries), *_describe_fates(recoveries)))
+    returns = {(each["guest"], each["node_before"]) for each in recoveries if each["arrival"] == "return"}
+    # A return to untouched disks has brought back what the start on the replica lacked.
+    recoveries = [
+        each for each in recoveries if (each["guest"], each["node_after"]) not in returns or not _is_undone(each)
+    ]
+    lasting = [each for each in recoveries if not _is_undone(each)]
+    return " ".join((*_describe_starts(lasting), *_describe_returns(lasting), *_describe_fates(recoveries)))
+
+
+def _is_undone(recovery: _Recovery) -> bool:
+    return recovery["moved_back"] == "yes" and recovery["newer_data"] != NewerData.LIKELY_GONE
 
 
 def _describe_dropped_disks(findings: Sequence[Finding]) -> Iterator[str]:
@@ -69,39 +84,52 @@ def _name_disks(dropped: str, storage: str) -> str:
     return " ".join(filter(None, (noun, join_names(names), storage and f"on storage {storage}")))
 
 
+def _describe_returns(recoveries: Sequence[_Recovery]) -> Iterator[str]:
+    for back in (each for each in recoveries if each["arrival"] == "return"):
+        period = f"from {back['missing_from']} to {back['missing_until']}"
+        yield f"{list_guests([back['guest']])} {_LIKELY}lacks the writes that it made on {back['node_before']} {period}."
+
+
 def _describe_starts(recoveries: Sequence[_Recovery]) -> Iterator[str]:
-    on_replicas = (each for each in recoveries if each["job_basis"] != "own_disks" and each["moved_back"] == "no")
+    on_replicas = (each for each in recoveries if each["arrival"] != "return" and each["job_basis"] != "own_disks")
     by_certainty = group_by_key(((each["job_basis"], bool(each["maybe_copied_at"])), each) for each in on_replicas)
     for (basis, may_be_copied), alike in by_certainty.items():
         guests = {recovery["guest"] for recovery in alike}
         verb, their, replica = (
             ("was", "its", "its replica") if len(guests) == 1 else ("were", "their", "their replicas")
         )
-        origin = (
-            f"a local copy of {their} disks, {hedge(SentenceBasis.LIKELY)}{replica}" if basis == "assumed" else replica
-        )
+        is_assumed = basis == "assumed" and not all(each["missing_from"] for each in alike)
+        origin = f"a local copy of {their} disks, {_LIKELY}{replica}" if is_assumed else replica
         nodes = list_nodes(recovery["node_after"] for recovery in alike)
-        missing = f"{_name_changes(alike)} {'may be' if may_be_copied else 'are'} missing"
+        missing = _describe_missing(alike, "may be" if may_be_copied else "are")
         yield f"{list_guests(guests)} {verb} started on {nodes} from {origin}, so {missing}."
 
 
-def _name_changes(recoveries: Sequence[_Recovery]) -> str:
-    if not all(recovery["age"] for recovery in recoveries):
-        return "any writes after the last sync"
-    oldest = max(recoveries, key=lambda recovery: int(recovery["age_s"]))
-    return f"up to {oldest['age']} of changes"
+def _describe_missing(recoveries: Sequence[_Recovery], verb: str) -> str:
+    if all(recovery["age"] for recovery in recoveries):
+        oldest = max(recoveries, key=lambda recovery: int(recovery["age_s"]))
+        return f"up to {oldest['age']} of changes {verb} missing"
+    if all(recovery["missing_from"] for recovery in recoveries):
+        oldest = max(recoveries, key=lambda recovery: int(recovery["missing_s"]))
+        changes = f"{bounded_duration(int(oldest['missing_s']), 'about')} of changes {verb} missing"
+        return f"{changes}. The last sync was {_LIKELY}at {oldest['missing_from']}"
+    return f"any writes after the last sync {verb} missing"
 
 
 def _describe_fates(recoveries: Sequence[_Recovery]) -> Iterator[str]:
     for pattern, alike in group_by_key((_choose_pattern(recovery), recovery) for recovery in recoveries).items():
         guests = list_guests(recovery["guest"] for recovery in alike)
         nodes = list_nodes(recovery["node_before"] for recovery in alike)
-        yield pattern.format(guests=guests, nodes=nodes, new_nodes=list_nodes(each["node_after"] for each in alike))
+        new_nodes = list_nodes(recovery["node_after"] for recovery in alike)
+        time = max(recovery["ran_back_by"] for recovery in alike)
+        yield pattern.format(guests=guests, nodes=nodes, new_nodes=new_nodes, time=time)
 
 
 def _choose_pattern(recovery: _Recovery) -> str:
-    if recovery["moved_back"] == "yes":
+    if _is_undone(recovery):
         return _MOVED_BACK
+    if recovery["other_target"] and recovery["newer_data"] not in IN_DOUBT:
+        return _NOT_A_TARGET
     if recovery["blocked"] == "yes":
         return _BLOCKED_IN_DOUBT if recovery["newer_data"] in IN_DOUBT else _BLOCKED
     pattern = _FATES[recovery["newer_data"]]

@@ -11,7 +11,11 @@ from pveforensics.incidents.circumstances.state_lines import (
     summarize_listings,
 )
 from pveforensics.incidents.endings.final_state import group_lasting_failures, label_guests, label_nodes
-from pveforensics.incidents.endings.unconfirmed_jobs import find_returned_target, find_unrepaired_divergences
+from pveforensics.incidents.endings.unconfirmed_jobs import (
+    find_good_runs,
+    find_returned_target,
+    find_unrepaired_divergences,
+)
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.health import has_recovered
 from pveforensics.incidents.impact.guests_at_end import find_state_of_guest
@@ -148,6 +152,11 @@ def _state_doubt(index: CaseIndex, status: Status, findings: Sequence[Finding]) 
     losses = (finding for finding in findings if finding.impact.effect == "data_lost")
     if guests := {guest for loss in losses if not has_recovered(index, loss) for guest in loss.guests}:
         yield Sentence(f"It was not determined whether the data of {list_guests(guests)} has been recovered")
+    elif runs := find_good_runs(index, findings):
+        targets, sources = (list_nodes(run.fields[key] for run in runs) for key in ("target", "source"))
+        lines = [line for run in runs for line in run.evidence]
+        yield Sentence(f"The logins on {targets} match a whole replication run, and no error followed", lines)
+        yield Sentence(f"Confirm the recovery with `pvesr status` on {sources}")
     elif any(find_unrepaired_divergences(index, findings)):
         yield Sentence(_NO_RESYNC)
 

@@ -2,6 +2,7 @@ id: check-health
 goal: Check whether the failure[[ on {node}]] is over, because the logs do not show it.
 goal_many: Check whether the failures[[ on {every_node}]] are over, because the logs do not show it.
 goal_when:
+  - {when: likely_works, text: "Confirm that replication {every_job:job|jobs} {every_job} {every_job:works|work} again."}
   - {when: aspect=quorum, text: "Check whether {every_node} {every_node:has|have} quorum again, because the logs do not show it."}
   - {when: aspect=pmxcfs, text: "Check whether /etc/pve responds again on {every_node}, because the logs do not show it."}
   - {when: aspect=storage, text: "Check whether {every_storage:storage|storages} {every_storage} {every_storage:is|are} active again, because the logs do not show it."}

@@ -4,6 +4,8 @@ stage: redundancy
 restores: "job:{job}"
 goal: Identify the volumes that block replication[[ job {job}]].
 goal_many: Identify the volumes that block the replication jobs[[ {every_job}]].
+goal_when:
+  - {when: likely_works, text: "Confirm that replication {every_job:job|jobs} {every_job} {every_job:works|work} again."}
 table: {Job: job}
 cautions:
   - Do not start the guest from the replica or destroy either side until you know which one is correct.

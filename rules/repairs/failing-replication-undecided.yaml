@@ -5,6 +5,8 @@ stage: redundancy
 restores: "job:{job}"
 goal: Restore replication[[ job {job}]][[ to {target}]] without overwriting data on the replica.
 goal_many: Restore the replication jobs[[ {every_job}]] without overwriting data on their replicas.
+goal_when:
+  - {when: likely_works, text: "Confirm that replication {every_job:job|jobs} {every_job} {every_job:works|work} again."}
 table: {Job: job}
 tested:
   extent: repair

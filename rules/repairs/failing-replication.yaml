@@ -3,6 +3,8 @@ stage: redundancy
 restores: "job:{job}"
 goal: Bring the replica of {guest} on {target} up to date.
 goal_many: Bring the outdated replicas of {every_guest} up to date.
+goal_when:
+  - {when: likely_works, text: "Confirm that replication {every_job:job|jobs} {every_job} {every_job:works|work} again."}
 table: {Guest: guest, Job: job, Source: source, Target: target}
 tested:
   extent: repair

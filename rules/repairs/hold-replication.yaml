@@ -30,7 +30,14 @@ steps:
     command: pvesr disable {item}
   - role: protect
     each: enabled_jobs
+    when: other_target
     unless: [is_blocked, ran_back_by]
+    text: Disable replication until the disks on {target} are safe, because a move of the guest can point the job there again.
+    on: "{any_node}"
+    command: pvesr disable {item}
+  - role: protect
+    each: enabled_jobs
+    unless: [is_blocked, ran_back_by, other_target]
     text: "Disable replication, because its next run[[, due at {next_run},]] overwrites the disks on {target}."
     on: "{any_node}"
     command: pvesr disable {item}

@@ -2179,8 +2179,8 @@ replication.both-copies-run-collected:
   - quorum:garza down (2027-01-01T06:29:36, 2027-01-01T06:32:27)
   - storage:cabina@garza unreachable (by 2027-01-01T06:29:46, by 2027-01-01T06:32:32)
   - storage:copias@garza unreachable (by 2027-01-01T06:29:56, by 2027-01-01T06:32:32)
-  - replication:752-0 failing (2027-01-01T06:30:05, by 2027-01-01T06:40:16)
-  - replication:704-0 failing (2027-01-01T06:32:04, by 2027-01-01T06:40:02)
+  - replication:752-0 failing (2027-01-01T06:30:05, by 2027-01-01T06:38:31)
+  - replication:704-0 failing (2027-01-01T06:32:04, by 2027-01-01T06:38:31)
   cause: running-on-two-nodes guest:vm:704 unknown
   status: recovered by 2027-01-01T06:39:52
   status_of_bundle: recovered
@@ -2279,7 +2279,7 @@ replication.root-login-disabled:
   periods:
   - replication:602-0 failing (2026-12-31T10:36:00, after 2026-12-31T10:39:01)
   cause: job-failed job:602-0 stated
-  status: unknown
+  status: unknown by 2026-12-31T10:41:18
   status_of_bundle: ongoing
 replication.second-address-in-migration-network:
   lead: job-failed job:704-0 2027-01-01T06:26:04

@@ -23,7 +23,7 @@ from pveforensics.findings.matched_facts import matches_of
 from pveforensics.findings.replicas.diverged_replicas import DATA_ONLY_ON_TARGET
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.jobs.replication import last_failure_of_job
-from pveforensics.incidents.endings.unconfirmed_jobs import find_unrepaired_divergences
+from pveforensics.incidents.endings.unconfirmed_jobs import find_good_runs, find_unrepaired_divergences
 from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.model.newer_data import IN_DOUBT, NewerData
 from pveforensics.rulepack.reasons import ssh_target
@@ -191,6 +191,8 @@ class _ReplicaStates:
         return {
             "was_due": recovery["was_due"],
             "ran_back_by": recovery["ran_back_by"],
+            "other_target": recovery["other_target"],
+            "job_target": recovery["other_target"] or route.target,
             "may_be_gone": recovery["newer_data"] in IN_DOUBT or bool(recovery["maybe_copied_at"]),
             "is_data_unseen": recovery["newer_data"] != NewerData.SHOWN,
         }
@@ -271,6 +273,7 @@ class _ReplicaStates:
         """Yield the need of a diverged or failing job. A job that only waits for a node resumes by itself."""
         route = self._route_of(job, findings[-1])
         facts = self._facts(route)
+        facts["likely_works"] = bool(find_good_runs(self._context.index, findings))
         cause = self._last_field(job, "cause")
         if any(finding.rule in _DIVERGED_RULES for finding in findings):
             # A repair in a shell leaves no line, so the reader compares the two sides before anything is renamed.
@@ -349,6 +352,7 @@ class _ReplicaStates:
             "enabled_jobs": list(filter(self._may_run, route.jobs)),
             "source": route.source,
             "target": route.target,
+            "job_target": route.target,
             "target_is_down": self._is_down(route.target),
             "target_rejoins_later": route.target in self._context.without_quorum and not lacks_quorum,
             "source_is_down": self._is_down(route.source),

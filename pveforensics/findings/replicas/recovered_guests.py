@@ -7,6 +7,8 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.findings.replicas.data_on_old_node import (
+    due_from,
+    find_failed_import,
     find_overwriting_migration,
     find_saved_volumes,
     has_listed_writes,
@@ -15,8 +17,6 @@ from pveforensics.findings.replicas.data_on_old_node import (
     may_have_run_unseen,
     was_replicated_back,
 )
-from pveforensics.findings.replicas.reversed_runs import due_from, find_failed_import
-from pveforensics.findings.replicas.run_traces import find_likely_run, find_run_before_recovery, has_logged_in
 from pveforensics.history.guests.data_ages import (
     RecoveredGuest,
     Recovery,
@@ -29,8 +29,11 @@ from pveforensics.history.guests.data_ages import (
     refusals_before,
 )
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
+from pveforensics.history.guests.missing_writes import find_missing_writes
 from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.guests.stays import last_running_stay
 from pveforensics.history.jobs.retries import PASS_S
+from pveforensics.history.jobs.runs import Run, RunEnding, runs_of
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
@@ -41,7 +44,7 @@ from pveforensics.setup.collected.configuration import Configuration
 from pveforensics.setup.earlier.guests import RESTORES, tasks_since
 from pveforensics.setup.parts import Guest, ReplicationJob
 from pveforensics.setup.schedules import longest_interval
-from pveforensics.timebase import Instant, duration_words, upper_bound_words
+from pveforensics.timebase import FOREVER_US, Instant, duration_words, upper_bound_words
 
 _LEFT_OVER_FIELDS = ("guest", "vmid", "name", "node_before", "node_after", "age", "data")
 _RETURN_FIELDS = (*_LEFT_OVER_FIELDS, "jobid", "diverged_at")
@@ -53,7 +56,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     The state is `restored` for a replica and `left_over` for a disk that no job updates. It ends if the guest is later
     restored from a backup. `overwritten` is `yes` once the guest has been replicated back to the old node, and
     `possibly` if that may have happened without a trace. The state is then known to last only until that node returned.
-    `newer_data` is the `NewerData` that words the hazard. Logins affect only that, `ran_back_by` and `maybe_copied_at`.
+    `newer_data` is the `NewerData` that words the hazard. Logins affect only that and the times in its words.
     The state is `ran_on_replica` instead if the guest is proven to have returned to its intact disks.
     """
     diverged_jobs = _jobs_without_common_snapshot(intervals)
@@ -75,15 +78,16 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
                 yield Interval(subject, "left_over", down.end, end, fields, down.evidence)
             continue
         newer_data, traces = _judge_newer_data(view, configuration, found, fields["overwritten"])
-        fields |= newer_data
+        writes, of_last_run = _date_missing_writes(view, found, fields["by"])
+        fields |= newer_data | writes
         fields["moved_back"] = "yes" if _has_moved_back(found, last_nodes[found.sid]) else "no"
-        is_intact = fields["overwritten"] == "no"
-        fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_intact else "unknown"
+        is_next_target = (fields["overwritten"], fields["other_target"]) == ("no", "")
+        fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_next_target else "unknown"
         fields["outlook"] = _outlook(fields)
         if fields["overwritten"] == "possibly" and end is None:
             end = found.back_at or max(filter(None, (found.returned, down.end)))
             fields["closed_by"] = ClosedBy.QUIET
-        lines = (*_lines_of_job(configuration, found), *down.evidence, *traces)
+        lines = (*_lines_of_job(configuration, found), *down.evidence, *traces, *of_last_run)
         if migration := find_overwriting_migration(view, found):
             migrated_at, event = migration
             fields["migrated_at"] = migrated_at.utc_words()
@@ -106,9 +110,14 @@ def _judge_newer_data(
         return {"newer_data": NewerData.SHOWN}, ()
     if error := find_failed_import(view, found):
         return {"newer_data": NewerData.ROLLED_BACK, "was_due": ""}, error.evidence[:1]
-    if not found.back_at and (run := find_likely_run(view, configuration, found)):
-        return {"newer_data": NewerData.LIKELY_GONE, "ran_back_by": run.last.utc_words(), "was_due": ""}, run.evidence
-    is_in_doubt = has_logged_in(view, found) or (overwritten == "possibly" and not _awaits_retry(view, found))
+    # A run overwrites only what was written before it, and a guest that ran twice kept writing on the old node.
+    departed = found.lost.plus(found.unseen_s) if found.lost else found.left_by
+    runs = runs_of(view, found.job.id)
+    period = (departed.us if departed else 0, found.back_at.us if found.back_at else FOREVER_US, found.before)
+    if run := runs.first_whole(*period):
+        return {"newer_data": NewerData.LIKELY_GONE, "ran_back_by": run.end.utc_words(), "was_due": ""}, run.evidence
+    has_logged_in = any(run.result is not RunEnding.FAILED for run in runs.between(*period))
+    is_in_doubt = has_logged_in or (overwritten == "possibly" and not _awaits_retry(view, found))
     return {"newer_data": NewerData.MAY_BE_GONE if is_in_doubt else NewerData.PRESUMED}, ()
 
 
@@ -190,7 +199,7 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         "name": name_of_guest(view, sid),
         "node_before": found.before,
         "node_after": found.after,
-        "by": "hand" if found.is_by_hand else "ha",
+        "by": "hand" if found.is_by_hand or _was_moved_on(view, found) else "ha",
         "jobid": job.id,
         "age": age_text,
         "age_s": f"{age:.0f}" if age is not None else "",
@@ -205,6 +214,13 @@ def _recovery_fields(view: TimelineIndex, configuration: Configuration, found: R
         "job_basis": "own_disks" if is_return else found.basis.value,
         "shared_disks": join_names(list(_shared_volumes(configuration, sid)), None),
     }
+
+
+def _was_moved_on(view: TimelineIndex, found: RecoveredGuest) -> bool:
+    """Return whether a guest came to its replica from a third node, which HA had chosen, and without a migration."""
+    stay = last_running_stay(view, found.sid, found.moved_at.plus(1)) if found.moved_at else None
+    is_unexplained = stay is not None and (stay.node, stay.arrival) == (found.after, MoveKind.UNKNOWN)
+    return stay is not None and is_unexplained and stay.came_from not in ("", found.before)
 
 
 def _shared_volumes(configuration: Configuration, sid: str) -> Iterator[str]:
@@ -230,14 +246,16 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
     overwritten = _was_overwritten(view, configuration, found)
     volumes = find_saved_volumes(configuration, found, is_replaced=overwritten == "yes")
     old_volumes = configuration.listing(found.before)
-    due = due_from(view, found) if overwritten == "possibly" and not found.back_at else None
+    other_target = _find_other_target(view, configuration, found)
+    due = due_from(view, found) if overwritten == "possibly" and not (found.back_at or other_target) else None
     next_pass = due.plus(PASS_S) if due else None
     has_passed = next_pass is not None and next_pass <= (end_of_logs(view) or next_pass)
-    login = find_run_before_recovery(view, configuration, found)
+    run = _find_run_before_recovery(view, found)
     return {
-        "maybe_copied_at": login.utc_words() if login else "",
+        "maybe_copied_at": run.start.utc_words() if run else "",
         "was_due": next_pass.utc_words() if next_pass and has_passed else "",
         "ran_back_by": "",
+        "other_target": other_target,
         "returned": "no" if found.returned is None else "yes",
         "overwritten": overwritten,
         "migrated_at": "",
@@ -245,6 +263,38 @@ def _fields_of_old_node(view: TimelineIndex, configuration: Configuration, found
         "saved_in": join_names(list(volumes.names), None),
         "volumes_listed": "yes" if old_volumes.datasets or old_volumes.snapshots else "no",
     }
+
+
+def _find_other_target(view: TimelineIndex, configuration: Configuration, found: RecoveredGuest) -> str:
+    """Return the node to which the job replicates now, if further moves have left the old node out of all jobs."""
+    routes = [next(moves_of(view, found.sid).routes_of(job))[1:] for job in configuration.jobs_of(found.job.vmid)]
+    return routes[0][1] if routes and all(found.before not in route for route in routes) else ""
+
+
+def _find_run_before_recovery(view: TimelineIndex, found: RecoveredGuest) -> Run | None:
+    """Return a run of the old node, which had booted again but still had the guest. Its snapshots would show it."""
+    moved = found.moved_at or found.left_by
+    booted = view.starts_of_boots(found.before).after(found.lost.us) if found.lost else None
+    if booted is None or moved is None or found.disks:
+        return None
+    runs = runs_of(view, found.job.id).between(booted.us, moved.us, found.after)
+    return next((run for run in runs if run.result is RunEnding.WHOLE), None)
+
+
+def _date_missing_writes(
+    view: TimelineIndex, found: RecoveredGuest, moved_by: str
+) -> tuple[dict[str, str], Sequence[Evidence]]:
+    """Return the fields for the likely period of the missing writes, and its lines. Snapshots outrank the logins."""
+    missing = None if found.disks else find_missing_writes(view, found)
+    if missing is None:
+        return {"missing_from": "", "missing_until": "", "missing_s": "", "arrival": moved_by}, ()
+    fields = {
+        "missing_from": missing.since.utc_words(),
+        "missing_until": missing.until.utc_words(),
+        "missing_s": f"{missing.until.seconds_since(missing.since):.0f}",
+        "arrival": "return" if missing.is_whole_stay and found.is_by_hand else moved_by,
+    }
+    return fields, missing.evidence
 
 
 def _describe_data(found: RecoveredGuest, age: str) -> str:

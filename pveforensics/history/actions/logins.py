@@ -116,11 +116,11 @@ def _is_of_collection(view: TimelineIndex, login: Login) -> bool:
     """Return whether a collection began right after a login that did not last."""
     last_us = min(login.end.us, login.start.us + _BEFORE_COLLECTION_US)
     is_short = login.end.us - login.start.us <= _LONGEST_COLLECTION_US
-    return is_short and _starts_of_collections(view, login.node).any_between(login.start.us - SECOND, last_us)
+    return is_short and starts_of_collections(view, login.node).any_between(login.start.us - SECOND, last_us)
 
 
 @remembered
-def _starts_of_collections(view: TimelineIndex, node: str) -> SortedTimes:
+def starts_of_collections(view: TimelineIndex, node: str) -> SortedTimes:
     """Return when collections began. An earlier one shows in the service that its call of `timedatectl` starts."""
     stated = (manifest.at for manifest in view.snapshots_of(node, "collect_manifest") if manifest.at)
     calls = (at for at, _ in view.events_with(node, "unit", "systemd-timedated", "service.started"))

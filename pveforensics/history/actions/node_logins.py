@@ -2,11 +2,13 @@
 
 from typing import NamedTuple
 
+from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.logins import nodes_by_address
 from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
+from pveforensics.sources.logs.routine.sessions import KEPT_OF_NODE
 from pveforensics.timebase import Instant
 
 
@@ -22,6 +24,13 @@ class NodeConnection(NamedTuple):
 def find_connections(view: TimelineIndex, source: str, target: str, since_us: int) -> list[NodeConnection]:
     """Return the connections that one node has opened to another since a time, in order."""
     return [each for each in _connections_to(view, target) if each.source == source and each.start.us >= since_us]
+
+
+def may_hide_connections(view: TimelineIndex, source: str, target: str, until: Instant) -> bool:
+    """Return whether a time is before the logins that were read, which in a large file are only the newest."""
+    by_file = group_by_key((each.evidence[0].path, each) for each in find_connections(view, source, target, 0))
+    next_file = next((own for own in by_file.values() if own[-1].start > until), [])
+    return len(next_file) >= KEPT_OF_NODE and next_file[0].start > until
 
 
 @remembered

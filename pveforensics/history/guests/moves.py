@@ -26,7 +26,7 @@ from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence, Interval
 from pveforensics.setup.basis import Dated
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.parts import Replica
+from pveforensics.setup.parts import Replica, ReplicationJob
 from pveforensics.timebase import FOREVER_US, MINUTE, Instant
 
 MOVING_STATES = ("migrate", "relocate")
@@ -236,7 +236,8 @@ class GuestMoves:
         self._guest = guest
         changes = changes_by_guest(view).get(guest, [])
         self._changes = TimeSequence(changes, lambda change: change.at)
-        migrations = self._with_tasks(list(_logged_migrations(guest, changes)))
+        self._stays = list(find_stays(changes))
+        migrations = self._with_tasks(list(_logged_migrations(guest, self._stays)))
         moves = sorted((*migrations, *self._recoveries(changes)), key=lambda move: move.at.us)
         self._moves = TimeSequence(moves, lambda move: move.at)
 
@@ -268,6 +269,26 @@ class GuestMoves:
         """Return the node from which the guest moved next, or else the one that has it in the end."""
         move = self._moves.first_from(at.us + 1)
         return move.source if move else last_node
+
+    def routes_of(self, job: ReplicationJob) -> Iterator[tuple[int, str, str]]:
+        """Yield since when a job has had each source and target, the newest first.
+
+        A job is reversed when its guest moves to its target, and otherwise keeps that target. The file shows this only
+        after the next pass of the scheduler (pve-guest-common:src/PVE/ReplicationState.pm).
+        """
+        node = setup_of(self._view).last_nodes.get(self._guest) or job.source
+        target = job.source if job.target == node else job.target
+        for stay in reversed(self._stays):
+            for earlier, arrived in ((stay.fields["node"], stay.end), (stay.fields["came_from"], stay.start)):
+                if earlier not in ("", node):
+                    # A move that no line shows came after the last line about the guest.
+                    yield (arrived or changes_by_guest(self._view)[self._guest][-1].at).us, node, target
+                    node, target = earlier, node if target == earlier else target
+        yield 0, node, target
+
+    def route_at(self, job: ReplicationJob, at: Instant) -> tuple[str, str]:
+        """Return the source and the target that a job of the guest had at a time."""
+        return next((source, target) for since_us, source, target in self.routes_of(job) if since_us <= at.us)
 
     def during(self, down: Interval) -> Move | None:
         """Return the move by which a downtime ended on another node. A changed node alone proves no recovery."""
@@ -363,8 +384,11 @@ class GuestMoves:
 
     def _with_replica(self, move: Move, noticed: Instant | None) -> Move:
         lost = when_node_was_lost(self._view, move.source, noticed) if noticed else None
+        arrived = move.at.plus(_FILE_MOVE_S)
+        jobs = setup_of(self._view).replication(self._guest, None).or_else(())
         nodes = (move.source, move.target)
-        return replace(move, replica=setup_of(self._view).replica(self._guest, nodes, lost, move.at.plus(_FILE_MOVE_S)))
+        between = {job.id for job in jobs if self.route_at(job, lost or move.at) == nodes}
+        return replace(move, replica=setup_of(self._view).replica(self._guest, nodes, lost, arrived, between))
 
 
 @remembered
@@ -373,10 +397,10 @@ def _migration_attempts(view: TimelineIndex, node: str) -> dict[str, SortedTimes
     return sort_times_by_name((task.guest, task.start) for task in tasks if task.start)
 
 
-def _logged_migrations(guest: str, changes: Sequence[GuestChange]) -> Iterator[Move]:
+def _logged_migrations(guest: str, stays: Sequence[Interval]) -> Iterator[Move]:
     """Yield the migration with which each stay began, at the time at which the guest left its previous node."""
     departed = None
-    for stay in find_stays(changes):
+    for stay in stays:
         at = departed or stay.start
         if stay.fields["arrived_by"] == "migration" and at is not None:
             yield Move(guest, MoveKind.MIGRATION, stay.fields["came_from"], stay.fields["node"], at, stay.evidence[:1])

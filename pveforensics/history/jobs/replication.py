@@ -1,8 +1,6 @@
 """Finds the runs of storage replication that failed, and those whose log has no end."""
 
-from bisect import bisect_right
 from collections.abc import Iterator, Mapping, Sequence
-from functools import cache, partial
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -14,6 +12,7 @@ from pveforensics.history.episodes import Episode, NodeEpisodes, events_of_kinds
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MoveKind, moves_of
 from pveforensics.history.jobs.retries import PASS_S, RUN_S, is_scheduler_held_up, next_retry
+from pveforensics.history.jobs.runs import FAILED, REFUSED, RunEnding, runs_of
 from pveforensics.history.nodes.states import is_off_on_purpose
 from pveforensics.index.by_node import boot_end_after, for_every_node
 from pveforensics.index.evidence import line_before
@@ -26,18 +25,6 @@ from pveforensics.rulepack.reasons import FailureReason, find_reason, is_relayed
 from pveforensics.setup.dated import setup_of
 from pveforensics.sources.replication_jobs import JOB_PREFIX
 from pveforensics.timebase import HOUR, SECOND, Instant
-
-FAILED = "replication.job_failed"
-REFUSED = (
-    "replication.config_error",
-    "replication.clock_problem",
-    "replication.location_conflict",
-    "replication.target_full",
-    "replication.divergence",
-    "replication.remote_failed",
-    "migration.network_missing",
-)
-"""The events that a service logs instead of FAILED for a known reason. In a job's own log, FAILED still follows."""
 
 RUN = (
     "replication.run_start",
@@ -77,6 +64,7 @@ _REASONS = (
     "replication.divergence",
 )
 _QUERY_OF_ADDRESS = "-get_migration_ip' failed: exit code"
+_EXPORT = LazyPattern(r"\bpvesm export (\S+)")
 _LONGEST_ERROR = 300
 _END_OF_ERROR = 60
 _RUN_ENDS_US = 30 * SECOND
@@ -90,7 +78,7 @@ _JOB_LOG_LINE = LazyPattern(r"\b(?P<jobid>\d{3,9}-\d{1,9}): (?P<reason>.+)")
 
 @for_every_node
 def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
-    """Return the intervals `job:<id>@<n>` failed and unfinished.
+    """Return the intervals `job:<id>@<n>` failed and unfinished, and the last_good_run and next_good_run of a failure.
 
     The `cause` of a failure is one from `errors.yaml`, `conflict` (a volume on the target blocks the job), or
     `target_stopped`. A failure has `failed_again` if a successful run or migration separates it from the next one.
@@ -105,7 +93,16 @@ def track(view: TimelineIndex, node: str) -> tuple[Interval, ...]:
         if _awaits_retry(view, failures[position], unfinished):
             failures[position] = _as_awaiting_retry(failures[position])
         failures[position] = _with_proof_of_no_run(view, failures[position])
-    return (*failures, *unfinished)
+    good_runs = (run for failed in failures for run in _good_runs_around(view, failed))
+    return (*(_with_state_of_log(view, failed) for failed in failures), *unfinished, *good_runs)
+
+
+def _with_state_of_log(view: TimelineIndex, failed: Interval) -> Interval:
+    """Name the job in `kept_log`, or in `overwritten_log` if a successful run has since replaced the log with its error."""
+    last, jobid = last_failure_of_job(failed), failed.fields["jobid"]
+    runs = runs_of(view, jobid)
+    has_run = last is not None and bool(runs.recorded.after(last.us) or runs.first_whole(last.us))
+    return replace(failed, fields={**failed.fields, "overwritten_log" if has_run else "kept_log": jobid})
 
 
 def _with_proof_of_no_run(view: TimelineIndex, failed: Interval) -> Interval:
@@ -113,18 +110,27 @@ def _with_proof_of_no_run(view: TimelineIndex, failed: Interval) -> Interval:
     last, end = last_failure_of_job(failed), end_of_logs(view)
     if last is None or end is None or failed.fields["cause"] != "diverged":
         return failed
-    setup, guest = setup_of(view), name_guest(view, failed.fields["guest"])
-    if setup.last_nodes.get(guest) != failed.node:
-        return failed  # The job has moved with its guest, so another node logs in for it.
-    jobs = setup.replication(guest, last).or_else(())
-    target = next((job.target for job in jobs if job.id == failed.fields["jobid"]), "")
-    if target not in view.nodes or not view.covered(target, last, max(last, end.plus(-PASS_S))):
-        return failed
     # Only the login of the failed run shows that runs are logged there, and come from a known address of the source.
-    logins = find_connections(view, failed.node, target, last.plus(-RUN_S).us)
-    if not logins or logins[-1].start > last:
+    runs = runs_of(view, failed.fields["jobid"]).between(last.plus(-RUN_S).us)
+    if not runs or runs[-1].result is not RunEnding.FAILED or runs[-1].end > last.plus(_SAME_ERROR_US / SECOND):
         return failed
-    return replace(failed, fields={**failed.fields, "no_run_since": "yes"})
+    has_stayed = setup_of(view).last_nodes.get(name_guest(view, failed.fields["guest"])) == failed.node
+    is_logged = has_stayed and view.covered(runs[-1].target, last, max(last, end.plus(-PASS_S)))
+    return replace(failed, fields={**failed.fields, "no_run_since": "yes"}) if is_logged else failed
+
+
+def _good_runs_around(view: TimelineIndex, failed: Interval) -> Iterator[Interval]:
+    """Yield the last whole run before a failure, and the first logins after it that match one."""
+    last = last_failure_of_job(failed)
+    if failed.start is None or last is None:
+        return
+    runs = runs_of(view, failed.fields["jobid"])
+    around = {"last_good_run": runs.last_whole(failed.start, failed.node), "next_good_run": runs.first_whole(last.us)}
+    for state, run in around.items():
+        if run:
+            fields = {"source": run.source, "target": run.target, "inferred": "yes" if run.is_inferred else "no"}
+            fields["failed_at"] = failed.start.utc_words()
+            yield Interval(failed.subject, state, run.start, run.end, fields, run.evidence)
 
 
 def _awaits_retry(view: TimelineIndex, failed: Interval, unfinished: Sequence[Interval]) -> bool:
@@ -161,7 +167,6 @@ def _as_awaiting_retry(failed: Interval) -> Interval:
 def _failures(view: TimelineIndex, node: str) -> list[Interval]:
     """Return the times when each replication job kept failing, with the most specific error that was logged."""
     episodes = NodeEpisodes(view, node, QUIET_US, outlives_boot=True)
-    successes_of = cache(partial(_successes, view, node))
     for at, event in _reports_of_failures(view, node):
         jobid = event.fields.get("jobid", "")
         key = (f"job:{jobid}@{node}", "failed")
@@ -171,7 +176,7 @@ def _failures(view: TimelineIndex, node: str) -> list[Interval]:
         reason = _reason_fields(view, at, _error_of(event))
         fields = {"jobid": jobid, "guest": jobid.partition("-")[0], **reason}
         moves = moves_of(view, name_guest(view, fields["guest"]))  # A job moves with its guest.
-        if earlier and (success := _success_between(successes_of(jobid), earlier.last, at)):
+        if earlier and (success := _success_between(view, jobid, earlier.last, at)):
             earlier.fields.update(recovered="yes", failed_again="yes", succeeded_at=success.utc_words())
             episodes.end(key, earlier.last, ClosedBy.SUCCEEDED)
         elif earlier and earlier.last and at and moves.between(MoveKind.MIGRATION, earlier.last.us, at.us):
@@ -244,18 +249,10 @@ def _is_run_of_migration(event: Event) -> bool:
     return is_of_job and not event.program and not any(JOB_PREFIX.search(line.text) for line in event.evidence[:1])
 
 
-def _successes(view: TimelineIndex, node: str, jobid: str) -> list[Instant]:
-    """Return the sorted successful runs of a job. The journal has none, but the job's state has the last."""
-    ended = (at for at, _ in view.events_with(node, "jobid", jobid, "replication.run_ok"))
-    return sorted({*setup_of(view).successful_runs(jobid), *ended})
-
-
-def _success_between(successes: Sequence[Instant], failed: Instant | None, again: Instant | None) -> Instant | None:
-    """Return the first successful run between two failures of a job, which makes them separate problems."""
-    if failed is None or again is None:
-        return None
-    index = bisect_right(successes, failed.us + failed.error_us, key=lambda at: at.us)
-    return successes[index] if index < len(successes) and successes[index].us < again.us else None
+def _success_between(view: TimelineIndex, jobid: str, failed: Instant | None, again: Instant | None) -> Instant | None:
+    """Return the first recorded success between two failures of a job, which makes them separate problems."""
+    success = runs_of(view, jobid).recorded.after(failed.us + failed.error_us) if failed else None
+    return success if success and again and success.us < again.us else None
 
 
 def _error_of(event: Event) -> str:
@@ -273,6 +270,7 @@ def _reason_fields(view: TimelineIndex, at: Instant | None, error: str) -> dict[
         "cause": replication_cause(error),
         "target": "",
         "peer": ssh_target(error),
+        "unsent_volume": next(iter(_EXPORT.findall(error)), ""),
         "asked_for_ip": ssh_target(error) if _QUERY_OF_ADDRESS in error else "",
     }
     target = ssh_target(error) if reason["cause"] in TARGET_MAY_BE_DOWN else ""

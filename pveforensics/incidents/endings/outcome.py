@@ -64,6 +64,8 @@ class EndEvidence(NamedTuple):
     is_in_doubt: bool = False
     """Whether something may be out without logging an error."""
     is_futile_request: bool = False
+    likely_recovery: Instant | None = None
+    """When the replication jobs likely worked again, if nothing else has failed."""
     has_later_ticket: bool = False
     """Whether it answers a ticket that began after its recovery, which then says nothing about the reported outage."""
     statements: Collection[str] = ()
@@ -143,6 +145,8 @@ def _is_only_reported(head: Finding | schema.Finding | None, rows: Sequence[Outa
 def _outcome_in_doubt(evidence: EndEvidence, category: str, rows: Sequence[OutageRow]) -> IncidentOutcome:
     if evidence.is_futile_request and category == IncidentCategory.WARNING:
         return IncidentOutcome(OutcomeStatus.FAILED_REQUEST, basis=OutcomeBasis.LOGGED)
+    if evidence.likely_recovery:
+        return IncidentOutcome(OutcomeStatus.LIKELY_WORKING, evidence.likely_recovery, "latest", OutcomeBasis.INFERRED)
     outages = [row for row in rows if row.kind != "replication"]
     with_open_end = {row.subject for row in outages if row.end_bound == "earliest" and not row.end_close}
     are_over = all(row.end for row in outages) and with_open_end.issubset(evidence.restarted_guests)

@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from pveforensics.history.nodes.last_period import SAME_TIME_US
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.circumstances.state_lines import lines_of_row_end, prove_row
+from pveforensics.incidents.endings.unconfirmed_jobs import find_good_runs
 from pveforensics.incidents.failures import is_orderly_shutdown, last_lines_of, nodes_of
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Ending, Evidence, OutageRow
@@ -22,6 +23,8 @@ def lines_of_outcome(index: CaseIndex, incident: AssessedIncident) -> Iterator[E
         latest = sorted(lines, key=lambda line: index.time_of(line) or Instant(0))[-1:]
         yield from (*lines[:1], *latest, *lines)
         yield from (line for failure in incident.ongoing for line in failure.proof)
+    elif outcome.status is OutcomeStatus.LIKELY_WORKING:
+        yield from (line for run in find_good_runs(index, incident.view.findings) for line in run.evidence)
     elif outcome.end is not None and outcome.basis is not OutcomeBasis.REPORTED:
         yield from _signs_of_work(index, incident, outcome.end)
 

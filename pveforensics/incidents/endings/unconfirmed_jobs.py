@@ -7,6 +7,7 @@ from pveforensics.history.jobs.replication import LASTING_CAUSES, TARGET_MAY_BE_
 from pveforensics.history.jobs.retries import EARLY_RETRIES, PASS_S
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.model import Finding, Interval
+from pveforensics.model.changes import JOBS_FILE, Change
 from pveforensics.model.dependencies import Resource, ResourceKind
 from pveforensics.model.outages import Aspect, Capability
 from pveforensics.timebase import FOREVER_US, Instant
@@ -30,6 +31,35 @@ def find_unrepaired_divergences(index: CaseIndex, findings: Iterable[Finding]) -
         last = last_failure_of_job(failed) if failed and failed.fields["cause"] == "diverged" else None
         if last and not _was_worked_on(index, job, last):
             yield job
+
+
+def find_good_runs(index: CaseIndex, findings: Iterable[Finding]) -> list[Interval]:
+    """Return the logins of a whole run for each unconfirmed job of these findings, or nothing if one has none."""
+    unconfirmed = (finding for finding in findings if finding.id in index.case.at_end.unconfirmed)
+    series = (_last_series(index, job) for job in dict.fromkeys(job for each in unconfirmed for job in each.jobs))
+    runs = [_find_run_after(index, failed) if failed else None for failed in series]
+    return list(filter(None, runs)) if all(runs) else []
+
+
+def find_run_before(index: CaseIndex, failure: Finding) -> Interval | None:
+    """Return the last whole run before the only job of a finding began to fail."""
+    if len(failure.jobs) != 1 or failure.class_ not in _CLASSES or failure.start is None:
+        return None
+    series = (index.intervals(f"job:{failure.jobs[0]}@{node}", "last_good_run") for node in failure.nodes)
+    failed_at = failure.start.utc_words()
+    return next((run for runs in series for run in runs if run.fields["failed_at"] == failed_at), None)
+
+
+def find_edit_of_jobs(index: CaseIndex, since: Instant, until: Instant) -> Change | None:
+    """Return the last write to replication.cfg, if that was in a period. It may concern any job."""
+    edits = (change for change in index.case.history.changes if change.subject == JOBS_FILE and not change.key)
+    return next((edit for edit in edits if edit.at and since < edit.at < until), None)
+
+
+def _find_run_after(index: CaseIndex, failed: Interval) -> Interval | None:
+    last = last_failure_of_job(failed)
+    runs = index.intervals(failed.subject, "next_good_run")
+    return next((run for run in runs if last and run.start and run.start > last), None)
 
 
 def find_returned_target(index: CaseIndex, finding: Finding) -> str:
@@ -65,6 +95,8 @@ def _may_work_again(index: CaseIndex, job: str) -> bool:
     failed = _last_series(index, job)
     if failed is None or index.end is None:
         return False
+    if _find_run_after(index, failed):
+        return True
     last = last_failure_of_job(failed)
     if last is None or index.end.seconds_since(last) <= PASS_S:
         return False

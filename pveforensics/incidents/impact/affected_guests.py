@@ -94,7 +94,13 @@ def _with_all_losses(row: OutageRow, stops: Sequence[OutageRow]) -> OutageRow:
         return row
     losses = [stop.facts for stop in stops]
     failovers = [loss for loss in losses if loss.lost_by_failover]
-    newer = failovers[0] if len(failovers) == 1 else GuestFacts()
+    # A guest that has returned to the node with its newer data has that data again.
+    lasting = [
+        loss
+        for loss in failovers
+        if losses[-1].node_after not in (loss.newer_data_possibly_on, loss.newer_data_left_on)
+    ]
+    newer = lasting[0] if len(lasting) == 1 else GuestFacts()
     age_s = max(filter(None, (loss.data_age_s for loss in losses)), default=None)
     is_earlier = not losses[-1].data_age_s or losses[-1].data_lost_earlier
     return row.with_facts(

@@ -324,7 +324,7 @@ def _have_limited_effect(index: CaseIndex, failures: Sequence[Finding], status: 
 
 def _has_limited_effect(index: CaseIndex, failure: Finding, status: Status) -> bool:
     """Return whether a failure only stopped an operation or a service. One without an end may yet lead to a fence."""
-    if failure.class_ in _OPERATIONS:
+    if failure.class_ in _OPERATIONS or (failure.jobs and failure.impact.effect == "unknown"):
         return True
     is_split_brain = _does_harm(failure, FailureHarm.SPLIT_BRAIN)
     return status is Status.RECOVERED and not is_split_brain and bool(_interrupted_service(index, [failure]))

@@ -17,7 +17,7 @@ from pveforensics.findings.matched_facts import agreed_fields, matches_of
 from pveforensics.findings.resources import are_unrelated, share_a_server
 from pveforensics.findings.time_order import end_us, start_us
 from pveforensics.history.guests.guest_changes import DOWN
-from pveforensics.incidents.failures import is_failed_start, is_refused_by_lock, is_risk
+from pveforensics.incidents.failures import has_left_data, is_failed_start, is_refused_by_lock, is_risk
 from pveforensics.incidents.linking.in_effect import GRACE_S, CausePeriods
 from pveforensics.model import LIKELY, POSSIBLE, Course, Criticality, Ending, Evidence, Finding, History, Interval, Link
 from pveforensics.model.dependencies import Dependencies
@@ -110,6 +110,7 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
         return (
             _spared_guests(cause, effect, downtimes)
             or _was_synced_since(cause, effect, downtimes)
+            or (has_left_data(cause) and _was_recovered_by_ha(effect))
             or (cause.rule == "even-number-of-votes" and not _overlapping(ties, effect, _REJOIN_S))
             or (cause.rule == "one-node-decides" and not _overlapping(outvoted, effect, _REJOIN_S))
             or (effect.class_ == "stuck_lock" and is_refused_by_lock(cause))
@@ -119,6 +120,11 @@ def without_disproved(links: Iterable[Link], findings: Sequence[Finding], histor
         )
 
     return [link for link in links if not is_disproved(by_id[link.cause], by_id[link.effect])]
+
+
+def _was_recovered_by_ha(failover: Finding) -> bool:
+    """Return whether a guest came to a replica because another node failed, which is an outage of its own."""
+    return any(recovery.fields["by"] == "ha" for recovery in matches_of([failover], "back"))
 
 
 def _is_tie(state: Interval) -> bool:

@@ -112,6 +112,8 @@ def _is_serious(incident: AssessedIncident, failure: Finding, effects: Collectio
 def _is_noise(logs: LogContext, view: IncidentView, effect: Finding) -> bool:
     """Return whether an effect only restates the main failure."""
     head = view.head
+    if effect.rule == "newer-data-after-failed-start":
+        return True  # The move has a row of its own, and the status names the hazard.
     if effect.class_ == head.class_ == "service_failure" and not effect.guests:
         # A daemon that only needed the failed one would read as a second fault, unless it has stayed down alone.
         return head.id in logs.ongoing or effect.id not in logs.ongoing

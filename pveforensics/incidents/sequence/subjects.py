@@ -12,6 +12,7 @@ from pveforensics.incidents.action_index import INTERRUPTIONS
 from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.triggers import NOTICED_US
 from pveforensics.incidents.disruptions import ROUNDING_US
+from pveforensics.incidents.endings.unconfirmed_jobs import find_run_before
 from pveforensics.incidents.failures import is_failed_start, is_failure, is_orderly_shutdown, nodes_of
 from pveforensics.incidents.notable import find_final_stops, find_guest_stops_of_round
 from pveforensics.incidents.record import AssessedIncident
@@ -191,7 +192,9 @@ class IncidentSubjects:
         """When a failed replication job last worked, as far as that is known, or FOREVER_US for other failures."""
         if not self._incident.view.head.jobs:
             return FOREVER_US
-        return max((outage.last_worked.at.us for outage in self._incident.outages if outage.last_worked), default=0)
+        runs = [outage.last_worked.at for outage in self._incident.outages if outage.last_worked]
+        good = find_run_before(self._index, self._incident.view.head)
+        return max((at.us for at in (*runs, good.start if good else None) if at), default=0)
 
     def _precedes_on_guest(self, action: Action, failed_us: int) -> bool:
         """Return whether work on a guest failed or lasted until it failed, or changed it after its last start."""

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from pveforensics.history.jobs.replication import FAILED, REFUSED, last_failure_of_job
+from pveforensics.history.jobs.replication import last_failure_of_job
 from pveforensics.history.jobs.retries import RUN_S, end_of_silent_retry
-from pveforensics.index.logged_runs import logged_runs
+from pveforensics.history.jobs.runs import FAILED, REFUSED, runs_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Interval
 from pveforensics.model.outages import Aspect, Capability, Effect, Observation, SeenIn
@@ -62,21 +62,24 @@ def _after_last_failure(
     later = [run for run in runs if run.us > last.us]
     if not later and not states and (over := _end_of_successful_retry(view, absences, failed, job, last)):
         later.append(over.meant_as(Meaning.DETECTED))
+    if later:
+        yield from _date_recovery(view, capability, last, min(later))
     yield from (Observation(capability, run, source=SeenIn.INFERENCE) for run in later)
+
+
+def _date_recovery(view: TimelineIndex, job: Capability, failed: Instant, proven: Instant) -> Iterator[Observation]:
+    """Yield the first whole run after a failure. Logins do not prove that a job works, but they date such a proof."""
+    if run := runs_of(view, job.name).first_whole(failed.us, proven.us):
+        yield Observation(job, run.end.meant_as(Meaning.DETECTED), evidence=run.evidence, source=SeenIn.INFERENCE)
 
 
 def _runs_on_any_node(view: TimelineIndex, configuration: Configuration, jobid: str) -> list[Instant]:
     """Return the starts of the successful runs of a job, wherever it ran and whatever its state is now."""
-    job = configuration.jobs_by_id.get(jobid)
-    runs = [run for node in view.nodes for run in logged_runs(view, node, jobid)]
+    runs = list(runs_of(view, jobid).recorded.at)
     failed_us = max((at.us for at, _ in view.events_of_all_with("jobid", jobid, FAILED, *REFUSED)), default=0)
     for node in configuration.listings:
         # A failed run removes its snapshot, but the newest one may be that of a run in progress.
         runs += (run for run in runs_copied_to(configuration, node, jobid) if run.us < failed_us - MINUTE)
-    for sync in configuration.syncs_of(jobid.partition("-")[0]):
-        is_of_job = sync.jobid == jobid or (job is not None and sync.target in (job.target, job.source))
-        if is_of_job and sync.last is not None:
-            runs.append(sync.last)
     return runs
 
 

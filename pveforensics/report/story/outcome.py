@@ -36,6 +36,7 @@ _NAMES: Mapping[str, str] = {
     OutcomeStatus.ONGOING: "Ongoing",
     OutcomeStatus.POSSIBLY_ONGOING: hedge(StoryBasis.POSSIBLE, "{Adverb} ongoing"),
     OutcomeStatus.UNCONFIRMED: "Recovery not confirmed",
+    OutcomeStatus.LIKELY_WORKING: hedge(StoryBasis.LIKELY, "{Adverb} working again"),
     OutcomeStatus.PARTLY_CONFIRMED: "Full recovery not confirmed",
     OutcomeStatus.RECOVERED: "Recovered",
     OutcomeStatus.GUEST_REMOVED: "Guest removed",
@@ -108,14 +109,15 @@ def _word_bundle(view: Viewpoint) -> schema.StoryOutcome:
 
 def _word_details(view: Viewpoint, outcome: schema.IncidentOutcome) -> schema.StoryOutcome:
     is_over = outcome.status in _ENDED
+    end = outcome.end if is_over or outcome.status == OutcomeStatus.LIKELY_WORKING else None
     is_reported_over = is_over and outcome.basis == OutcomeBasis.REPORTED
     return schema.StoryOutcome(
         name=name_outcome(outcome),
         is_over=is_over,
-        end=outcome.end if is_over else None,
+        end=end,
         end_bound=_REPORTED if is_reported_over else outcome.end_bound,
         checked_at=None if is_reported_over or outcome.status in _WITHOUT_TIME else view.report.doc.at_end.at,
-        evidence=view.incident.lines.outcome if (is_over and outcome.end) or outcome.status in _LASTING else [],
+        evidence=view.incident.lines.outcome if end or outcome.status in _LASTING else [],
     )
 
 
@@ -128,6 +130,8 @@ def describe_outcome(outcome: schema.StoryOutcome, clock: ReportClock) -> str:
         meaning = Meaning.DETECTED if outcome.end_bound == _LATEST else Meaning.ITSELF
         recovery = None if end_us is None else Instant(end_us, meaning=meaning)
         return f"{outcome.name}{date_recovery(recovery, checked_us, clock)}."
+    if end_us is not None:
+        return f"{outcome.name} since {clock.with_zone(end_us)}."
     if checked_us is None:
         return f"{outcome.name}."
     preposition = "at" if outcome.status == Status.ONGOING else "as of"

@@ -1,6 +1,6 @@
 """The replication jobs that a guest had at a time, and the replica that they had left on a node."""
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
@@ -180,9 +180,9 @@ class ReplicaSearch:
         self._traces = _traces_of(view, self._vmid)
         self._jobs = jobs_at(view, self._vmid, lost or arrived)
 
-    def find(self) -> Dated[Replica] | None:
+    def find(self, connecting: Container[str]) -> Dated[Replica] | None:
         """Return the replica, or None if nothing shows that the guest had local disks then."""
-        job = self._job_between_nodes()
+        job = self._job_between_nodes(connecting)
         run = self._last_trace(job)
         if not self._had_local_disks(job, run):
             return None
@@ -197,10 +197,10 @@ class ReplicaSearch:
         lines = distinct_lines(run.line if run else None, replica.job.evidence)
         return Dated(replica, Basis.SHOWN if is_shown else Basis.ASSUMED, lines)
 
-    def _job_between_nodes(self) -> ReplicationJob | None:
+    def _job_between_nodes(self, connecting: Container[str]) -> ReplicationJob | None:
         """Return the job that fits best. A recovery reverses it, and a later migration changes its source."""
         pair = (self._source, self._target)
-        jobs = [job for job in self._jobs.or_else(()) if job.target in (*pair, "")]
+        jobs = [job for job in self._jobs.or_else(()) if job.id in connecting or job.target in (*pair, "")]
         job = max(jobs, key=lambda job: (bool(job.id), bool(self._last_trace(job)), bool(job.target)), default=None)
         if job is None or job.id in self._configuration.jobs_by_id:
             return job

@@ -24,8 +24,8 @@ and the terminal output and Markdown of `whatif`."""
 
 _STATUS = LazyPattern(
     r"\n\n\*{0,2}(?:Status: )?(?:Ongoing|Recovered(?: from this incident)?|Unknown|Recovery not confirmed|Status unknown"
-    r"|No (?:other |new )?failure(?: found)?|Still stopped|Running again|Over|No end reported|End time unknown)"
-    r"(?:(?:\s(?:at|by|on|as\sof)|,\slast\schecked)\s[^.]{5,100})?(?:\s\(incomplete\sanalysis\))?\."
+    r"|No (?:other |new )?failure(?: found)?|Still stopped|Running again|Likely working again|Over|No end reported|End time unknown)"
+    r"(?:(?:\s(?:at|by|on|since|as\sof)|,\slast\schecked)\s[^.]{5,100})?(?:\s\(incomplete\sanalysis\))?\."
 )
 _ACTIONS = LazyPattern(r"\n(?:WHAT TO DO|(?:###|h3\.) What to do)\n")
 """The summaries of earlier releases have both a status and this heading."""

@@ -6,11 +6,13 @@ from pveforensics.incidents.case_index import CaseIndex
 from pveforensics.incidents.causes.root_cause import find_lead_up
 from pveforensics.incidents.circumstances.data_lines import find_starts_on_current_replica
 from pveforensics.incidents.circumstances.finder import CircumstanceFinder
+from pveforensics.incidents.endings.unconfirmed_jobs import find_edit_of_jobs, find_run_before
 from pveforensics.incidents.failures import lines_of
 from pveforensics.incidents.implied_actions import find_set_aside_disks
 from pveforensics.incidents.log_context import LogContext
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import Evidence, ExplanationKind, ExplanationSentence, Finding, join_names
+from pveforensics.model.hedges import hedge, likely_if
 from pveforensics.model.wording import list_guests, list_nodes
 from pveforensics.summary.clauses import describe, in_mid_sentence
 from pveforensics.summary.times import sentence_time
@@ -21,6 +23,7 @@ def explain_old_data(
 ) -> Iterator[ExplanationSentence]:
     """Yield the sentences. None of them gives way to a limit."""
     head = incident.view.head
+    yield from _describe_last_good_run(index, head)
     yield from _explain_failed_replication(index, incident)
     yield from _explain_replicas(incident.view.findings)
     yield from _explain_restarts(index, incident)
@@ -36,6 +39,17 @@ def explain_old_data(
 
 def _state(text: str, lines: Iterable[Evidence]) -> ExplanationSentence:
     return ExplanationSentence(ExplanationKind.DATA, text, tuple(lines))
+
+
+def _describe_last_good_run(index: CaseIndex, failure: Finding) -> Iterator[ExplanationSentence]:
+    """Yield how old the replica of a failing job was, and whether the jobs were edited between that run and the error."""
+    run = find_run_before(index, failure)
+    if run is None or run.start is None or failure.start is None:
+        return
+    likely = hedge(likely_if(run.fields["inferred"] == "yes"))
+    yield _state(f"The last successful run before the failure {likely}began {sentence_time(run.start)}.", run.evidence)
+    if (edit := find_edit_of_jobs(index, run.start, failure.start)) and edit.at:
+        yield _state(f"`replication.cfg` was last written after that run, {sentence_time(edit.at)}.", edit.evidence)
 
 
 def _explain_failed_replication(logs: LogContext, incident: AssessedIncident) -> Iterator[ExplanationSentence]:

@@ -21,6 +21,7 @@ from pveforensics.incidents.record import AssessedIncident
 from pveforensics.incidents.sequence.listed_failures import find_earlier_fault
 from pveforensics.model import LIKELY, Evidence, ExplanationKind, ExplanationSentence, Finding, SentenceBasis
 from pveforensics.model.changes import ChangeRole
+from pveforensics.model.outcomes import OutcomeStatus
 from pveforensics.model.scope import UnloggedLinkLoss
 from pveforensics.model.wording import list_nodes, without_parentheses
 from pveforensics.summary.clauses import as_sentence, describe, in_mid_sentence
@@ -48,7 +49,8 @@ def ask_questions(index: CaseIndex, incident: AssessedIncident) -> Iterator[Expl
     yield from _ask_about_failure_under_repair(index, incident)
     if loss := find_suspect_link(index, incident):
         yield ask(f"{ask_about_link(loss)} Such a loss can cut off the guests that use it.", lines=loss.evidence)
-    if incident.is_unconfirmed and not (incident.ongoing or incident.is_main_failure_over):
+    is_answered = incident.is_main_failure_over or incident.outcome.status is OutcomeStatus.LIKELY_WORKING
+    if incident.is_unconfirmed and not (incident.ongoing or is_answered):
         state = f"/var/lib/pve-manager/pve-replication-state.json of {list_nodes(incident.view.head.nodes)}"
         yield ask(f"Whether the job has recovered. The file {state} would show it.", ExplanationKind.OPEN_END)
     # Trying again removes no cause, so the last successful attempt is not the fix.

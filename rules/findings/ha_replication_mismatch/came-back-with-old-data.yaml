@@ -1,16 +1,22 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ A sync may have copied the newest data at {back.fields.maybe_copied_at}, when {back.fields.node_before} had booted again and logged in to {back.fields.node_after}.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because the job was due, {back.fields.node_before} logged the logins of a run, and no error followed.]] {back.fields.overwritten}"
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ A sync may have copied the newest data at {back.fields.maybe_copied_at}, when {back.fields.node_before} had booted again and logged in to {back.fields.node_after}.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because {back.fields.node_before} logged the logins of a whole run, and no error followed.]][[ The writes from {back.fields.missing_from} to {back.fields.missing_until} are likely missing.]][[ The job now replicates to {back.fields.other_target} instead.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
-  says: "came back with outdated data"
+  says: "{back.fields.arrival}"
   since: "{newest.fields.maybe_copied_at} missing its newest data"
   now: "{newest.fields.outlook}"
-  because: "{newest.fields.by} recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
+  because: "{newest.fields.arrival}"
 phrases:
+  back.fields.arrival:
+    return: "likely came back without its writes from {back.fields.missing_from} to {back.fields.missing_until}"
+    "*": "came back with outdated data"
+  newest.fields.arrival:
+    ha: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
+    hand: "an administrator recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
+    return: "it was manually moved back to its outdated disks on {back.fields.node_after}"
   back.fields.by: {ha: "HA", hand: "An administrator"}
-  newest.fields.by: {ha: "HA", hand: "an administrator"}
   back.fields.blocked:
     "yes": ". The job fails for lack of a common snapshot, but deleting or recreating it destroys that data"
     "*": ", and the first replication in the reverse direction overwrites it"
@@ -47,7 +53,9 @@ find:
 jobs: "{back.fields.jobid}"
 diagnose:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries written since the last sync before the failover"
-    where: {back.fields.overwritten: possibly}
+    where: {back.fields.overwritten: possibly, back.fields.arrival: {not: return}, back.fields.moved_back: "no"}
+  - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries written from {back.fields.missing_from} to {back.fields.missing_until}"
+    where: {back.fields.overwritten: possibly, back.fields.arrival: return}
 why: |
   After a recovery, the replication job reverses its direction automatically. It runs about a minute after the old node
   returns, regardless of its schedule, unless it is waiting to retry. That run rolls back the disks there and discards everything written between the

@@ -8,7 +8,7 @@ headline:
   since: "has been failing"
   now: "is failing"
   because: "[[sshd on {job.fields.refused_by} refused the login of root ({job.fields.refusing_option})]]"
-  lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network. That takes a working SSH login, and exactly one such address.]]"
+  lead: "[[The run failed when it asked {job.fields.asked_for_ip} for its address in the migration network. That takes a working SSH login, and exactly one such address.]][[The run failed while it transferred {job.fields.unsent_volume} to {job.fields.peer}.]]"
 check: "Failed replication runs"
 component: replication
 course: fault
@@ -79,7 +79,10 @@ causes:
     against:
       - {weight: 5.5, because: "the error is not a connection error", state: job.failed, where: {jobid: "{job.fields.jobid}", cause: stated}, on: same, between: [job.start, job.start]}
     decided_by: "the quorum state of the node at that time"
-  - {name: unknown, cause: unknown, prior: 0.0, decided_by: "/var/log/pve/replicate/{job.fields.jobid} on the source"}
+  - name: unknown
+    cause: unknown
+    prior: 0.0
+    decided_by: "[[/var/log/pve/replicate/{job.fields.kept_log} on the source]][[`zpool history` on both nodes, because a later run has overwritten the log of job {job.fields.overwritten_log}]]"
 fix:
   - text: "Check that sshd on {job.fields.refused_by} admits the other nodes (`PermitRootLogin`, `AllowUsers`)"
     aim: restore

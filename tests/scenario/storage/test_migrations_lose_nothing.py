@@ -146,10 +146,9 @@ def test_a_guest_that_returns_to_its_intact_disks_loses_only_its_time_away():
 
 def test_no_warning_places_newer_data_on_the_node_to_which_the_guest_has_returned():
     case = shared_case(EPISODES / "24-failback-to-outdated-disk/cluster.tgz")
-    failover, move_back = (each.hazard for each in case.summary.incidents if each.hazard)
-    assert "any replication to node1 overwrites them" in failover
-    assert "newer data of VM 111 on node2" not in failover
-    assert "newer data of VM 111 on node1" in move_back
+    (hazard,) = (each.hazard for each in case.summary.incidents if each.hazard)
+    assert "node2" not in hazard
+    assert "newer data of VM 111 on node1" in hazard
     checks = [remedy.text for finding in case.findings for remedy in finding.remedies if "missing data" in remedy.text]
     assert checks
     assert not [text for text in checks if "node2" in text]
@@ -164,7 +163,10 @@ def test_a_guest_that_ha_recovers_back_has_no_newer_data_to_lose_on_the_node_whe
     cluster.expire("beta", formed, 1696)
     cluster.fence_seen("alpha", "beta", formed, 1700, guest="vm:100", target="gamma")
     cluster.move_file(VMID, "gamma", 1825)
-    hazards = " ".join(each.hazard for each in cluster.analyze().summary.incidents)
+    analyzed = cluster.analyze()
+    failovers = {finding.id for finding in analyzed.findings if finding.rule == "came-back-with-old-data"}
+    assert not any(failovers.issubset(incident.findings) for incident in analyzed.incidents)
+    hazards = " ".join(each.hazard for each in analyzed.summary.incidents)
     assert "any replication to beta overwrites them" in hazards
     assert "newer data of VM 100 on gamma" not in hazards
 

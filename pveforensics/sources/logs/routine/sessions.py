@@ -14,6 +14,8 @@ from pveforensics.sources.logs.routine.gathered import Numbers
 from pveforensics.sources.logs.routine.habits import HABIT
 
 _KINDS = frozenset({"session.opened", "session.closed", "sudo.command"})
+KEPT_OF_NODE = HABIT // 2
+"""So many of the newest logins of a node are kept."""
 _MOST_PERSONAL = 1_000
 """A user with more logins in one file is automated, even if each address is rare."""
 _PID_AND_ORIGIN = re.compile(
@@ -45,7 +47,7 @@ class NodeAddresses(NamedTuple):
     """The addresses from which the nodes log in to each other."""
 
     every: Collection[str] = ()
-    after_failover: Collection[str] = ()
+    replicating: Collection[str] = ()
     """The newest logins from these are kept, because they are the only trace of a replication run."""
 
 
@@ -85,8 +87,8 @@ def _lines_of_people_and_replication(
 ) -> Iterator[int]:
     for origin in by_origin.keys() - automated:
         yield from by_origin[origin]
-    for address in peers.after_failover:
-        yield from by_origin.get(_root_from(address), [])[-HABIT // 2 :]
+    for address in peers.replicating:
+        yield from by_origin.get(_root_from(address), [])[-KEPT_OF_NODE:]
 
 
 def _lines_from_outside(

@@ -254,6 +254,9 @@ LIKELY_RUNS = {
     "collected soon afterward": after_return(logins(), until="01:21:30"),
     "retry due": after_return(logins("01:25"), FAILED_BEFORE_RETURN, "01:27:00"),
     "retry requested": after_return(logins(), FAILED_BEFORE_RETURN + REQUEST),
+    "logins before the next pass": after_return(logins("01:20", (30, 35, 40))),
+    "retry not due": after_return(logins(), FAILED_BEFORE_RETURN),
+    "retry not due, with a root shell": after_return(logins(), FAILED_BEFORE_RETURN + SHELL),
     "two jobs": with_second_job(after_return(logins(seconds=range(2, 8)))),
     "large log": after_return("".join(logins(f"01:{minute}", range(40)) for minute in range(21, 51)), until="01:55:00"),
 }
@@ -264,12 +267,9 @@ UNLIKELY_RUNS = {
     "a transfer is still open": after_return(logins(seconds=(2, 5, 7, 30, 31), still_open=[5])),
     "logins of a migration": after_return(logins(), migration(1, 9)),
     "two logins": after_return(logins(seconds=(2, 5))),
-    "logins before the next pass": after_return(logins("01:20", (30, 35, 40))),
     "logins of a workstation": after_return(logins(origin="root from 192.0.2.90")),
     "logins of another user": after_return(logins(origin="ann from 192.0.2.2")),
     "logins of another job": with_second_job(after_return(logins())),
-    "retry not due": after_return(logins(), FAILED_BEFORE_RETURN),
-    "retry not due, with a root shell": after_return(logins(), FAILED_BEFORE_RETURN + SHELL),
     "error": after_return(logins(), failed_run("01:21:09", "100-0")),
     "log of the source ends": after_return(logins(), until="01:21:08"),
     "disabled": after_return(logins(), job_options="\tdisable 1\n"),
@@ -278,7 +278,7 @@ UNLIKELY_RUNS = {
 
 
 @pytest.mark.parametrize("name", [*LIKELY_RUNS, *UNLIKELY_RUNS])
-def test_a_run_back_is_likely_only_if_it_was_due_logged_in_and_did_not_fail(name):
+def test_a_run_back_is_likely_only_if_its_logins_are_whole_and_no_error_followed(name):
     report = case((LIKELY_RUNS | UNLIKELY_RUNS)[name])
     (recovery,) = (state.fields for state in report.history.intervals if state.state == "restored")
     assert bool(recovery["ran_back_by"]) is (name in LIKELY_RUNS)
@@ -329,7 +329,13 @@ Mar 14 01:23:00 alpha CRON[21]: (root) CMD (true)
 
 
 @pytest.mark.parametrize(
-    ("on_old_node", "newer_data"), [(logins(), "may_be_gone"), ("", "may_be_gone"), (UNTIL_THE_END, "presumed")]
+    ("on_old_node", "newer_data"),
+    [
+        (logins(), "likely_gone"),
+        (logins(seconds=(2, 5)), "may_be_gone"),
+        ("", "may_be_gone"),
+        (UNTIL_THE_END, "presumed"),
+    ],
 )
 def test_logins_before_a_retry_is_due_only_weaken_the_words(on_old_node, newer_data):
     recovery = restored(after_return(on_old_node, FAILED_BEFORE_RETURN + SHELL))
