@@ -111,7 +111,7 @@ def _describe_missing(recoveries: Sequence[_Recovery], verb: str) -> str:
         return f"up to {oldest['age']} of changes {verb} missing"
     if all(recovery["missing_from"] for recovery in recoveries):
         oldest = max(recoveries, key=lambda recovery: int(recovery["missing_s"]))
-        changes = f"{bounded_duration(int(oldest['missing_s']), 'about')} of changes {verb} missing"
+        changes = f"{bounded_duration(int(oldest['missing_s']), 'at_most')} of changes {verb} missing"
         return f"{changes}. The last sync was {_LIKELY}at {oldest['missing_from']}"
     return f"any writes after the last sync {verb} missing"
 

@@ -14,7 +14,7 @@ from pveforensics.timebase import Instant
 
 
 class MissingWrites(NamedTuple):
-    """The period whose writes a guest likely lacks."""
+    """The period whose writes a guest likely lacks. It ends at the latest time at which the guest can have written."""
 
     since: Instant
     until: Instant
@@ -27,7 +27,7 @@ def find_missing_writes(view: TimelineIndex, found: RecoveredGuest) -> MissingWr
     """Return the writes that the copy on the new node lacked, or None if the runs to that node are not all known."""
     if found.lost is None or found.moved_at is None:
         return None
-    runs = runs_of(view, found.job.id)
+    runs, until = runs_of(view, found.job.id), found.lost.plus(found.unseen_s)
     stay = last_running_stay(view, found.sid, found.lost)
     began = stay.ran_from if stay and stay.node == found.before else None
     earlier = last_running_stay(view, found.sid, began) if began else None
@@ -36,6 +36,6 @@ def find_missing_writes(view: TimelineIndex, found: RecoveredGuest) -> MissingWr
             run.result is RunEnding.FAILED for run in runs.between(began.us, found.moved_at.us, found.after)
         )
         if has_only_failed and runs.shows_all_runs(found.before, found.after, began, found.moved_at):
-            return MissingWrites(began, found.lost, (), is_whole_stay=True)
+            return MissingWrites(began, until, (), is_whole_stay=True)
     last = runs.last_whole(found.moved_at, found.before, found.after)
-    return MissingWrites(last.start, found.lost, last.evidence) if last and last.start < found.lost else None
+    return MissingWrites(last.start, until, last.evidence) if last and last.start < found.lost else None
