@@ -125,13 +125,19 @@ class _ReplicaStates:
         return list(distinct.values())
 
     def _left_by_recovery(self) -> Iterator[ReplicaRoute]:
-        for recovery in self._states("guest", "restored"):
+        recoveries = self._states("guest", "restored")
+        newest = {recovery.fields["guest"]: recovery for recovery in recoveries}
+        for recovery in recoveries:
             fields = recovery.fields
             is_intact = fields["overwritten"] == "no" and recovery.end is None
             if fields["saved"] == "no" and (is_intact or fields["overwritten"] == "possibly"):
                 source = self._context.node_of(fields["guest"]) or fields["node_after"]
                 jobs = (fields["jobid"],) if fields["jobid"] else ()
-                yield ReplicaRoute(fields["guest"], jobs, source, fields["node_before"])
+                # A return that no log explains may have left the newest writes on the other node.
+                has_returned = source == fields["node_before"] and recovery is newest[fields["guest"]]
+                yield ReplicaRoute(
+                    fields["guest"], jobs, source, fields["node_after" if has_returned else "node_before"]
+                )
 
     def _never_started(self) -> Iterator[ReplicaRoute]:
         for recovery in self._states("guest", "on_unused_replica"):

@@ -62,6 +62,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     diverged_jobs = _jobs_without_common_snapshot(intervals)
     recoveries = list(_recoveries(view, configuration, intervals))
     last_nodes = {found.sid: found.after for _, found in recoveries}
+    last_nodes |= {sid: guest.current_node for sid, guest in configuration.guests.items()}
     for down, found in recoveries:
         subject = f"guest:{found.sid}@{found.after}"
         end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
@@ -96,7 +97,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
 
 
 def _has_moved_back(found: RecoveredGuest, last_node: str) -> bool:
-    """Return whether somebody returned the guest to its old node, or its last recovery did."""
+    """Return whether somebody returned the guest to its old node, or it is there in the end."""
     return found.back_at is not None or last_node == found.before
 
 

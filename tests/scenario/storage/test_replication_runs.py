@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from support.bundles.pve import EPOCH, case, tree, vm
 from support.checks.case_facts import fields_of, leading_incident, listed_rows
+from support.recordings.unpacking import unpack
 from support.shared_cases import shared_case
 
 from pveforensics.case.document import document_json, make_document
@@ -107,6 +108,15 @@ def test_a_move_back_that_loses_writes_belongs_to_the_failover_and_gets_no_credi
     assert [left["arrival"] for left in fields_of(analyzed, "restored")] == ["hand", "return"]
     assert [bool(incident.hazard) for incident in analyzed.summary.incidents].count(True) == 1
     assert not leading_incident(analyzed).fix
+
+
+@pytest.mark.parametrize("node", ["node1", "node2"])
+def test_the_writes_before_a_move_back_stay_protected_without_the_log_of_a_node(tmp_path, node):
+    unpack(EPISODES / "customers-4/24-failback-to-outdated-disk/cluster.tgz", tmp_path)
+    (tmp_path / node / "syslog").unlink()
+    steps = shared_case(tmp_path).repairs[0].steps
+    assert steps[0].command == "pvesr disable 111-0"
+    assert {step.node for step in steps if "zfs rename" in (step.command or "")} == {"node1"}
 
 
 ERROR = "100-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-100-disk-0"
