@@ -97,7 +97,7 @@ class _StartWithoutDisk:
         departure = self._find_departure(away, skips_migration=skips_migration)
         if departure is None:
             return {}
-        targets = self._replication_targets(away)
+        targets = self._replication_targets(departure, away[-1])
         why = WhyLeft.MARKED_SHARED if skips_migration else self._explain(storage, targets)
         if why is WhyLeft.NO_REPLICA and self._error["lacks"] in ("pool", "vg"):
             return {}
@@ -209,17 +209,16 @@ class _StartWithoutDisk:
         is_still_down = self._next_run is None
         return is_still_down and self._disk is not None and self._configuration.holds(home, self._disk) is False
 
-    def _replication_targets(self, away: Sequence[Stay]) -> set[str] | None:
+    def _replication_targets(self, departure: Stay, current: Stay) -> set[str] | None:
         """Return the nodes to which the guest had been replicated, or None if its jobs may have been edited since."""
         # The job fails on the new node, and that error shows that it existed.
-        jobs = self._setup.replication(self._guest, away[-1].until or self._at.plus(RECOVERY_US / SECOND))
+        jobs = self._setup.replication(self._guest, current.until or self._at.plus(RECOVERY_US / SECOND))
         if jobs.value is None or (jobs.rewritten and not jobs.is_shown):
             return None
-        targets = {job.target for job in jobs.value}
-        # A move to the target of a job reverses it.
-        for stay in reversed((*away, *self._later)):
-            targets = {stay.node if target == stay.came_from else target for target in targets}
-        return None if "" in targets else targets
+        if not all(job.target for job in jobs.value):
+            return None
+        before = (departure.since or self._at).plus(-1)
+        return {moves_of(self._view, self._guest).route_at(job, before)[1] for job in jobs.value}
 
     def _explain(self, storage: Storage | None, targets: set[str] | None) -> WhyLeft:
         """Return the reason that the configuration gives."""
@@ -289,7 +288,7 @@ def _describe_dropped_disk(view: TimelineIndex, start: Interval) -> dict[str, st
     has_taken_disk = bool(migrations) and migrations[0].node != start.node
     if any(disk.kind != "unused" for disk in disks) or has_taken_disk or _was_replaced(view, guest.sid, start.start):
         return {}
-    return {"dropped": "yes", "detached_as": disks[0].key if disks else ""}
+    return {"dropped": "yes", "detached_as": disks[0].key} if disks else {"dropped": "yes"}
 
 
 def _was_replaced(view: TimelineIndex, guest: str, since: Instant | None) -> bool:
