@@ -88,7 +88,7 @@ def select_routine_lines(
     of a guest, or belongs to a storm. So do those of a ticket's periods, and the activity that a report
     can list. A file with few routine lines keeps them all.
     """
-    guests = {number.encode() for number in (*_guests_named_by(ABOUT, scans), *known.locked)}
+    guests = {*_guests_named_by(ABOUT, scans), *map(str.encode, known.locked)}
     moments = {scan.path: FileTimes(scan, clocks[scan.path]) for scan in scans}
     boots = list(_downtimes_before_boots(scans, moments))
     ends = list(_ends_of_logs(scans, moments, node_of_path))
@@ -108,8 +108,7 @@ def select_routine_lines(
     for number, log in logs.items():
         across.add(number, log, nodes[number])
         log.unload()
-    killed = {number.encode() for number in _guests_named_by({"service.oom_killed"}, scans)}
-    across.tasks.apply_limit(guests | killed)
+    across.tasks.apply_limit(guests.union(_guests_named_by({"service.oom_killed"}, scans)))
     places = across.select((*boots, *ends), news)
     by_node = group_by_key((node_of_path.get(scan.path), scan) for scan in scans)
     disk_errors = {node: find_error_times(own, moments) for node, own in by_node.items()}
@@ -243,13 +242,13 @@ def _pids_of_logins(scans: Sequence[ScannedLog]) -> set[bytes]:
     return {record.pid.encode() for scan in scans for record in scan.records if record.kind in _LOGIN_KINDS}
 
 
-def _guests_named_by(kinds: Collection[str], scans: Sequence[ScannedLog]) -> Iterator[str]:
+def _guests_named_by(kinds: Collection[str], scans: Sequence[ScannedLog]) -> Iterator[bytes]:
     """Yield the VMIDs in the events of these kinds."""
     for scan in scans:
         for record in (record for record in scan.records if record.kind in kinds):
             number = record.fields.get("vmid") or record.fields.get("unit", "").removesuffix(".scope")
             if number.isdigit():
-                yield number
+                yield number.encode()
 
 
 def _ends_of_logs(
