@@ -62,7 +62,6 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
     diverged_jobs = _jobs_without_common_snapshot(intervals)
     recoveries = list(_recoveries(view, configuration, intervals))
     last_nodes = {found.sid: found.after for _, found in recoveries}
-    last_nodes |= {sid: guest.current_node for sid, guest in configuration.guests.items()}
     for down, found in recoveries:
         subject = f"guest:{found.sid}@{found.after}"
         end = next((restore.end for restore in tasks_since(view, found.job.vmid, down.end, *RESTORES)), None)
@@ -81,7 +80,7 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         newer_data, traces = _judge_newer_data(view, configuration, found, fields["overwritten"])
         writes, of_last_run = _date_missing_writes(view, found, fields["by"])
         fields |= newer_data | writes
-        fields["moved_back"] = "yes" if _has_moved_back(found, last_nodes[found.sid]) else "no"
+        fields["moved_back"] = "yes" if _has_moved_back(configuration, found, last_nodes[found.sid]) else "no"
         is_next_target = (fields["overwritten"], fields["other_target"]) == ("no", "")
         fields["blocked"] = _is_job_blocked(configuration, found, diverged_jobs) if is_next_target else "unknown"
         fields["outlook"] = _outlook(fields)
@@ -96,9 +95,9 @@ def track(view: TimelineIndex, configuration: Configuration, intervals: Sequence
         yield Interval(subject, "restored", down.end, end, fields, lines)
 
 
-def _has_moved_back(found: RecoveredGuest, last_node: str) -> bool:
-    """Return whether somebody returned the guest to its old node, or it is there in the end."""
-    return found.back_at is not None or last_node == found.before
+def _has_moved_back(configuration: Configuration, found: RecoveredGuest, last_node: str) -> bool:
+    """Return whether somebody returned the guest to its old node, its last recovery did, or it is there in the end."""
+    return found.back_at is not None or last_node == found.before or _is_back_on_own_disks(configuration, found)
 
 
 def _judge_newer_data(

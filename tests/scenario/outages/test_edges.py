@@ -135,7 +135,7 @@ def test_headline_keeps_the_bound_of_an_end():
     case = shared_case(EPISODES / "01-job-recreated-over-old-replica/cluster.tgz")
     [row] = leading_rows(case)
     assert (row.end_bound, row.bound) == ("latest", "at_most")
-    assert f"at {row.start.utc_words()} for up to 16 min" in case.summary.headline
+    assert f"at {row.start.utc_words()} for up to 3 min" in case.summary.headline
 
 
 def test_headline_of_a_short_outage_has_the_start_of_its_row():

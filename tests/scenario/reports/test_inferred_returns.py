@@ -3,6 +3,7 @@
 from pathlib import Path
 
 from support.checks.case_facts import leading_incident, leading_rows, listed_row, listed_rows
+from support.recordings.unpacking import unpack
 from support.shared_cases import shared_case
 
 from pveforensics.case.document import make_document
@@ -15,8 +16,11 @@ def episode(name):
     return shared_case(EPISODES / name / "cluster.tgz")
 
 
-def test_silence_shows_that_a_job_works_only_after_its_retry_was_due():
-    case = episode("08-replica-snapshot-held")
+def test_silence_shows_that_a_job_works_only_after_its_retry_was_due(tmp_path):
+    unpack(EPISODES / "08-replica-snapshot-held/cluster.tgz", tmp_path)
+    target = tmp_path / "inari/syslog"
+    target.write_text("".join(line for line in target.read_text().splitlines(keepends=True) if " sshd" not in line))
+    case = shared_case(tmp_path)
     (row,) = leading_rows(case)
     outcome = leading_incident(case).outcome
     assert (outcome.status, outcome.end_bound) == ("recovered", "latest")

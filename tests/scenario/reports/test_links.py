@@ -89,7 +89,7 @@ def test_a_row_cites_a_line_about_its_subject(episode, subject, line):
 
 
 def test_what_no_line_shows_has_no_link():
-    report = report_of("22-source-rolled-back-with-zfs")
+    report = report_of_recording("guest-firewall-lacks-port")
     assert report.story.outcome.evidence == []
     assert find_statement(report, "effect", "not determined").evidence == []
     assert report_of("29-ordinary-night").story.statements[0].evidence == []

@@ -41,6 +41,8 @@ def test_only_a_job_that_can_run_is_said_to_overwrite_data(newer_data, blocked):
         "node_after": "beta",
         "maybe_copied_at": "",
         "moved_back": "no",
+        "other_target": "",
+        "ran_back_by": "",
     }
     (text,) = _describe_fates([recovery | {"newer_data": newer_data, "blocked": blocked}])
     assert ("overwrites" in text, "destroys" in text) == (blocked != "yes", blocked == "yes")
