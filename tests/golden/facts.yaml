@@ -445,7 +445,7 @@ cluster.ha-start-waits-for-missing-zvol:
   - node:pve1 down (after 2027-01-03T06:42:17, 2027-01-03T06:47:40)
   - vm:100 down (about 2027-01-03T06:42:17, 2027-01-03T06:49:54)
   - vm:103 down (after 2027-01-03T06:42:17, 2027-01-03T06:48:15)
-  - replication:101-0 failing (2027-01-03T06:44:04, by 2027-01-03T06:50:30)
+  - replication:101-0 failing (2027-01-03T06:44:04, by 2027-01-03T06:49:24)
   cause: boot-without-shutdown node:pve1 unknown
   status: recovered 2027-01-03T06:49:54
   status_of_bundle: recovered
