@@ -103,8 +103,7 @@ class _StartWithoutDisk:
             return {}
         is_shown = departure.arrival is MoveKind.HA_RECOVERY and why not in (WhyLeft.MARKED_SHARED, WhyLeft.UNKNOWN)
         name = self._disk.key if self._disk else self._error["volume"] or self._error["named_volume"]
-        dropped = {name or self._storage_id: self._storage_id} if is_dropped else {}
-        dropped |= {disk.key: disk.storage for disk in self._find_dropped(departure.came_from)}
+        dropped = self._storages_of_dropped(departure.came_from, name if is_dropped else None)
         return {
             "left_on": departure.came_from,
             "left_by": departure.arrival.value,
@@ -116,6 +115,11 @@ class _StartWithoutDisk:
             "dropped_disks": " ".join(dropped),
             "dropped_storage": only_name(set(dropped.values())),
         }
+
+    def _storages_of_dropped(self, home: str, lacked: str | None) -> dict[str, str]:
+        """Return the storage of each disk that the guest gave up. `lacked` is that of the error, if it is one."""
+        own = {} if lacked is None else {lacked or self._storage_id: self._storage_id}
+        return own | {disk.key: disk.storage for disk in self._find_dropped(home)}
 
     def _has_begun(self, stay: Stay) -> bool:
         last_us = (self._task.end or self._at).us + _LOGGED_LATE_US if stay.node == self._node else self._at.us
