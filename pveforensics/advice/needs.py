@@ -30,5 +30,7 @@ class Need(Struct, frozen=True, eq=False):
     is_collected: bool = False
     """Whether the collected state still shows it, however long ago its findings were last logged."""
     unsaved: UnsavedData | None = None
+    alternative: str = ""
+    """A procedure with the same facts that the reader can choose instead."""
     check: "Need | None" = None
     """What is printed in place of the repair, because the bundle does not show whether that is still needed."""

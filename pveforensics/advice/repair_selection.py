@@ -43,7 +43,8 @@ def select_repairs(
     chosen += [repair for repair in planned if repair.stage is RepairStage.DATA]
     shown = _with_related(chosen, planned)
     shown.update(_later_starts(shown, planned))
-    goals = {repair.goal for repair in planned if repair.id in shown}
+    # The alternative to a follow-up is never pressing.
+    goals = {repair.goal for repair in _without_leftovers(planned) if repair.id in shown}
     return tuple(replace(repair, immediate=repair.id in shown or repair.alternative_to in goals) for repair in repairs)
 
 

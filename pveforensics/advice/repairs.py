@@ -34,6 +34,7 @@ from pveforensics.advice.states.leftovers import find_leftovers
 from pveforensics.advice.states.matched_rules import find_matched_needs
 from pveforensics.advice.states.rejoining import guard_facts
 from pveforensics.advice.states.remaining_causes import find_remaining_causes
+from pveforensics.advice.states.replicas import find_saved_data
 from pveforensics.advice.states.storage_leftovers import find_storage_leftovers
 from pveforensics.advice.states.surviving_replicas import offer_replicas
 from pveforensics.advice.states.undo import GUEST_OPTION, UNDOS, find_undos, prefer_undos
@@ -90,6 +91,8 @@ class RepairPlanner:
         needs += attempt(notes, (), find_leftovers, context, needs, loss=_LOSS) if is_safe else ()
         needs += attempt(notes, (), find_storage_leftovers, context, loss=_LOSS)
         needs += attempt(notes, (), find_remaining_causes, context, needs, loss=_LOSS)
+        # This comes last, because any earlier need of a guest holds up its other follow-ups.
+        needs += attempt(notes, (), find_saved_data, context, loss=_LOSS)
         needs = combine_needs(_complete(needs, context), self._corrections)
         needs = list(add_storage_checks(needs, needs, context))
         starts = add_storage_checks(_complete(adapt_starts_to_addresses(starts, self._view), context), needs, context)
@@ -274,7 +277,9 @@ class _Plan:
     def write_alternatives(self, alternatives: Iterable[tuple[Need, Need]]) -> Iterator[Repair]:
         """Yield the repair for each need that can replace another. It begins at the end of the logs, like the plan."""
         case = self._context.case
-        for need, replaced in alternatives:
+        with_choice = (need for draft in self._drafts for need in draft.needs if need.alternative)
+        choices = ((replace(need, procedure=need.alternative), need) for need in with_choice)
+        for need, replaced in (*alternatives, *choices):
             usual = next((draft for draft in self._drafts if replaced in draft.needs), None)
             # A finding that forbids reconnecting the nodes shows that they are running.
             if usual is None or usual.writer.unfinished:

@@ -28,6 +28,7 @@ tested:
   limits: >-
     The check for data, its skip and the rename also ran on OpenZFS 2.1.11 for a VM and a container, with the data
     still there, only in an unsent snapshot, and overwritten. Each run of the job was typed as its ZFS commands there.
+    With the data still there, both copies also survived two runs by the replication code of Proxmox VE 8.4.
   stopped_when: the job was still syncing
 steps:
   - {include: hold-replication}
@@ -51,8 +52,6 @@ steps:
     text: Turn failback on again once the jobs of all guests in the group are enabled again. This starts the migration to {target}.
     on: "{source}"
     command: ha-manager groupset {failback_group} --nofailback 0
-  - role: change
-    text: If you have renamed disks, copy the data that you need from the `old-` volumes on {target} before you destroy them.
 examples:
   - name: the old node is still down, and the guest has several disks
     base: recovered-onto-replica

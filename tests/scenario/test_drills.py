@@ -56,7 +56,7 @@ def test_a_node_is_guarded_once_by_a_repair_that_the_others_require():
     save, *others = recording_case("collected-before-fence").repairs
     guards = [repair.id for repair in (save, *others) for step in repair.steps if step.command == "pvesr list"]
     assert guards == [save.id]
-    assert [save.id in repair.requires for repair in others] == [True, True]
+    assert [save.id in repair.requires for repair in others if not repair.alternative_to] == [True, True, True]
 
 
 def test_the_chain_is_checked_before_a_firewall_rule_is_added():

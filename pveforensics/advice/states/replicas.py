@@ -3,7 +3,7 @@
 A job gets the procedure of only the first of these states, because running it would destroy what the first one saves.
 """
 
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import NamedTuple
 
@@ -26,8 +26,15 @@ from pveforensics.history.jobs.replication import last_failure_of_job
 from pveforensics.incidents.endings.unconfirmed_jobs import find_good_runs, find_unrepaired_divergences
 from pveforensics.model import Finding, GuestState, Interval, NodeState
 from pveforensics.model.newer_data import IN_DOUBT, NewerData
+from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.reasons import ssh_target
-from pveforensics.setup.collected.replica_names import name_aside, replaceable_datasets, set_aside_datasets
+from pveforensics.setup.collected.replica_names import (
+    name_aside,
+    name_clone,
+    renamed_together,
+    replaceable_datasets,
+    set_aside_datasets,
+)
 from pveforensics.timebase import FOREVER_US
 
 OWN_DATA_RULES = (
@@ -81,10 +88,18 @@ def find_replica_needs(context: StateContext) -> Iterator[Need]:
         if save.facts["lacks_quorum"] and save.facts["enabled_jobs"]:
             yield from _needs_of_scheduler(save)
         yield save
+        if save.facts["disks"]:
+            yield replicas.need_to_read(route, save.facts, save.findings)
     for need in replicas.needs_to_resume({job for route in at_risk for job in route.jobs}):
         yield replace(need, findings=(*need.findings, *by_job.pop(need.subject, ())))
     for job, of_job in by_job.items():
         yield from replicas.needs_to_sync(job, of_job)
+
+
+def find_saved_data(context: StateContext) -> Iterable[Need]:
+    """Return the need to read each guest's newer data that has already been saved."""
+    findings = context.open_findings("newer-data-set-aside")
+    return _ReplicaStates(context).needs_after_rename(findings) if findings else ()
 
 
 def _needs_of_scheduler(save: Need) -> Iterator[Need]:
@@ -256,6 +271,24 @@ class _ReplicaStates:
         unresolved = (finding for finding in losses if not self._context.gate.is_shown_working(finding))
         return group_by_key((node, finding) for finding in unresolved for node in finding.nodes[:1])
 
+    def needs_after_rename(self, findings: Sequence[Finding]) -> Iterator[Need]:
+        """Yield a need for each guest whose saved disks are known by name, unless it is on their node again."""
+        for finding in findings:
+            for fields in (recovery.fields for recovery in matches_of([finding], "back")):
+                guest, target = fields["guest"], fields["node_before"]
+                route = ReplicaRoute(guest, (fields["jobid"],), self._context.node_of(guest), target)
+                asides = renamed_together(self._configuration.listing(target), fields["saved_in"])
+                if asides and route.source not in ("", target):
+                    yield self.need_to_read(route, self._facts(route) | _facts_of_disks(asides), (finding,))
+
+    def need_to_read(self, route: ReplicaRoute, known: RepairFacts, findings: Sequence[Finding]) -> Need:
+        """Return the need to use saved disks. The guest is on the source by then, even if it still awaits recovery."""
+        facts = {**known, "node": route.source}
+        facts["all_jobs"] = [job.id for job in self._configuration.jobs_of(str(known["vmid"]))]
+        facts["nodes_with_disks"] = sort_names((route.source, route.target, *self._context.replica_nodes(route.guest)))
+        subject = f"{route.guest} on {route.target}"
+        return Need("read-saved-data", subject, facts, findings, (route.guest,), alternative="return-to-saved-data")
+
     def needs_to_resume(self, jobs_at_risk: Container[str]) -> Iterator[Need]:
         """Yield the jobs that are still disabled although their replica has been set aside, as by an interrupted repair."""
         for risk in self._context.open_findings("replication-switched-off"):
@@ -346,7 +379,6 @@ class _ReplicaStates:
         return at_end.is_unavailable or (at_end.state is NodeState.UNKNOWN and node in self._losses)
 
     def _facts(self, route: ReplicaRoute) -> dict[str, Fact]:
-        datasets = self._datasets(route)
         listing = self._configuration.listing(route.target)
         lacks_quorum = route.source in self._context.without_quorum
         return {
@@ -366,8 +398,7 @@ class _ReplicaStates:
             # Without quorum, the job can be disabled only after the repair of the cluster has brought the target back.
             "brings_target_back": self._is_down(route.target) and not lacks_quorum,
             "awaits_recovery": route.awaits_recovery,
-            "datasets": datasets,
-            "disks": [{"dataset": dataset, "aside": name_aside(listing, dataset)} for dataset in datasets],
+            **_facts_of_disks({dataset: name_aside(listing, dataset) for dataset in self._datasets(route)}),
         }
 
     def _may_run(self, job: str) -> bool:
@@ -419,6 +450,11 @@ class _ReplicaStates:
             return not self._configuration.whole
         values = (setting.state.lower() for setting in settings if setting.subject.endswith(_REBALANCING_KEYS))
         return any(value not in ("0", "no", "off", "false") for value in values)
+
+
+def _facts_of_disks(asides: Mapping[str, str]) -> dict[str, Fact]:
+    disks = [{"dataset": dataset, "aside": aside, "clone": name_clone(aside)} for dataset, aside in asides.items()]
+    return {"datasets": list(asides), "saved": list(asides.values()), "disks": disks}
 
 
 def _facts_of_cause(job: str, cause: str, findings: Sequence[Finding]) -> dict[str, Fact]:

@@ -27,6 +27,8 @@ _FIX_OF_START_ERROR = "guest-start-error"
 _OFFLINE_STORAGE = "storage-offline"
 _REPAIRS_BEFORE_STARTS = ("services-down", "requirement-mount")
 _START_AT_BOOT = "leftover-no-autostart"
+_END_OF_RESCUE = "read-saved-data"
+"""The goal of saving the data stands for this procedure, which must not displace another follow-up."""
 
 
 class FollowUp(NamedTuple):
@@ -164,7 +166,7 @@ def _without_general(tests: Iterator[FollowUp], sequence: schema.EventSequence) 
 
 
 def _find_repairs(report: ReportContent, findings: set[str]) -> list[schema.Repair]:
-    planned = (repair for repair in report.doc.repairs if not repair.alternative_to)
+    planned = (each for each in report.doc.repairs if not each.alternative_to and each.procedure != _END_OF_RESCUE)
     return [repair for repair in planned if not findings.isdisjoint(repair.findings)]
 
 

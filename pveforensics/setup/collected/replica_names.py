@@ -8,6 +8,7 @@ from pveforensics.setup.parts import Guest, NodeDatasets
 
 # Proxmox VE owns every volume with such a name (pve-storage:src/PVE/Storage/ZFSPoolPlugin.pm).
 _OWNED = LazyPattern(r"(?:vm|base|subvol|basevol)-(?P<vmid>\d+)-")
+_ASIDE = LazyPattern(r"/(?P<prefix>old-(?:\d+-)?)(?:vm|subvol)-\d+-")
 
 
 def name_aside(listing: NodeDatasets, dataset: str) -> str:
@@ -16,6 +17,23 @@ def name_aside(listing: NodeDatasets, dataset: str) -> str:
     prefixes = itertools.chain(["old"], (f"old-{number}" for number in itertools.count(2)))
     candidates = (f"{pool}/{prefix}-{name}" for prefix in prefixes)
     return next(aside for aside in candidates if aside not in listing.datasets and aside not in listing.snapshots)
+
+
+def name_clone(aside: str) -> str:
+    """Return the name for a clone of a dataset that was set aside. No part of it reads like the name of a disk."""
+    pool, _, name = aside.rpartition("/")
+    return pool + "/" + _OWNED.sub(r"clone-\g<vmid>-", name, count=1)
+
+
+def renamed_together(listing: NodeDatasets, saved: str) -> dict[str, str]:
+    """Return the new name of each dataset that was set aside with the prefix of the `saved` ones, if they share one."""
+    stems = {found[0]: found["prefix"] for found in _ASIDE.finditer(saved)}
+    if len(stems) != 1:
+        return {}
+    stem, prefix = stems.popitem()
+    # A return to the saved disks leaves the ones that they have replaced.
+    asides = (name for name in {*listing.datasets, *listing.snapshots} if stem in name and "-replaced" not in name)
+    return {aside.replace(stem, stem.replace(prefix, "")): aside for aside in sorted(asides)}
 
 
 def replaceable_datasets(configuration: Configuration, guest: Guest, job: str, source: str, target: str) -> list[str]:

@@ -88,7 +88,8 @@ def commands_before_the_rename(case):
 def test_two_replicas_of_one_guest_are_both_saved():
     jobs = "local: 100-0\n\ttarget beta\n\tsource alpha\n\nlocal: 100-1\n\ttarget gamma\n\tsource alpha\n"
     files = {**with_replica("8M"), "gamma/zfs-list.txt": listing("2M", SNAPSHOT.replace("100-0", "100-1"))}
-    [repair] = analyzed({**files, "alpha/etc/pve/replication.cfg": jobs}, "replicated-ha-guest").repairs
+    case = analyzed({**files, "alpha/etc/pve/replication.cfg": jobs}, "replicated-ha-guest")
+    repair, _ = (repair for repair in case.repairs if not repair.alternative_to)
     assert [step.node for step in repair.steps if "zfs rename" in str(step.command)] == ["beta", "gamma"]
 
 
@@ -116,7 +117,7 @@ def test_a_job_is_disabled_instead_if_its_replica_has_data_of_its_own(replica):
     case = analyzed(with_replica(*replica), "replicated-ha-guest")
     assert "pvesr disable 100-0" in commands(case)
     assert RUN_JOB not in commands(case)
-    assert procedures(case) == ["newer-data-on-replica"]
+    assert procedures(case) == ["newer-data-on-replica", "read-saved-data", "return-to-saved-data"]
     assert "pvesr enable 100-0" not in commands_before_the_rename(case)
 
 

@@ -280,7 +280,8 @@ def test_a_new_report_enables_the_job_that_an_interrupted_repair_left_disabled(p
         "alpha/zfs-list.txt": f"NAME  USED  AVAIL  REFER  MOUNTPOINT\n{dataset}  1G  100G  1G  -\n",
     }
     example = RepairExample("interrupted", fires=True, base="recovered-onto-replica", files=files)
-    commands = commands_of(case_of_example(example, shipped_pack()))
+    repairs = case_of_example(example, shipped_pack()).repairs
+    commands = [step.command or "" for repair in repairs if not repair.alternative_to for step in repair.steps]
     assert "pvesr enable 100-0" in commands
     assert any("zfs rename" in command for command in commands) is not bool(prefix)
 

@@ -314,7 +314,7 @@ def test_logins_decide_no_status_fold_or_step(name):
     ids=["likely gone", "no sign of a run"],
 )
 def test_the_job_is_disabled_first_for_a_reason_that_fits_the_state_of_the_data(files, reason):
-    (repair,) = case(files).repairs
+    repair, _ = (repair for repair in case(files).repairs if not repair.alternative_to)
     assert repair.steps[0].command == "pvesr disable 100-0"
     assert reason in repair.steps[0].text
     assert [step.command for step in repair.steps].count("pvesr disable 100-0") == 1
