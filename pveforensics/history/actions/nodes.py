@@ -7,7 +7,7 @@ from msgspec.structs import replace
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.resources import resource_on
-from pveforensics.history.nodes.boot_ends import FINAL
+from pveforensics.history.nodes.boot_ends import COMPLETE
 from pveforensics.history.nodes.daemon_stops import DaemonStop, daemon_stops
 from pveforensics.history.storage.named_storages import storages_mounted_by, unmounted_path
 from pveforensics.index.by_node import remembered
@@ -145,7 +145,7 @@ def _between_boots(view: TimelineIndex, boot: Boot, following: Boot | None) -> I
         if message := event.fields.get("reason"):
             action = replace(action, detail=f"with the message “{message}”")
         if is_reboot:
-            final_lines = view.events_between(boot.node, at.us, _span_us(boot)[1], *FINAL)
+            final_lines = view.events_between(boot.node, at.us, _span_us(boot)[1], *COMPLETE)
             action = replace(action, verb=Verb.REBOOT, end=boot.next_start, is_unconfirmed_reboot=not final_lines)
         yield action
     if following and following.start and not is_reboot:

@@ -58,6 +58,8 @@ _Traces = dict[str, tuple[Evidence, ...]]
 _MARKS = read_table(__file__, "shutdown_marks.toml")
 CLEAN: dict[str, float] = _MARKS["worth"]
 FINAL, DAEMONS, ORDERS = (frozenset(_MARKS[name].split()) for name in ("final", "daemons", "orders"))
+COMPLETE = FINAL | {"corosync_stopped"}
+"""After these lines, a shutdown has no guest left to interrupt."""
 _MERE_REQUESTS = frozenset(_MARKS["mere_requests"].split())
 _DAEMON_MARKS = frozenset((*_MARKS["daemons"].split(), DAEMON_STOP))
 _UNDONE_BY: dict[str, str] = _MARKS["undone_by"]
@@ -370,7 +372,7 @@ def _is_shutdown_complete(
         return True
     # rsyslog is among the first to stop, so its exit is final only if the journal does not continue after it.
     last_kinds = {e.kind for at, e in marks if e.kind != "rsyslog_stopped" or end.us - at.us <= 15 * SECOND}
-    if not last_kinds.isdisjoint({*FINAL, "corosync_stopped"}):
+    if not last_kinds.isdisjoint(COMPLETE):
         return True
     # A text log ends before corosync stops, but the peers log that the node left.
     return life.next_at is not None and has_left_cleanly(view, life.node, marks[0][0].us, life.next_at.us - 1)

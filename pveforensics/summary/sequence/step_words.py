@@ -185,7 +185,7 @@ def _what_followed(steps: _Step, reason: str) -> str:
     if first.action.is_idle_stop:
         return "The guest was already down."
     if first.action.is_unconfirmed_reboot and first.result is ActionResult.UNKNOWN:
-        return "The log ends before the shutdown was complete, so the node may have been reset."
+        return "The log does not show whether the shutdown finished."
     if any(judged.is_harmful for judged in steps):
         return "This made the outage worse."
     if first.result is ActionResult.NO_EFFECT:

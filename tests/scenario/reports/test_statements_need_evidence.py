@@ -27,6 +27,24 @@ def test_a_reboot_needs_the_end_of_its_shutdown(name, is_unconfirmed):
     assert reboots[-1].is_unconfirmed_reboot == is_unconfirmed
 
 
+@pytest.mark.parametrize(
+    ("last_line", "is_unconfirmed"),
+    [
+        ("corosync[1686]:   [MAIN  ] Corosync Cluster Engine exiting normally", False),
+        ("systemd[1]: Stopping pve-guests.service - PVE guests...", True),
+    ],
+)
+def test_a_text_log_shows_a_reboot_once_corosync_has_stopped(last_line, is_unconfirmed):
+    log = f"""\
+Mar 14 02:00:00 alpha systemd-logind[700]: System is rebooting.
+Mar 14 02:00:10 alpha {last_line}
+Mar 14 02:00:11 alpha systemd[1]: Stopping rsyslog.service - System Logging Service...
+Mar 14 02:03:00 alpha kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP
+"""
+    actions = case({"alpha/var/log/syslog": log}).history.actions
+    assert [action.is_unconfirmed_reboot for action in actions if action.verb == "reboot"] == [is_unconfirmed]
+
+
 @pytest.mark.parametrize(("second", "status", "failures"), [(500, 500, 2), (500, 596, 1), (200, 500, 1)])
 def test_a_refused_request_is_one_failed_attempt(second, status, failures):
     request = {"user": "ada@pve", "method": "POST", "path": "nodes/alpha/qemu/100/status/start", "status": status}
