@@ -16,7 +16,7 @@ from pveforensics.history.guests.backup_processes import backup_at, backups_with
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.jobs.tasks import upid_of
 from pveforensics.history.nodes.states import state_at, unproven_fence, was_up_when_lost, went_down
-from pveforensics.history.operations.decide import aborted_arrivals, operations_by_upid
+from pveforensics.history.operations.decide import aborted_arrivals, failed_arrivals, operations_by_upid
 from pveforensics.history.operations.logged_tasks import CHANNELS
 from pveforensics.history.operations.record import Channel, GuestRequest
 from pveforensics.index.by_node import remembered
@@ -229,6 +229,8 @@ def _change_of_task(view: TimelineIndex, at: Instant, event: Event) -> GuestChan
         task = operations_by_upid(view).get(upid_of(event.fields))
         to = _order_of(task) if task else ""
         what = GuestChangeKind.ORDER if to else None
+    elif upid_of(event.fields) in failed_arrivals(view):
+        what, to = GuestChangeKind.MOVE_ABORTED, ""
     else:
         what = outcome_of_task(kind, event.fields.get("status", ""))
         to = _starter_of(CHANNELS.get(event.program)) if what == GuestChangeKind.STARTED else ""

@@ -30,6 +30,7 @@ from pveforensics.history.jobs.tasks import (
     upid_of,
     when_overtaken,
 )
+from pveforensics.history.operations.decide import failed_arrivals
 from pveforensics.index.by_node import first_lines, for_every_node, remembered
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import is_after_window
@@ -115,7 +116,7 @@ def _logs_without_end(view: TimelineIndex, node: str) -> Iterator[Interval]:
 def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
     """Yield each failed task from its start to its failure. The interval has no end if that time is unknown."""
     failures = []
-    for task in filter(_has_failed, tasks_of_node(view, node)):
+    for task in _separate_failures(view, node):
         failure = replace(task, start=_start_on_clock_of_end(view, task))
         if task.type == "vzdump":
             failure = _with_lines_of_backup(view, failure)
@@ -130,6 +131,12 @@ def _failed_tasks(view: TimelineIndex, node: str) -> Iterator[Interval]:
     parts = [part for failure in _join_guest_backup_logs(failures) for part in _split_by_error(view, failure)]
     for failure in (*parts, *_later_errors_without_task(view, node, parts)):
         yield _failure_interval(failure, _guests_of_undated_errors(view, node))
+
+
+def _separate_failures(view: TimelineIndex, node: str) -> Iterator[NodeTask]:
+    """Return the failed tasks without the starts for a live migration. That has their error, and its VM keeps running."""
+    arrivals = set(failed_arrivals(view).values())
+    return (task for task in tasks_of_node(view, node) if _has_failed(task) and task.upid not in arrivals)
 
 
 def _with_error_of_target(view: TimelineIndex, migration: NodeTask) -> NodeTask:
@@ -600,6 +607,8 @@ def _successful_retry(view: TimelineIndex, task: NodeTask, failed_at: Instant) -
     successes = _successes_by_id(view, task.node).get(task.tid)
     if successes is None or not (task.tid or task.type in TASK_TABLE["retries"]["types_without_id"]):
         return None
+    if task.type == "qmigrate" and _missing_disk(task.reason):
+        return None  # An offline migration succeeds even if its target still lacks the disk.
     previous = successes.last_until(failed_at.us)
     if task.type in REPLACING_TASKS and previous is not None and previous.type in STOPPING_TASKS:
         return None  # The guest had been stopped for it, and so stayed down for longer.

@@ -34,20 +34,34 @@ def all_operations(view: TimelineIndex) -> Sequence[GuestRequest]:
 
 @remembered
 def aborted_arrivals(view: TimelineIndex) -> Mapping[tuple[str, str], Sequence[tuple[GuestRequest, GuestRequest]]]:
-    """Return by VM and node the start and the stop of each process for a migration that only its target has logged.
+    """Return by VM and node the start and the stop of each process for a migration that it could not take over.
 
-    The source stops that process with `qm` when it gives up, and the VM keeps running where it was.
+    Its start failed, or only the target has logged the migration. The source stops that process with `qm` when it gives
+    up, and the VM keeps running where it was (qemu-server:src/PVE/QemuMigrate.pm, phase2_cleanup).
     """
     tasks = (task for task in _decided_tasks(view) if task.type in _ARRIVAL_TASKS)
     arrivals = []
     for (guest, node), own in group_by_key(((task.guest, task.node), task) for task in tasks).items():
         for start, stop, following in zip_longest(own, own[1:], own[2:]):
+            if _is_failed_arrival(start):
+                arrivals.append(((guest, node), (start, stop if stop and stop.parent is start.parent else start)))
             if not start.is_incoming or start.parent or stop is None or not _may_be_abort(stop):
                 continue
             has_not_arrived = following.is_incoming if following else setup_of(view).last_nodes.get(guest, node) != node
             if has_not_arrived:
                 arrivals.append(((guest, node), (start, stop)))
     return dict(group_by_key(arrivals))
+
+
+@remembered
+def failed_arrivals(view: TimelineIndex) -> Mapping[str, str]:
+    """Return the UPID of each failed start on the target of a live migration, by the UPID of that migration."""
+    return {task.parent.upid: task.upid for task in _decided_tasks(view) if task.parent and _is_failed_arrival(task)}
+
+
+def _is_failed_arrival(task: GuestRequest) -> bool:
+    is_of_failed_migration = task.parent is not None and task.parent.type == "qmigrate" and task.parent.has_failed
+    return task.type == "qmstart" and task.has_failed and is_of_failed_migration
 
 
 def _may_be_abort(task: GuestRequest) -> bool:
