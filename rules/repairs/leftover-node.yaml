@@ -15,6 +15,14 @@ steps:
     command: timeout -k 5 20 pvesm status; ip -br link show type bridge
     expect: each of those storages is `active`, and each of those bridges is listed.
     otherwise: Stop. A container that cannot start on {home} stays down after its migration.
+  # A directory is also active while its share is not mounted, or if it is only marked as shared.
+  - role: check
+    text: Check that {home} has the disks of {every_guest}.
+    on: "{home}"
+    each: marked_storages
+    command: timeout -k 5 20 pvesm list {item} --vmid {vmid}
+    expect: the output lists the disks on that storage.
+    otherwise: Stop. A migration does not copy the disks on a storage that is marked as shared.
   - role: change
     when: is_vm
     text: Migrate {every_guest}.

@@ -14,9 +14,11 @@ from pveforensics.history.actions.cluster import MAINTENANCE_MODE
 from pveforensics.history.actions.resources import vmids_in
 from pveforensics.history.cluster.ha_daemons import still_disarmed
 from pveforensics.history.episodes import is_stopping
+from pveforensics.history.guests.stays import last_running_stay
 from pveforensics.history.jobs.tasks import storage_of_backup_job
 from pveforensics.history.nodes.daemon_stops import lines_of_daemons
 from pveforensics.incidents.causes.prerequisites import prerequisites_of_fault
+from pveforensics.incidents.failures import is_failed_start
 from pveforensics.incidents.option_effects import OPTION_GROUPS
 from pveforensics.incidents.record import AssessedIncident
 from pveforensics.model import ClosedBy, Finding, GuestState, NodeState, RepairStage, Status, join_names
@@ -26,7 +28,7 @@ from pveforensics.model.incidents import LOSSLESS
 from pveforensics.setup.backup_scopes import scope_of_options
 from pveforensics.setup.dependencies.listings import listing_of, sections_of
 from pveforensics.setup.dependencies.units import listed_service
-from pveforensics.setup.parts import is_set
+from pveforensics.setup.parts import ALWAYS_SHARED, is_set
 from pveforensics.setup.service_table import AUTOSTART
 from pveforensics.setup.versions.collected_versions import current_versions
 from pveforensics.setup.versions.settings import CLUSTER_FIREWALL, STORAGE_CFG, UNSET, FileId
@@ -168,15 +170,27 @@ def _moved_guests(context: StateContext) -> Iterator[_Override]:
     configuration = context.configuration
     online = context.nodes_in(NodeState.ONLINE)
     for guest, action in _last_actions(context, ResourceKind.GUEST, Verb.MIGRATE, Verb.MOVE):
-        earlier = [down for down in context.index.outages_of(guest) if down.down_from and down.down_from <= action.at]
-        was_down = earlier and earlier[-1].down_to and action.at <= earlier[-1].down_to
-        # A guest that worked again and was then stopped for its move did not flee from the failure.
-        home = earlier[-1].node_before if was_down and earlier[-1].incident else ""
+        home = _node_left_in_failure(context, guest, action.at)
         if guest not in configuration.guests or home not in online or home == context.node_of(guest):
             continue
-        storages = map(configuration.storage, configuration.guests[guest].storages)
+        storages = list(map(configuration.storage, configuration.guests[guest].storages))
         if all(storage and storage.shared for storage in storages):
-            yield _Override("leftover-node", guest, action.at, {**context.guest_facts(guest), "home": home}, [guest])
+            marked = [storage.id for storage in storages if storage and storage.type not in ALWAYS_SHARED]
+            facts = {**context.guest_facts(guest), "home": home, "marked_storages": marked}
+            yield _Override("leftover-node", guest, action.at, facts, [guest])
+
+
+def _node_left_in_failure(context: StateContext, guest: str, moved: Instant) -> str:
+    """Return the node on which a guest had run until it was down and fled from a failure, or an empty string."""
+    earlier = [down for down in context.index.outages_of(guest) if down.down_from and down.down_from <= moved]
+    down = earlier[-1] if earlier else None
+    # A guest that worked again and was then stopped for its move did not flee from the failure.
+    if down is None or not down.incident or down.down_to is None or down.down_to < moved:
+        return ""
+    ran = last_running_stay(context.view, guest, moved)
+    cause = context.index.findings.get(down.caused_by or "")
+    has_failed_elsewhere = cause is not None and is_failed_start(cause) and down.node_before not in cause.nodes
+    return ran.node if ran and ran.node == down.node_before and not has_failed_elsewhere else ""
 
 
 def _restored_guests(context: StateContext) -> Iterator[_Override]:

@@ -111,8 +111,17 @@ def _kind_without_change(
 
 
 def _kind_after_refusal(view: IncidentView, steps: Sequence[JudgedAction]) -> FixKind:
-    """Return that a correction left no trace, unless the return of a node or a listed step can explain the success."""
-    return FixKind.UNKNOWN if view.head.is_node_end or _find_cleared_obstacles(steps) else FixKind.UNSEEN_CORRECTION
+    """Return that a correction left no trace, unless another node or a listed step can explain the success."""
+    is_explained = view.head.is_node_end or _find_cleared_obstacles(steps) or _has_started_elsewhere(view, steps)
+    return FixKind.UNKNOWN if is_explained else FixKind.UNSEEN_CORRECTION
+
+
+def _has_started_elsewhere(view: IncidentView, steps: Sequence[JudgedAction]) -> bool:
+    """Return whether guests came back only on nodes that had refused no start, so that the fault may still be there."""
+    refusing = {node for failure in view.problems if is_failed_start(failure) for node in failure.nodes}
+    endings = (step.action for step in steps if step.result is ActionResult.ENDED)
+    hosts = {action.node for action in endings if action.guest and action.verb is Verb.START}
+    return bool(refusing and hosts) and refusing.isdisjoint(hosts)
 
 
 def _find_cleared_obstacles(steps: Sequence[JudgedAction]) -> list[JudgedAction]:
