@@ -1346,12 +1346,21 @@
   only_related: true
   because: HA tried to start a guest of the lost node
 
-- causes: ha_replication_mismatch
+- causes: [ha_replication_mismatch, storage_failure]
   cause_rules: started-without
   effects: [ha_failure, task_failure]
   shared: guest
   within: 2h
   because: a guest cannot start on a node that does not have its disk
+
+- causes: [ha_replication_mismatch, storage_failure]
+  cause_rules: started-without
+  effects: task_failure
+  effect_rules: migration-failed
+  shared: line
+  logged_late: 30m
+  only_related: true
+  because: a live migration of the same guest had failed for lack of the same disk
 
 - causes: ha_replication_mismatch
   cause_rules: started-without

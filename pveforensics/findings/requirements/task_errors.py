@@ -79,7 +79,9 @@ class TaskError(Struct, frozen=True):
         if resource.kind is ResourceKind.VOLUME:
             storage, _, volume = name.partition(":")
             # Disks on different storages can have the same name.
-            stated_storages = re.findall(rf"(?<![\w/.-])([A-Za-z][\w.-]*):{re.escape(volume)}(?![\w-])", self.reason)
+            stated_storages = re.findall(
+                rf"(?<![\w/.-])([A-Za-z][\w.-]*):(?:\d+/)?{re.escape(volume)}(?![\w-])", self.reason
+            )
             if stated_storages:
                 return storage in stated_storages
             name = volume.rpartition("/")[2]

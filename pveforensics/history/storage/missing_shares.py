@@ -16,7 +16,7 @@ from pveforensics.index.row_times import newest_time
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import ClosedBy, Ending, Evidence, Interval
 from pveforensics.setup.dated import setup_of
-from pveforensics.setup.parts import Disk
+from pveforensics.setup.parts import Disk, Storage
 from pveforensics.sources.task_types import REBOOTING_TASKS, STOPPING_TASKS
 from pveforensics.timebase import FOREVER_US, SECOND, Instant, Meaning
 
@@ -76,6 +76,19 @@ def _signs_of_systemd(view: TimelineIndex, node: str, offline: Sequence[Interval
         elif unit.endswith(".mount"):
             errors = (line for state in unnamed.around(at, _SAME_ATTEMPT_US) for line in state.evidence[:1])
             yield _path_of_unit(unit), _MountSign(at, False, (*event.evidence[:1], *errors))
+
+
+def find_failed_mount(view: TimelineIndex, node: str, storage: Storage, at: Instant) -> str:
+    """Return the mount unit of a storage if that had failed earlier in the same boot, and no later mount is logged."""
+    path = storage.directory
+    lines = view.events_between(node, view.booted_us(node, at), at.us, "storage.mount_changed", "service.failed")
+    for _, event in reversed(lines):
+        unit = event.fields.get("unit", "")
+        if unit.endswith(".mount") and f"{path}/".startswith(f"{_path_of_unit(unit)}/"):
+            return unit
+        if event.fields.get("done") == "Mounted" and f"{path}/".startswith(f"{path_of_mount(event)}/"):
+            break
+    return ""
 
 
 def _span_of(state: Interval) -> Span | None:

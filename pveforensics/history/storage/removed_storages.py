@@ -266,7 +266,7 @@ def mark_explained_needs(tracked: Sequence[Interval], states: Sequence[Interval]
     """Return the states with the needs for destroyed storages and left disks as reported. They would hide the cause."""
     losses = (loss for loss in tracked if loss.qualified_state == "storage.destroyed" and loss.end is None)
     destroyed = {(loss.node, loss.fields["storage"]) for loss in losses}
-    starts = (task for task in tracked if task.qualified_state == "task.failed" and task.fields.get("left_on"))
+    starts = (task for task in tracked if task.qualified_state == "task.failed" and task.fields.get("left_storage"))
     stranded = {(start.node, start.fields["guest"], start.fields["left_storage"]) for start in starts}
 
     def is_explained(need: Interval) -> bool:

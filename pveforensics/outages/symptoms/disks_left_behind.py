@@ -11,6 +11,7 @@ from pveforensics.history.actions.commands import commands_on
 from pveforensics.history.guests.guest_changes import RECOVERY_US
 from pveforensics.history.guests.moves import MIGRATION_TASKS, MoveKind, moves_of
 from pveforensics.history.guests.stays import Stay, last_running_stay, stays_of
+from pveforensics.history.storage.missing_shares import find_failed_mount
 from pveforensics.index.by_node import sort_times_by_name
 from pveforensics.index.sorted_times import SortedTimes
 from pveforensics.index.timeline_index import TimelineIndex
@@ -38,6 +39,7 @@ class WhyLeft(StrEnum):
     UNKNOWN = ""
     LOCAL = "local"
     MARKED_SHARED = "marked_shared"
+    MARKED_OR_UNMOUNTED = "marked_or_unmounted"
     RESTRICTED = "restricted"
     NO_JOB = "no_job"
     EXCLUDED = "excluded"
@@ -94,14 +96,15 @@ class _StartWithoutDisk:
         if not away or self._is_storage_at_fault(storage):
             return {}
         skips_migration = storage is not None and self._was_marked_shared(storage, away)
+        if skips_migration and (unit := self._find_failed_mount(storage)):
+            return {"failed_mount": unit, "left_storage": self._storage_id}
         departure = self._find_departure(away, skips_migration=skips_migration)
         if departure is None:
             return {}
         targets = self._replication_targets(departure, away[-1])
-        why = WhyLeft.MARKED_SHARED if skips_migration else self._explain(storage, targets)
+        why = self._explain_option_shared() if skips_migration else self._explain(storage, targets)
         if why is WhyLeft.NO_REPLICA and self._error["lacks"] in ("pool", "vg"):
             return {}
-        is_shown = departure.arrival is MoveKind.HA_RECOVERY and why not in (WhyLeft.MARKED_SHARED, WhyLeft.UNKNOWN)
         name = self._disk.key if self._disk else self._error["volume"] or self._error["named_volume"]
         dropped = self._storages_of_dropped(departure.came_from, name if is_dropped else None)
         return {
@@ -110,7 +113,7 @@ class _StartWithoutDisk:
             "left_disk": name,
             "left_storage": self._storage_id,
             "left_why": why.value,
-            "left_basis": "shown" if is_shown else "likely",
+            "left_basis": _basis_of(why, departure.arrival),
             "replicated_to": join_names(sorted(targets or ())),
             "dropped_disks": " ".join(dropped),
             "dropped_storage": only_name(set(dropped.values())),
@@ -189,6 +192,19 @@ class _StartWithoutDisk:
         later = self._later[: self._later.index(next_run)] if next_run in self._later else ()
         return any(stay.arrival is MoveKind.MIGRATION for stay in (*away, *later))
 
+    def _find_failed_mount(self, storage: Storage | None) -> str:
+        # A replicated guest needs the repair for left disks, which protects those on its former node.
+        if storage is None or self._configuration.jobs_of(self._guest.partition(":")[2]):
+            return ""
+        return find_failed_mount(self._view, self._node, storage, self._at)
+
+    def _explain_option_shared(self) -> WhyLeft:
+        """Return whether the storage was local. An empty mount point fails in the same way, unless it is checked."""
+        storage = self._configuration.storage(self._storage_id)
+        if storage is None or not storage.marked_shared or storage.required_mount_point:
+            return WhyLeft.MARKED_SHARED
+        return WhyLeft.MARKED_OR_UNMOUNTED if "path" in storage.options else WhyLeft.MARKED_SHARED
+
     def _is_really_shared(self, node: str) -> bool:
         """Return whether a node mounts a share for the storage, or the guest has found its disks there after a move."""
         needs = self._setup.needs_of(Resource(ResourceKind.STORAGE, self._storage_id, node), self._at).or_else(())
@@ -251,6 +267,13 @@ class _StartWithoutDisk:
             is_only_there = storage is not None and not storage.shared and not disk.replicated
             if is_only_there and disk != self._disk and disk.key not in collected.options:
                 yield disk
+
+
+def _basis_of(why: WhyLeft, arrival: MoveKind) -> str:
+    if why is WhyLeft.MARKED_OR_UNMOUNTED:
+        return "possible"
+    is_shown = arrival is MoveKind.HA_RECOVERY and why not in (WhyLeft.MARKED_SHARED, WhyLeft.UNKNOWN)
+    return "shown" if is_shown else "likely"
 
 
 def _is_lacked(disk: Disk, storage: Storage | None, error: _Error) -> bool:

@@ -28,7 +28,7 @@ merge: {within: 15m, on: any, by: [lacks, lacked_name]}
 find:
   - as: start
     state: task.failed
-    where: {how: start, lacks: {not: ""}, left_on: ""}
+    where: {how: start, lacks: {not: ""}, left_on: "", failed_mount: ""}
     on: same
   - as: managed
     any:

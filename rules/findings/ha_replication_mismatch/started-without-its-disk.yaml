@@ -1,7 +1,7 @@
 id: started-without-its-disk
 split_from: ha-start-without-disk
 class: ha_replication_mismatch
-title: "{guests} was moved to {node} without a required disk"
+title: "{guests} was moved to {node}, which lacked a required disk"
 summary: "The start of {start.fields.guest} on {node} failed[[: “{start.fields.reason}”]]. Its disk[[ {start.fields.left_disk}]] {start.fields.left_basis} on {start.fields.left_on}[[ {start.fields.left_why}]]. {start.fields.left_by}"
 headline:
   subject: "{guests}"
@@ -16,10 +16,11 @@ phrases:
     recovery: "HA does not consider disks when it chooses a node, and a recovery moves only the configuration."
     migration: "A migration does not copy the disks on a storage that is marked as shared."
     "*": "Moving the configuration file of a guest does not move its disks."
-  start.fields.left_basis: {shown: stayed, likely: likely stayed}
+  start.fields.left_basis: {shown: stayed, likely: likely stayed, possible: either stayed}
   start.fields.left_why:
     local: "in the local storage {start.fields.left_storage}"
     marked_shared: "in the local storage {start.fields.left_storage}, which was marked as shared"
+    marked_or_unmounted: "in a local directory marked as shared (storage {start.fields.left_storage}), or was on a share that {node} had not mounted"
     restricted: "in storage {start.fields.left_storage}, which was not enabled for {node}"
     no_job: "and had no replication job"
     excluded: "and was excluded from replication (replicate=0)"
@@ -40,6 +41,7 @@ merge: {within: 15m, on: same, by: [left_on, left_why, left_storage, replicated_
 find:
   - {as: start, state: task.failed, where: {how: start, left_on: {not: ""}}, on: same}
   - {as: moved, event: ha_service_recovered, where: {sid: "{start.fields.guest}", from: "{start.fields.left_on}"}, on: any, between: [start.start - 1h, start.start + 5s], optional: true}
+  - {as: tried, state: task.failed, where: {type: qmigrate, guest: "{start.fields.guest}", reason: "{start.fields.reason}"}, on: any, between: [start.start - 30m, start.start], optional: true}
 guests: "{start.fields.guest}"
 diagnose:
   - text: "Look for the removed disk of {start.fields.guest} on {start.fields.left_on}, and keep it until you know that its data is not needed"
@@ -53,13 +55,15 @@ avoid: []
 fix: []
 prevent:
   - text: "Use {ha_restriction} to restrict {guests} to the nodes that have its disk or a replica, or use shared storage or ZFS replication"
-    where: {left_by: recovery, left_why: {not: [excluded, marked_shared]}}
+    where: {left_by: recovery, left_why: {not: [excluded, marked_shared, marked_or_unmounted]}}
   - text: "Once {guests} runs on the node with its data, clear “Skip replication” for {start.fields.left_disk}, or move that disk to shared storage"
     where: {left_why: excluded, dropped: ""}
   - text: "Keep every disk of {guests} on replicated ZFS or on shared storage, because a disk that is excluded from replication prevents a failover"
     where: {left_why: excluded, dropped: "yes"}
   - text: "Check that storage {start.fields.left_storage} is marked as shared only if all nodes see the same data there, because the option itself shares nothing"
     where: {left_why: marked_shared}
+  - text: "Before the next migration, check with `findmnt` that every node mounts the same share for storage {start.fields.left_storage}, and clear the option `shared` only if it is a local directory on all of them"
+    where: {left_why: marked_or_unmounted}
 why: |
   HA selects a recovery node by load and priority, not by storage. With the default shutdown policy `conditional`, HA
   also recovers the guests of a node that was powered off cleanly.

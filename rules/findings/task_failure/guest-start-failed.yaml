@@ -20,7 +20,7 @@ confidence: 0.95
 per: node
 merge: {within: 1m, by: [blocked_by, problem]}
 find:
-  - {as: task, state: task.failed, where: {how: start, ordinary: ""}, on: same}
+  - {as: task, state: task.failed, where: {how: start, ordinary: "", failed_mount: ""}, on: same}
 guests: "{task.fields.guest}"
 diagnose:
   - text: "Read the task log of the failed start[[ of {task.fields.guest}]]"

@@ -4,11 +4,12 @@ from pathlib import Path
 
 import pytest
 from support.bundles.pve import STORAGE, case, tree, vm
-from support.checks.case_facts import fields_of, leading_incident, listed_rows
+from support.checks.case_facts import fields_of, has_undetermined_fix, leading_incident, listed_rows
 from support.shared_cases import shared_case
 from support.simulations.changing_cluster import FAULT, ChangingCluster
 
 from pveforensics.case.document import make_document
+from pveforensics.report.html import report_html
 from pveforensics.report.story.compose import tell_report
 from pveforensics.report.story.reading import TeamReading
 
@@ -138,7 +139,14 @@ REASONS = {
         "excluded",
     ),
     "excluded without a job": (ZVOL, vm(scsi0="local-zfs:vm-100-disk-0,replicate=0"), None, "scsi0", "no_job"),
-    "marked as shared": (missing("said"), vm(scsi0=file_on("said")), None, "scsi0", "marked_shared"),
+    "a directory marked as shared": (missing("said"), vm(scsi0=file_on("said")), None, "scsi0", "marked_or_unmounted"),
+    "a mount point marked as shared": (
+        missing("mounted"),
+        vm(scsi0=file_on("mounted")),
+        None,
+        "scsi0",
+        "marked_shared",
+    ),
     "restricted": (
         "storage 'narrow' is not available on node 'beta'",
         vm(scsi0=file_on("narrow")),
@@ -158,6 +166,13 @@ def test_each_reason_of_a_failover_leads_to_the_same_repair(name):
     assert MOVE_BACK in commands(report)
     assert ("pvesr disable 100-0" in all_commands(report)) is bool(jobs)
     assert disk in report.summary.headline
+
+
+def test_a_missing_file_says_nothing_about_a_zvol_of_the_same_name():
+    configuration = vm(scsi0="local-zfs:vm-100-disk-0", scsi1=file_on("ssd"))
+    report = analyze(failover(missing("ssd")), configuration, jobs=job("alpha"))
+
+    assert [need["resource"] for need in fields_of(report, "unmet")] == [file_on("ssd")]
 
 
 def test_the_mount_point_of_a_container_is_named():
@@ -189,7 +204,7 @@ def test_without_the_configuration_only_the_volume_and_its_likely_node_are_known
 def test_a_migration_skips_a_storage_that_is_marked_as_shared():
     report = analyze(migration(missing("said")), vm(scsi0=file_on("said")), is_ha=False)
 
-    assert left_disks(report) == {("scsi0", "alpha", "marked_shared")}
+    assert left_disks(report) == {("scsi0", "alpha", "marked_or_unmounted")}
     assert {repair.procedure for repair in report.repairs} == {REPAIR}
     assert "ha-manager" not in all_commands(report)
 
@@ -326,6 +341,135 @@ def test_the_reboot_of_a_bystander_does_not_explain_a_disk_that_a_migration_skip
     assert ids["orderly-shutdown"] not in incident.findings
 
 
+def failed_mount(minute=2, node="beta", unit="mnt-said.mount"):
+    return line(minute, node, f"systemd[1]: {unit}: Failed with result 'exit-code'.")
+
+
+def mounted(minute):
+    return line(minute, "beta", "systemd[1]: Mounted mnt-said.mount - /mnt/said.")
+
+
+def rules_of(report):
+    return {finding.rule for finding in report.findings}
+
+
+@pytest.mark.parametrize("move", [migration, failover])
+def test_a_share_whose_mount_had_failed_is_mounted_and_not_called_local(move):
+    report = analyze([failed_mount(), *move(missing("said"))], vm(scsi0=file_on("said")), is_ha=move is failover)
+
+    assert not left_disks(report)
+    assert "mnt-said.mount" in report.summary.headline
+    assert "systemctl start mnt-said.mount" in report_html(tell_report(make_document(report)))
+    assert "--shared" not in all_commands(report)
+
+
+def test_the_reversed_job_is_disabled_although_only_a_mount_had_failed():
+    configuration = vm(scsi0="local-zfs:vm-100-disk-0", scsi1=file_on("said"))
+    report = analyze([failed_mount(), *failover(missing("said"))], configuration, jobs=job("alpha"))
+
+    assert "pvesr disable 100-0" in all_commands(report)
+
+
+OTHER_MOUNTS = {
+    "it was mounted later": [failed_mount(), mounted(4)],
+    "on another node": [failed_mount(node="gamma")],
+    "another directory": [failed_mount(unit="mnt-sa.mount")],
+    "after the start": [failed_mount(20)],
+    "in an earlier boot": [
+        failed_mount(),
+        line(6, "beta", "kernel: Linux version 6.8.12-4-pve (build@proxmox) #1 SMP"),
+    ],
+}
+
+
+@pytest.mark.parametrize("name", OTHER_MOUNTS)
+def test_another_failed_mount_does_not_explain_a_missing_disk(name):
+    report = analyze([*OTHER_MOUNTS[name], *migration(missing("said"))], vm(scsi0=file_on("said")), is_ha=False)
+
+    assert "started-without-mount" not in rules_of(report)
+    assert left_disks(report) == {("scsi0", "alpha", "marked_or_unmounted")}
+
+
+def at_successive_seconds(*lines):
+    return [(node, f"{text[:13]}{second:02}{text[15:]}") for second, (node, text) in enumerate(lines)]
+
+
+def failed_live_migration(minute, error):
+    """Return the start on the target, and the stop with which the source cleans up there."""
+    begin, end = task(minute, "alpha", "qmigrate", "migration problems")
+    start, stop = task(minute, "beta", "qmstart", error, program="qm"), task(minute, "beta", "qmstop", program="qm")
+    return at_successive_seconds(begin, *start, *stop, end)
+
+
+@pytest.mark.parametrize("error", [missing("said"), "bridge 'vmbr7' does not exist"])
+def test_a_vm_keeps_running_if_its_live_migration_cannot_start_it_on_the_target(error):
+    lines = [*task(1, "alpha", "qmstart"), *failed_live_migration(3, error)]
+    report = analyze(lines, vm(scsi0=file_on("said")), home="alpha", is_ha=False)
+
+    assert not fields_of(report, "down")
+    assert rules_of(report) & {"migration-failed", "guest-start-failed", RULE} == {"migration-failed"}
+    assert [stay["node"] for stay in fields_of(report, "hosted")] == ["alpha"]
+
+
+def test_the_downtime_begins_with_the_shutdown_that_follows_a_failed_live_migration():
+    offline = [*task(10, "alpha", "qmigrate"), *task(11, "beta", "qmstart", missing("said"))]
+    lines = [*ran_on_alpha(), *failed_live_migration(3, missing("said")), *offline]
+    report = analyze(lines, vm(scsi0=file_on("said")), is_ha=False)
+
+    assert [down["node_before"] for down in fields_of(report, "down")] == ["alpha"]
+    assert not any(action.is_idle_stop for action in report.history.actions)
+    assert listed_rows(report, "tried to migrate")
+
+
+def test_a_stop_on_the_source_just_after_a_failed_live_migration_is_a_downtime():
+    stop = [(node, text.replace(":03:0", ":03:1")) for node, text in task(3, "alpha", "qmstop")]
+    lines = [*task(1, "alpha", "qmstart"), *failed_live_migration(3, missing("said")), *stop]
+    report = analyze(lines, vm(scsi0=file_on("said")), home="alpha", is_ha=False)
+
+    assert [down["node_before"] for down in fields_of(report, "down")] == ["alpha"]
+
+
+@pytest.mark.parametrize(("kind", "is_container"), [("qemu-server", False), ("lxc", True)])
+def test_a_guest_that_returned_to_its_disks_is_not_sent_away_again(kind, is_container):
+    tasks = ("vzstart", "vzmigrate") if is_container else ("qmstart", "qmigrate")
+    lines = [
+        *task(1, "alpha", tasks[0]),
+        *(failed_restart_migration(10) if is_container else migration(missing("said"))[2:]),
+        *task(20, "beta", tasks[1]),
+        *task(25, "alpha", tasks[0]),
+    ]
+    configuration = f"rootfs: {file_on('said')}\n" if is_container else vm(scsi0=file_on("said"))
+    report = analyze(lines, configuration, kind=kind, home="alpha", is_ha=False)
+
+    assert "migrate" not in all_commands(report)
+    assert not has_undetermined_fix(leading_incident(report))
+
+
+def failed_restart_migration(minute):
+    begin, end = task(minute, "alpha", "vzmigrate", "migration problems")
+    stop = line(minute, "alpha", "systemd[1]: pve-container@100.service: Deactivated successfully.")
+    start = task(minute, "beta", "vzstart", missing("said"), program="pct")
+    return at_successive_seconds(begin, stop, *start, end)
+
+
+def test_a_guest_that_the_new_node_starts_after_all_stays_there_with_an_unknown_fix():
+    lines = [*migration(missing("said")), *task(25, "beta", "qmstart")]
+    report = analyze(lines, vm(scsi0=file_on("said")), is_ha=False)
+
+    assert has_undetermined_fix(leading_incident(report))
+    assert "migrate" not in all_commands(report)
+
+
+def test_the_way_back_to_the_node_on_which_a_guest_had_run_lists_its_disks_there_first():
+    refused = task(8, "alpha", "qmstart", "bridge 'vmbr7' does not exist")
+    lines = [*ran_on_alpha(), *refused, *task(10, "alpha", "qmigrate"), *task(20, "beta", "qmstart")]
+    report = analyze(lines, vm(scsi0=file_on("said")), is_ha=False)
+    _, listing, move, _ = commands(report, "leftover-node")
+
+    assert listing.endswith("pvesm list said --vmid 100")
+    assert move == "qm migrate 100 alpha --online"
+
+
 def fail_over(cluster, error):
     cluster.say("alpha", FAULT, "pve-ha-crm", "recover service 'vm:100' from fenced node 'gamma' to node 'beta'")
     upid = f"UPID:beta:0000A119:00867CE8:{cluster.epoch(FAULT + 5):08X}:qmstart:100:root@pam:"
@@ -357,7 +501,7 @@ def test_a_storage_is_really_shared_if_the_guest_ran_on_it_after_a_migration_tha
         cluster.task(node, 100 + 100 * number, kind, 100)
     fail_over(cluster, missing("said"))
 
-    assert left_disks(cluster.analyze()) == ({("scsi0", "gamma", "marked_shared")} if is_left else set())
+    assert left_disks(cluster.analyze()) == ({("scsi0", "gamma", "marked_or_unmounted")} if is_left else set())
 
 
 def episode(name):
