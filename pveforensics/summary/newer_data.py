@@ -34,8 +34,10 @@ _BLOCKED_IN_DOUBT = (
     "Newer data of {guests} may still be on {nodes}. Replication last failed for lack of a common snapshot. "
     "A successful run destroys that data, and so does deleting or recreating the job."
 )
-_NOT_A_TARGET = (
-    f"The newer data of {{guests}} is {_LIKELY}still on {{nodes}}, which is no longer a target of replication."
+_NOT_A_TARGET = "The newer data of {guests} may still be on {nodes}, which is no longer a target of replication."
+_CURRENT = (
+    f"{{guests}} {_LIKELY}lost no data in the move from {{nodes}} to {{new_nodes}}, because a whole run followed the "
+    "last stop there. Only the disks on {nodes} can confirm that."
 )
 _MOVED_BACK = (
     "{guests} ran on {new_nodes} and then on {nodes} again. "
@@ -91,7 +93,8 @@ def _describe_returns(recoveries: Sequence[_Recovery]) -> Iterator[str]:
 
 
 def _describe_starts(recoveries: Sequence[_Recovery]) -> Iterator[str]:
-    on_replicas = (each for each in recoveries if each["arrival"] != "return" and each["job_basis"] != "own_disks")
+    moved = (each for each in recoveries if each["arrival"] not in ("return", "current"))
+    on_replicas = (each for each in moved if each["job_basis"] != "own_disks")
     by_certainty = group_by_key(((each["job_basis"], bool(each["maybe_copied_at"])), each) for each in on_replicas)
     for (basis, may_be_copied), alike in by_certainty.items():
         guests = {recovery["guest"] for recovery in alike}
@@ -112,7 +115,10 @@ def _describe_missing(recoveries: Sequence[_Recovery], verb: str) -> str:
     if all(recovery["missing_from"] for recovery in recoveries):
         oldest = max(recoveries, key=lambda recovery: int(recovery["missing_s"]))
         changes = f"{bounded_duration(int(oldest['missing_s']), 'at_most')} of changes {verb} missing"
-        return f"{changes}. The last sync was {_LIKELY}at {oldest['missing_from']}"
+        sync = "The last sync" if len(recoveries) == 1 else "The earliest of their last syncs"
+        return f"{changes}. {sync} was {_LIKELY}at {oldest['missing_from']}"
+    if len(recoveries) == 1 and recoveries[0]["diverged_at"]:
+        return f"any writes after the last sync {verb} missing. That sync was before {recoveries[0]['diverged_at']}"
     return f"any writes after the last sync {verb} missing"
 
 
@@ -128,7 +134,9 @@ def _describe_fates(recoveries: Sequence[_Recovery]) -> Iterator[str]:
 def _choose_pattern(recovery: _Recovery) -> str:
     if _is_undone(recovery):
         return _MOVED_BACK
-    if recovery["other_target"] and recovery["newer_data"] not in IN_DOUBT:
+    if recovery["arrival"] == "current":
+        return _CURRENT
+    if recovery["other_target"] and recovery["newer_data"] != NewerData.LIKELY_GONE:
         return _NOT_A_TARGET
     if recovery["blocked"] == "yes":
         return _BLOCKED_IN_DOUBT if recovery["newer_data"] in IN_DOUBT else _BLOCKED

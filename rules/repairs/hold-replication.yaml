@@ -25,7 +25,7 @@ steps:
     each: enabled_jobs
     when: ran_back_by
     unless: is_blocked
-    text: Disable replication, because the newer data may still be on {target}.
+    text: Disable replication, because {target} may still have newer data.
     on: "{any_node}"
     command: pvesr disable {item}
   - role: protect

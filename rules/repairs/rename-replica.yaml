@@ -43,6 +43,6 @@ steps:
     expect: each replicated disk has the prefix `old-`, and the pool's `AVAIL` exceeds their `USED`.
     otherwise: Give any other replicated disk an unused name that begins with `old-`, or free up space without deleting these disks. Then repeat this check.
   - role: change
-    text: Enable replication again. If you have renamed the disks, its next run is a full sync.
+    text: Enable replication again. If you have renamed the disks, its next run to {target} is a full sync.
     on: "{source}"
     command: pvesr enable {job}

@@ -75,10 +75,8 @@ def _is_listed_as_member(context: StateContext, node: str) -> bool:
 
 
 def _endangering_jobs(context: StateContext) -> Mapping[str, Sequence[str]] | None:
-    """Return the jobs that HA has reversed or may still reverse, by each of their ends, or None if that is unknown."""
+    """Return the jobs that a move of their guest can have reversed, by each of their ends, or None if that is unknown."""
     configuration = context.configuration
-    if configuration.resources == ():
-        return {}
     if configuration.jobs is None or not all(job.source for job in configuration.jobs):
         return None
     targets = ((job.target, job.id) for job in configuration.jobs if not _is_only_a_replica(context, job))

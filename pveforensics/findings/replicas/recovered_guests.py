@@ -31,9 +31,10 @@ from pveforensics.history.guests.data_ages import (
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
 from pveforensics.history.guests.missing_writes import find_missing_writes
 from pveforensics.history.guests.moves import MoveKind, moves_of
-from pveforensics.history.guests.stays import last_running_stay
+from pveforensics.history.guests.stays import last_running_stay, stays_of
 from pveforensics.history.jobs.retries import PASS_S
 from pveforensics.history.jobs.runs import Run, RunEnding, runs_of
+from pveforensics.history.nodes.states import WATCHDOG_S
 from pveforensics.index.evidence import distinct_lines
 from pveforensics.index.row_times import end_of_logs
 from pveforensics.index.timeline_index import TimelineIndex
@@ -116,9 +117,16 @@ def _judge_newer_data(
     period = (departed.us if departed else 0, found.back_at.us if found.back_at else FOREVER_US, found.before)
     if run := runs.first_whole(*period):
         return {"newer_data": NewerData.LIKELY_GONE, "ran_back_by": run.end.utc_words(), "was_due": ""}, run.evidence
-    has_logged_in = any(run.result is not RunEnding.FAILED for run in runs.between(*period))
-    is_in_doubt = has_logged_in or (overwritten == "possibly" and not _awaits_retry(view, found))
+    is_in_doubt = _may_have_run_back(view, found, runs.between(*period), was_possible=overwritten == "possibly")
     return {"newer_data": NewerData.MAY_BE_GONE if is_in_doubt else NewerData.PRESUMED}, ()
+
+
+def _may_have_run_back(view: TimelineIndex, found: RecoveredGuest, runs: Sequence[Run], *, was_possible: bool) -> bool:
+    """Return whether logins, or the time that has passed, leave room for a run to the old node."""
+    begun = [run for run in runs if run.result is not RunEnding.FAILED]
+    if was_possible:
+        return bool(begun) or not _awaits_retry(view, found)
+    return any(run.may_have_sent for run in begun)
 
 
 def _awaits_retry(view: TimelineIndex, found: RecoveredGuest) -> bool:
@@ -131,6 +139,8 @@ def _awaits_retry(view: TimelineIndex, found: RecoveredGuest) -> bool:
 
 def _outlook(fields: dict[str, str]) -> str:
     """Return the value of `blocked`, or a weaker one if the newest data may have been copied or overwritten."""
+    if fields["arrival"] == "current":
+        return "current"
     if fields["blocked"] == "no" and fields["newer_data"] == NewerData.LIKELY_GONE:
         return "may_lack" if fields["maybe_copied_at"] else "likely_lost"
     is_in_doubt = fields["maybe_copied_at"] or fields["newer_data"] == NewerData.MAY_BE_GONE
@@ -148,7 +158,21 @@ def _recoveries(view: TimelineIndex, configuration: Configuration, intervals: Se
     """Yield each downtime that ended on older local data, with the time of a manual return to the old node."""
     recoveries = [(down, found) for down in intervals if (found := find_recovery(view, down))]
     recoveries += _takeovers(view, configuration, intervals, {(found.sid, down.end) for down, found in recoveries})
+    known = {(found.sid, found.before) for _, found in recoveries}
+    unlogged = (down for sid in configuration.guests for down in _unlogged_downtimes(view, sid, known))
+    recoveries += ((down, found) for down in unlogged if (found := find_recovery(view, down)))
     return follow_returns(view, recoveries)
+
+
+def _unlogged_downtimes(view: TimelineIndex, sid: str, known: Container[tuple[str, str]]) -> Iterator[Interval]:
+    """Yield the time from the loss of a node to the start of its guest, which no log shows to have been running there."""
+    for loss in moves_of(view, sid).from_lost_nodes:
+        later = (stay for stay in stays_of(view, sid) if stay.ran_from and loss.start and stay.ran_from > loss.start)
+        if (sid, loss.node) not in known and (stay := next(later, None)):
+            nodes = {"node_before": loss.node, "node_after": stay.node}
+            fields = {**nodes, "state": "node", "start_basis": "node_end", "end_basis": "start_logged"}
+            fields["lag_s"] = str(WATCHDOG_S)  # The node may merely have been cut off.
+            yield Interval(f"guest:{sid}", "down", loss.start, stay.ran_from, fields, (*stay.evidence, *loss.evidence))
 
 
 def _takeovers(
@@ -272,13 +296,20 @@ def _find_other_target(view: TimelineIndex, configuration: Configuration, found:
 
 
 def _find_run_before_recovery(view: TimelineIndex, found: RecoveredGuest) -> Run | None:
-    """Return a run of the old node, which had booted again but still had the guest. Its snapshots would show it."""
+    """Return a run of the old node while the guest was down there. Its snapshots would show it."""
     moved = found.moved_at or found.left_by
-    booted = view.starts_of_boots(found.before).after(found.lost.us) if found.lost else None
-    if booted is None or moved is None or found.disks:
+    if found.lost is None or moved is None or found.disks:
         return None
-    runs = runs_of(view, found.job.id).between(booted.us, moved.us, found.after)
+    runs = runs_of(view, found.job.id).between(found.lost.plus(found.unseen_s).us, moved.us, found.after)
     return next((run for run in runs if run.result is RunEnding.WHOLE), None)
+
+
+def _is_likely_current(view: TimelineIndex, found: RecoveredGuest) -> bool:
+    """Return whether a whole run followed the stop of the guest, and the log of its node shows no start between them."""
+    run = _find_run_before_recovery(view, found)
+    if run is None or found.lost is None or not view.covered(found.before, found.lost, run.end):
+        return False
+    return runs_of(view, found.job.id).first_whole(run.start.us, run.end.us, found.after) is not None
 
 
 def _date_missing_writes(
@@ -287,7 +318,8 @@ def _date_missing_writes(
     """Return the fields for the likely period of the missing writes, and its lines. Snapshots outrank the logins."""
     missing = None if found.disks else find_missing_writes(view, found)
     if missing is None:
-        return {"missing_from": "", "missing_until": "", "missing_s": "", "arrival": moved_by}, ()
+        arrival = "current" if _is_likely_current(view, found) else moved_by
+        return {"missing_from": "", "missing_until": "", "missing_s": "", "arrival": arrival}, ()
     fields = {
         "missing_from": missing.since.utc_words(),
         "missing_until": missing.until.utc_words(),
@@ -356,8 +388,10 @@ def _unused_replica(
         return
     recovered = recovered_by(moves[0], replica)._replace(job=job, after=node)
     if not was_replicated_back(view, configuration, recovered):
+        run = runs_of(view, job.id).first_whole(recovery.at.us, target=recovery.was)
         fields = {"guest": sid, "node_before": recovery.was, "node_after": node, "jobid": job.id}
-        lines = distinct_lines(*recovery.evidence, job.evidence)
+        fields["ran_back_by"] = run.end.utc_words() if run else ""
+        lines = distinct_lines(*recovery.evidence, job.evidence, *(run.evidence if run else ()))
         yield Interval(f"guest:{sid}@{node}", "on_unused_replica", recovery.at, None, fields, lines)
 
 

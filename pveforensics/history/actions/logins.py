@@ -1,9 +1,11 @@
 """The periods in which somebody had a shell on a node."""
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from msgspec.structs import replace
 
+from pveforensics.common.grouping import group_by_key, only_name
+from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.span_index import SpanIndex, span_of_times
 from pveforensics.history.actions.commands import has_run_unlogged_work
 from pveforensics.history.jobs.tasks import all_tasks, tasks_of_node
@@ -16,6 +18,7 @@ from pveforensics.model.actions import Login
 from pveforensics.timebase import DAY, HOUR, MINUTE, SECOND, Instant
 
 _TASKS_THAT_CALL_TIMEDATECTL = ("vzstart", "vzreboot", "vzcreate", "vzrestore")
+_LOGIN_TO_NODE = LazyPattern(r"HostKeyAlias=(?P<node>[\w.-]+)[^@]* root@(?P<address>[\d.]+) ")
 _LONGEST_COLLECTION_US = 10 * MINUTE
 _SHELL_LOGIN_US = 5 * SECOND
 _BEFORE_COLLECTION_US = 30 * SECOND
@@ -32,10 +35,28 @@ def find_logins(view: TimelineIndex) -> tuple[Login, ...]:
 
 @remembered
 def nodes_by_address(view: TimelineIndex) -> dict[str, str]:
-    """Return the node that has each corosync or management address."""
+    """Return the node that has each corosync, management or migration address."""
     nodes = {address: member.name for member in view.members for address in member.addresses}
     listed = (row for dump in view.dumps("members") for row in dump.rows if row.get("ip"))
-    return nodes | {row["ip"]: row.get("name", "") for row in listed}
+    return dict(_in_other_networks(view, nodes)) | nodes | {row["ip"]: row.get("name", "") for row in listed}
+
+
+def _in_other_networks(view: TimelineIndex, nodes: Mapping[str, str]) -> Iterator[tuple[str, str]]:
+    """Yield addresses with their nodes. If one node keeps its last octet in another network, its peers do so too."""
+    owners = group_by_key((address.rpartition(".")[2], node) for address, node in nodes.items())
+    by_octet = {octet: only_name(set(names)) for octet, names in owners.items()}
+    for node, address in set(_logged_addresses(view)):
+        network, _, own_octet = address.rpartition(".")
+        if network and by_octet.get(own_octet) == node:
+            yield from ((f"{network}.{octet}", owner) for octet, owner in by_octet.items() if owner)
+
+
+def _logged_addresses(view: TimelineIndex) -> Iterator[tuple[str, str]]:
+    """Yield each node with the address that it resolved for itself, or at which a replication job tried to reach it."""
+    for node in view.nodes:
+        yield from ((node, start.fields.get("ip", "")) for start in view.events_of(node, "pmxcfs_started"))
+        errors = (failure.fields.get("error", "") for failure in view.events_of(node, "replication.job_failed"))
+        yield from ((login["node"], login["address"]) for error in errors if (login := _LOGIN_TO_NODE.search(error)))
 
 
 @remembered

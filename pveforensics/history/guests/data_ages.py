@@ -24,7 +24,7 @@ from pveforensics.setup.parts import Replica, ReplicationJob
 from pveforensics.sources.identity import UNKNOWN
 from pveforensics.timebase import FOREVER_US, Instant
 
-_NO_COMMON_BASE = ("repl-no-common-base", "repl-no-common-base-old")
+NO_COMMON_BASE = ("repl-no-common-base", "repl-no-common-base-old")
 
 
 class RecoveredGuest(NamedTuple):
@@ -155,7 +155,7 @@ def refusals_before(view: TimelineIndex, found: RecoveredGuest) -> list[tuple[In
 
 def _refusals(view: TimelineIndex, node: str, job: str, first_us: int, last_us: int) -> list[tuple[Instant, Event]]:
     errors = view.events_with(node, "jobid", job, "replication.divergence")
-    return [(at, error) for at, error in errors if error.signature in _NO_COMMON_BASE and first_us <= at.us <= last_us]
+    return [(at, error) for at, error in errors if error.signature in NO_COMMON_BASE and first_us <= at.us <= last_us]
 
 
 def name_of_guest(view: TimelineIndex, sid: str) -> str:

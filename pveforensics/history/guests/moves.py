@@ -18,6 +18,7 @@ from pveforensics.history.guests.guest_changes import (
     changes_by_guest,
 )
 from pveforensics.history.guests.lost_nodes import when_node_returned, when_node_was_lost
+from pveforensics.history.guests.reversed_jobs import find_former_node
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks, start_of_task_index
@@ -237,9 +238,19 @@ class GuestMoves:
         changes = changes_by_guest(view).get(guest, [])
         self._changes = TimeSequence(changes, lambda change: change.at)
         self._stays = list(find_stays(changes))
+        self.from_lost_nodes = list(self._add_former_nodes(changes))
+        """The absence of each node from which the guest came, according to its job alone."""
         migrations = self._with_tasks(list(_logged_migrations(guest, self._stays)))
         moves = sorted((*migrations, *self._recoveries(changes)), key=lambda move: move.at.us)
         self._moves = TimeSequence(moves, lambda move: move.at)
+
+    def _add_former_nodes(self, changes: Sequence[GuestChange]) -> Iterator[Interval]:
+        for position, stay in enumerate(self._stays):
+            since = stay.start or changes[0].at
+            if loss := find_former_node(self._view, stay, since):
+                fields = {**stay.fields, "came_from": loss.node, "arrived_by": "start"}
+                self._stays[position] = replace(stay, start=since, fields=fields)
+                yield loss
 
     def _recoveries(self, changes: Sequence[GuestChange]) -> Iterator[Move]:
         for change in changes:
@@ -388,6 +399,8 @@ class GuestMoves:
         jobs = setup_of(self._view).replication(self._guest, None).or_else(())
         nodes = (move.source, move.target)
         between = {job.id for job in jobs if self.route_at(job, lost or move.at) == nodes}
+        if not between and move.kind is MoveKind.UNKNOWN and len(jobs) == 1:
+            between = {jobs[0].id}  # Unlogged moves through a third node may have changed its target.
         return replace(move, replica=setup_of(self._view).replica(self._guest, nodes, lost, arrived, between))
 
 

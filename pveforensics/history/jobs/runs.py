@@ -11,6 +11,7 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.logins import starts_of_collections
 from pveforensics.history.actions.node_logins import NodeConnection, find_connections, may_hide_connections
+from pveforensics.history.guests.data_ages import NO_COMMON_BASE
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MIGRATION_TASKS, moves_of
 from pveforensics.history.jobs.retries import can_scheduler_run
@@ -62,6 +63,8 @@ class Run(NamedTuple):
     is_inferred: bool
     """Whether only logins show it, and neither the state of the job nor a line that names it."""
     evidence: tuple[Evidence, ...] = ()
+    may_have_sent: bool = True
+    """False while its first login is open, which only prepares the target."""
 
 
 class JobRuns:
@@ -107,7 +110,9 @@ class JobRuns:
         is_down = self._view.boot_at(target, since) is None
         booted = self._view.starts_of_boots(target).after(since.us) if is_down else None
         is_logged = self._job is not None and self._view.covered(target, min(booted or since, until), until)
-        return is_logged and not may_hide_connections(self._view, source, target, until)
+        # A node that is never seen to log in may do so from an address that nothing in the bundle gives it.
+        is_recognized = any(_series_of_logins(self._view, source, node) for node in self._view.nodes)
+        return is_logged and is_recognized and not may_hide_connections(self._view, source, target, until)
 
     def _is_watched(self, run: Run) -> bool:
         is_logged = self._view.covered(run.source, run.start, run.end.plus(_STEP_S))
@@ -126,7 +131,9 @@ class JobRuns:
                 is_recorded = self.recorded.any_between(start.plus(-_STEP_S).us, end.us)
                 if self._route_at(start) == route and not is_recorded:
                     lines = (*logins[0].evidence, *logins[-1].evidence)
-                    yield Run(*route, start, end, self._judge(self._job, logins, end), True, lines)
+                    yield Run(
+                        *route, start, end, self._judge(self._job, logins, end), True, lines, logins[0].end is not None
+                    )
 
     def _judge(self, job: ReplicationJob, logins: Sequence[NodeConnection], end: Instant) -> RunEnding:
         """Return how a run ended. Only a successful one reaches its last login."""
@@ -137,7 +144,9 @@ class JobRuns:
         if logins[-1].end is None or _has_other_purpose(self._view, *route, start, end):
             return RunEnding.OPEN
         # A node runs one job at a time, so fewer logins could be those of the other jobs alone.
-        jobs = {job.id: job} | _enabled_jobs_at(self._view, start).get(route, {})
+        others = _enabled_jobs_at(self._view, start).get(route, {}).values()
+        running = (other for other in others if not _lacks_base_throughout(self._view, other.id, start, end))
+        jobs = {each.id: each for each in (job, *running)}
         needed = sum(_count_logins(self._view, each.vmid, start) for each in jobs.values())
         return RunEnding.WHOLE if len(logins) >= needed else RunEnding.OPEN
 
@@ -159,6 +168,19 @@ def _enabled_jobs_at(view: TimelineIndex, at: Instant) -> Mapping[tuple[str, str
     jobs = ((guest, job) for guest in setup_of(view).guest_ids for job in _jobs_of(view, guest) if not job.disabled)
     by_route = group_by_key((moves_of(view, guest).route_at(job, at), job) for guest, job in jobs)
     return {route: {job.id: job for job in own} for route, own in by_route.items()}
+
+
+def _lacks_base_throughout(view: TimelineIndex, jobid: str, start: Instant, end: Instant) -> bool:
+    """Return whether a job had no common snapshot both before and after a period, and made no attempt within it."""
+    times = _times_without_base(view, jobid)
+    first_us, last_us = start.plus(-_STEP_S).us, end.plus(_STEP_S).us
+    return times.any_between(0, first_us) and bool(times.after(last_us)) and not times.any_between(first_us, last_us)
+
+
+@remembered
+def _times_without_base(view: TimelineIndex, jobid: str) -> SortedTimes:
+    errors = view.events_of_all_with("jobid", jobid, "replication.divergence")
+    return SortedTimes.build(at for at, error in errors if error.signature in NO_COMMON_BASE)
 
 
 @remembered

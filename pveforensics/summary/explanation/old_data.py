@@ -68,13 +68,13 @@ def _explain_replicas(findings: Iterable[Finding]) -> Iterator[ExplanationSenten
         recovery = failover.facts[0].first.fields
         if recovery.get("diverged_at"):
             yield _state(_describe_diverged_replica(failover, recovery), lines_of([failover]))
-        elif recovery.get("maybe_copied_at"):
+        elif recovery.get("maybe_copied_at") and recovery["arrival"] != "current":
             yield _state(_describe_possible_copy(recovery), lines_of([failover]))
 
 
 def _describe_diverged_replica(failover: Finding, recovery: Mapping[str, str]) -> str:
     guest = list_guests([recovery["guest"]])
-    failure = f"had been failing for lack of a common snapshot since {recovery['diverged_at']}"
+    failure = f"had been failing for lack of a common snapshot since at least {recovery['diverged_at']}"
     if failover.rule != "ran-on-old-replica":
         return f"The replica of {guest} was out of date because its replication {failure}."
     stay = f"{guest} ran on a replica on {recovery['node_after']} with {recovery['data']}"
@@ -83,7 +83,7 @@ def _describe_diverged_replica(failover: Finding, recovery: Mapping[str, str]) -
 
 def _describe_possible_copy(recovery: Mapping[str, str]) -> str:
     return (
-        f"Before the recovery, {recovery['node_before']} had booted and logged in to {recovery['node_after']} "
+        f"Before the recovery, {recovery['node_before']} had logged in to {recovery['node_after']} "
         f"at {recovery['maybe_copied_at']}, as a replication run does. "
         f"Such a run may have copied the newest data of {list_guests([recovery['guest']])}, but the logs do not prove it."
     )

@@ -1,7 +1,7 @@
 id: came-back-with-old-data
 class: ha_replication_mismatch
 title: "{back.fields.guest}[[ ({back.fields.name})]] was recovered on {back.fields.node_after} with {back.fields.data}"
-summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ A sync may have copied the newest data at {back.fields.maybe_copied_at}, when {back.fields.node_before} had booted again and logged in to {back.fields.node_after}.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because {back.fields.node_before} logged the logins of a whole run, and no error followed.]][[ The writes from {back.fields.missing_from} to {back.fields.missing_until} are likely missing.]][[ The job now replicates to {back.fields.other_target} instead.]] {back.fields.overwritten}"
+summary: "{back.fields.by} recovered {back.fields.guest} from {back.fields.node_before} {back.fields.job_basis}.[[ The last known sync began up to {back.fields.age} before {back.fields.node_before} was lost.]][[ Data age by disk: {back.fields.disks}.]] Any data written after the last sync was left only on {back.fields.node_before}{back.fields.blocked}.[[ A sync may have copied the newest data at {back.fields.maybe_copied_at}, when the guest was down and {back.fields.node_before} logged in to {back.fields.node_after}.]][[ The job appears to have been behind its schedule, which allows {back.fields.allowed} between runs.]][[ That had likely happened by {back.fields.ran_back_by}, because {back.fields.node_before} logged the logins of a whole run, and no error followed.]][[ The writes from {back.fields.missing_from} to {back.fields.missing_until} are likely missing.]][[ The job now replicates to {back.fields.other_target} instead.]] {back.fields.overwritten}"
 headline:
   subject: "{back.fields.guest}"
   says: "{back.fields.arrival}"
@@ -11,10 +11,12 @@ headline:
 phrases:
   back.fields.arrival:
     return: "likely came back without its writes from {back.fields.missing_from} to {back.fields.missing_until}"
+    current: "was started from a likely current replica"
     "*": "came back with outdated data"
   newest.fields.arrival:
     ha: "HA recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
     hand: "an administrator recovered the guest on {back.fields.node_after} from a replica with {back.fields.data}"
+    current: "it was moved from {back.fields.node_before} to {back.fields.node_after} without a migration"
     return: "it was manually moved back to its outdated disks on {back.fields.node_after}"
   back.fields.by: {ha: "HA", hand: "An administrator"}
   back.fields.blocked:
@@ -23,6 +25,7 @@ phrases:
   newest.fields.outlook:
     "yes": "has newer data on {back.fields.node_before}, and its two copies have no common snapshot"
     "no": "will lose its newest data if replication runs"
+    current: "is running from a likely current replica"
     may_lose: "may lose its newest data if replication runs"
     likely_lost: "has likely lost its newest data"
     may_lack: "may be missing its newest data"
@@ -53,7 +56,7 @@ find:
 jobs: "{back.fields.jobid}"
 diagnose:
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries written since the last sync before the failover"
-    where: {back.fields.overwritten: possibly, back.fields.arrival: {not: return}, back.fields.moved_back: "no"}
+    where: {back.fields.overwritten: possibly, back.fields.arrival: [ha, hand], back.fields.moved_back: "no"}
   - text: "Check {back.fields.guest} for missing data, such as email, transactions or log entries written from {back.fields.missing_from} to {back.fields.missing_until}"
     where: {back.fields.overwritten: possibly, back.fields.arrival: return}
 why: |

@@ -1,13 +1,17 @@
 id: newer-data-after-failed-start
 class: ha_replication_mismatch
 title: "Replication can overwrite the newest data of {moved.fields.guest} on {moved.fields.node_before}"
-summary: "HA recovered {moved.fields.guest} from {moved.fields.node_before} to {moved.fields.node_after}, where it did not start. Replication job {moved.fields.jobid} now points to {moved.fields.node_before}, and its first run discards everything written there since the last sync."
+summary: "HA recovered {moved.fields.guest} from {moved.fields.node_before} to {moved.fields.node_after}, where it did not start. Replication job {moved.fields.jobid} now points to {moved.fields.node_before}, and its first run discards everything written to the replicated disks there since the last sync.[[ That had likely happened by {moved.fields.ran_back_by}, because {moved.fields.node_before} logged the logins of a whole run, and no error followed.]]"
 headline:
   subject: "{moved.fields.guest}"
   says: "was moved away from its newest data on {moved.fields.node_before}"
-  since: "has had its newest data only on {moved.fields.node_before}"
-  now: "will lose its newest data on {moved.fields.node_before} if replication runs"
-  consequence: "The next replication run overwrites that data."
+  since: "has been separated from its disks on {moved.fields.node_before}"
+  now: "{newest.fields.ran_back_by}"
+  consequence: "Replication to {moved.fields.node_before} discards the last writes to its replicated disks."
+phrases:
+  newest.fields.ran_back_by:
+    "": "can lose the last writes to its replicated disks on {moved.fields.node_before} if replication runs"
+    "*": "has likely lost the last writes to its replicated disks, which replication had overwritten on {moved.fields.node_before} by {moved.fields.ran_back_by}"
 check: "Data on the old node after a failed HA recovery"
 component: replication
 course: fault
@@ -18,6 +22,7 @@ confidence: 0.9
 per: node
 find:
   - {as: moved, state: guest.on_unused_replica, on: same}
+  - {as: newest, state: guest.on_unused_replica, where: {guest: "{moved.fields.guest}"}, on: same, between: [moved.start, moved.start], optional: true}
 jobs: "{moved.fields.jobid}"
 why: |
   A replication job reverses its direction as soon as HA moves the guest's configuration, even if the guest cannot start.

@@ -33,19 +33,20 @@ def test_a_rule_that_drops_connections_is_not_said_to_reject_them():
 
 
 @pytest.mark.parametrize("newer_data", [NewerData.PRESUMED, NewerData.MAY_BE_GONE, NewerData.ROLLED_BACK])
-@pytest.mark.parametrize("blocked", ["yes", "no", "unknown"])
-def test_only_a_job_that_can_run_is_said_to_overwrite_data(newer_data, blocked):
+@pytest.mark.parametrize(("blocked", "other_target"), [("yes", ""), ("no", ""), ("unknown", ""), ("unknown", "gamma")])
+def test_only_a_job_that_can_run_is_said_to_overwrite_data(newer_data, blocked, other_target):
     recovery = {
         "guest": "ct:120",
         "node_before": "alpha",
         "node_after": "beta",
         "maybe_copied_at": "",
+        "arrival": "ha",
         "moved_back": "no",
-        "other_target": "",
+        "other_target": other_target,
         "ran_back_by": "",
     }
     (text,) = _describe_fates([recovery | {"newer_data": newer_data, "blocked": blocked}])
-    assert ("overwrites" in text, "destroys" in text) == (blocked != "yes", blocked == "yes")
+    assert ("overwrites" in text, "destroys" in text) == (blocked != "yes" and not other_target, blocked == "yes")
 
 
 def test_a_guest_that_ran_twice_on_replicas_has_no_shared_disks_to_check():

@@ -1,33 +1,17 @@
 """What the history of a job's runs and of a guest's stays shows: whether the job works, and which writes are missing."""
 
-import json
-from pathlib import Path
-
 import pytest
-from support.bundles.pve import EPOCH, case, tree, vm
+from support.bundles.pve import case, tree, vm
+from support.bundles.replication_logins import EPISODES, clock, log, logins, states, task
 from support.checks.case_facts import fields_of, leading_incident, listed_rows
 from support.recordings.unpacking import unpack
 from support.shared_cases import shared_case
-
-from pveforensics.case.document import document_json, make_document
-
-EPISODES = Path(__file__).parents[2] / "drills/episodes"
 
 
 def episode(name):
     round_, number = name.split("/")
     (archive,) = EPISODES.glob(f"customers-{round_}/{number}-*/cluster.tgz")
     return shared_case(archive)
-
-
-def states(analyzed, name):
-    report = json.loads(document_json(make_document(analyzed)))
-    return [state for state in report["intervals"] if state["state"] == name]
-
-
-def clock(text):
-    """Return the time of day in UTC of a stored time."""
-    return text[11:19]
 
 
 @pytest.mark.parametrize(
@@ -120,31 +104,6 @@ def test_the_writes_before_a_move_back_stay_protected_without_the_log_of_a_node(
 
 
 ERROR = "100-0: got unexpected replication job error - No common base snapshot on volume(s) local-zfs:vm-100-disk-0"
-
-
-def stamp(second):
-    return f"2026-03-14T{1 + second // 3600:02}:{second // 60 % 60:02}:{second % 60:02}+00:00"
-
-
-def logins(first, count, pause=2):
-    for second in range(first, first + count * pause, pause):
-        yield second, f"sshd[{1000 + second}]: Accepted publickey for root from 192.0.2.11 port 4002 ssh2: RSA SHA256:a"
-        yield second + 1, f"sshd[{1000 + second}]: pam_unix(sshd:session): session closed for user root"
-
-
-def task(first, last, kind, vmid):
-    upid = f"UPID:alpha:00001000:00002000:{EPOCH + first:08X}:{kind}:{vmid}:root@pam:"
-    yield first, f"pvedaemon[9]: <root@pam> starting task {upid}"
-    yield last, f"pvedaemon[9]: <root@pam> end task {upid} OK"
-
-
-def log(node, lines, until):
-    frame = [
-        (0, "systemd[1]: Started x.service."),
-        (1, "pvestatd[5]: starting server"),
-        (until, "CRON[2]: (root) CMD (x)"),
-    ]
-    return "".join(f"{stamp(second)} {node} {text}\n" for second, text in sorted((*frame, *lines)))
 
 
 def failing_job(on_target, on_source=(), *, disks=1, jobs=1, until=900, failed_at=601, without=""):

@@ -48,7 +48,10 @@ class NodeAddresses(NamedTuple):
 
     every: Collection[str] = ()
     replicating: Collection[str] = ()
-    """The newest logins from these are kept, because they are the only trace of a replication run."""
+    """The newest logins from these are kept, because they are the only trace of a replication run.
+
+    So are those with the same last octet in another network, such as that for migration.
+    """
 
 
 def sort_session_lines(
@@ -87,15 +90,20 @@ def _lines_of_people_and_replication(
 ) -> Iterator[int]:
     for origin in by_origin.keys() - automated:
         yield from by_origin[origin]
-    for address in peers.replicating:
-        yield from by_origin.get(_root_from(address), [])[-KEPT_OF_NODE:]
+    for origin in _origins_of_replication(by_origin, peers):
+        yield from by_origin[origin][-KEPT_OF_NODE:]
+
+
+def _origins_of_replication(origins: Collection[bytes], peers: NodeAddresses) -> set[bytes]:
+    numbers = {_root_from(address).rpartition(b".")[2] for address in peers.replicating}
+    return {each for each in origins if each.startswith(_root_from("")) and each.rpartition(b".")[2] in numbers}
 
 
 def _lines_from_outside(
     by_origin: Mapping[bytes, Sequence[int]], automated: Mapping[bytes, bytes], peers: NodeAddresses
 ) -> dict[bytes, Numbers]:
     """Return the lines of the automated origins that are not nodes, by their name."""
-    of_nodes = set(map(_root_from, peers.every))
+    of_nodes = _origins_of_replication(by_origin, peers).union(map(_root_from, peers.every))
     outside = group_by_key((name, by_origin[origin]) for origin, name in automated.items() if origin not in of_nodes)
     return {name: np.sort(np.concatenate(parts)) for name, parts in outside.items()}
 

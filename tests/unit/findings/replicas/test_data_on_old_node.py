@@ -310,7 +310,7 @@ def test_logins_decide_no_status_fold_or_step(name):
 
 @pytest.mark.parametrize(
     ("files", "reason"),
-    [(LIKELY_RUNS["due"], "the newer data may still be on alpha"), (after_return(""), "its next run overwrites")],
+    [(LIKELY_RUNS["due"], "alpha may still have newer data"), (after_return(""), "its next run overwrites")],
     ids=["likely gone", "no sign of a run"],
 )
 def test_the_job_is_disabled_first_for_a_reason_that_fits_the_state_of_the_data(files, reason):
