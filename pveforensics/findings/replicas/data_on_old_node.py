@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.commands import find_commands
-from pveforensics.history.guests.data_ages import RecoveredGuest
 from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.jobs.data_ages import RecoveredGuest
 from pveforensics.history.jobs.retries import PASS_S, next_retry
 from pveforensics.history.jobs.runs import FAILED, REFUSED
 from pveforensics.index.by_node import remembered

@@ -17,7 +17,10 @@ from pveforensics.findings.replicas.data_on_old_node import (
     may_have_run_unseen,
     was_replicated_back,
 )
-from pveforensics.history.guests.data_ages import (
+from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
+from pveforensics.history.guests.moves import MoveKind, moves_of
+from pveforensics.history.guests.stays import last_running_stay, stays_of
+from pveforensics.history.jobs.data_ages import (
     RecoveredGuest,
     Recovery,
     find_recovery,
@@ -28,10 +31,7 @@ from pveforensics.history.guests.data_ages import (
     recovered_by,
     refusals_before,
 )
-from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind, changes_by_guest, since_last_run
-from pveforensics.history.guests.missing_writes import find_missing_writes
-from pveforensics.history.guests.moves import MoveKind, moves_of
-from pveforensics.history.guests.stays import last_running_stay, stays_of
+from pveforensics.history.jobs.missing_writes import find_missing_writes
 from pveforensics.history.jobs.retries import PASS_S
 from pveforensics.history.jobs.runs import Run, RunEnding, runs_of
 from pveforensics.history.nodes.states import WATCHDOG_S

@@ -18,7 +18,7 @@ from pveforensics.history.guests.guest_changes import (
     changes_by_guest,
 )
 from pveforensics.history.guests.lost_nodes import when_node_returned, when_node_was_lost
-from pveforensics.history.guests.reversed_jobs import find_former_node
+from pveforensics.history.jobs.reversed_jobs import find_former_node
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks, start_of_task_index

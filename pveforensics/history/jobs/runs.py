@@ -11,9 +11,9 @@ from typing import NamedTuple
 from pveforensics.common.grouping import group_by_key
 from pveforensics.history.actions.logins import starts_of_collections
 from pveforensics.history.actions.node_logins import NodeConnection, find_connections, may_hide_connections
-from pveforensics.history.guests.data_ages import NO_COMMON_BASE
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.moves import MIGRATION_TASKS, moves_of
+from pveforensics.history.jobs.data_ages import NO_COMMON_BASE
 from pveforensics.history.jobs.retries import can_scheduler_run
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import group_neighbours, remembered

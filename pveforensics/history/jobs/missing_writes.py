@@ -5,8 +5,8 @@ A stay adds writes to the disks on its node, and a whole run replaces those on i
 
 from typing import NamedTuple
 
-from pveforensics.history.guests.data_ages import RecoveredGuest
 from pveforensics.history.guests.stays import last_running_stay
+from pveforensics.history.jobs.data_ages import RecoveredGuest
 from pveforensics.history.jobs.runs import RunEnding, runs_of
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
