@@ -8,7 +8,7 @@ from pveforensics.index.by_node import remembered
 from pveforensics.index.evidence import pid_of_line
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
-from pveforensics.sources.logs.routine.sessions import KEPT_OF_NODE
+from pveforensics.sources.logs.routine import KEPT_OF_NODE
 from pveforensics.timebase import Instant
 
 

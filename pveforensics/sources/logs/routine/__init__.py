@@ -17,6 +17,7 @@ A file with at most 1,200 routine lines has all of them restored. Of other files
 - The latest starts of backups that did not succeed, and the mounts around an error of a file system.
 - The latest configuration changes of each guest, about 500 in the bundle, and the last time sources of each file.
 - Logins and sudo commands, except those of an origin that has more than 200 in the file, such as another node.
+  Of a node that replicates, the newest logins are kept.
 - Up to 250 further tasks, configuration changes, sudo commands and outside logins in the bundle: those of the last
   day, of the 30 minutes around an error, and of the day after one. The others are counted by the hour, except for the
   tasks that a task list has.
@@ -29,3 +30,6 @@ FEW = 1_200
 
 A new routine signature adds to the count, so raise this with it. Otherwise, a log that was kept whole loses events.
 """
+
+KEPT_OF_NODE = 100
+"""The number of the newest logins of a node that are kept, because they are the only trace of a replication run."""

@@ -9,13 +9,12 @@ import numpy as np
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.rulepack.signatures import SignatureIndex
+from pveforensics.sources.logs.routine import KEPT_OF_NODE
 from pveforensics.sources.logs.routine.file_lines import RoutineLog
 from pveforensics.sources.logs.routine.gathered import Numbers
 from pveforensics.sources.logs.routine.habits import HABIT
 
 _KINDS = frozenset({"session.opened", "session.closed", "sudo.command"})
-KEPT_OF_NODE = HABIT // 2
-"""So many of the newest logins of a node are kept."""
 _MOST_PERSONAL = 1_000
 """A user with more logins in one file is automated, even if each address is rare."""
 _PID_AND_ORIGIN = re.compile(
