@@ -23,7 +23,7 @@ def find_former_node(view: TimelineIndex, stay: Interval, since: Instant) -> Int
     """Return the absence of the node from which a guest came, if nothing else explains the stay that it began then."""
     if stay.fields["came_from"]:
         return None
-    attempts = sorted(_find_first_syncs(view, stay), key=lambda attempt: attempt[0].us)
+    attempts = sorted(_find_first_syncs(view, stay, since), key=lambda attempt: attempt[0].us)
     for at, target, line in attempts:
         for loss in losses_by_span(view, target).touching(at.us, at.us):
             is_during_stay = loss.start is not None and loss.start < since and (stay.end is None or at < stay.end)
@@ -32,9 +32,11 @@ def find_former_node(view: TimelineIndex, stay: Interval, since: Instant) -> Int
     return None
 
 
-def _find_first_syncs(view: TimelineIndex, stay: Interval) -> Iterator[tuple[Instant, str, tuple[Evidence, ...]]]:
+def _find_first_syncs(
+    view: TimelineIndex, stay: Interval, since: Instant
+) -> Iterator[tuple[Instant, str, tuple[Evidence, ...]]]:
     """Yield the time, the target and the line of each failed run of a job that had never succeeded on this node."""
-    for job in setup_of(view).replication(stay.guest, None).or_else(()):
+    for job in setup_of(view).replication(stay.guest, since).or_else(()):
         for at, failure in view.events_with(stay.fields["node"], "jobid", job.id, "replication.job_failed"):
             error = failure.fields.get("error", "")
             if _WITHOUT_LAST_SYNC.search(error):

@@ -17,6 +17,7 @@ from pveforensics.history.jobs.data_ages import NO_COMMON_BASE
 from pveforensics.history.jobs.retries import can_scheduler_run
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import group_neighbours, remembered
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import Evidence
@@ -159,7 +160,8 @@ def runs_of(view: TimelineIndex, jobid: str) -> JobRuns:
 
 @remembered
 def _jobs_of(view: TimelineIndex, guest: str) -> Sequence[ReplicationJob]:
-    return setup_of(view).replication(guest, None).or_else(())
+    """Return the jobs at the end of the bundle. Each move rewrites them, so only `route_at` dates their nodes."""
+    return setup_of(view).replication(guest, newest_time(view)).or_else(())
 
 
 @remembered
