@@ -114,4 +114,5 @@ def test_a_data_loss_is_stated_once_and_a_repeated_step_is_counted():
     brief = brief_of(document)
     assert [alert.label for alert in brief.alerts] == ["Data loss"]
     assert "lost data" not in " ".join(statement.text for statement in (brief.title, *brief.lead))
-    assert sum(step.count for step in brief.steps if "704-0" in step.text) == 2
+    retried = brief_of(make_document(recording_case("start-hook-fails")))
+    assert [step.count for step in retried.steps if "twice" in step.text] == [2]
