@@ -22,6 +22,7 @@ from pveforensics.history.jobs.reversed_jobs import find_former_node
 from pveforensics.history.jobs.tasks import tasks_of_node
 from pveforensics.index.by_node import remembered, sort_times_by_name
 from pveforensics.index.finished_tasks import FinishedTask, finished_tasks, start_of_task_index
+from pveforensics.index.row_times import newest_time
 from pveforensics.index.sorted_times import SortedTimes, TimeSequence
 from pveforensics.index.timeline_index import TimelineIndex
 from pveforensics.model import BootManner, Evidence, Interval
@@ -396,7 +397,7 @@ class GuestMoves:
     def _with_replica(self, move: Move, noticed: Instant | None) -> Move:
         lost = when_node_was_lost(self._view, move.source, noticed) if noticed else None
         arrived = move.at.plus(_FILE_MOVE_S)
-        jobs = setup_of(self._view).replication(self._guest, None).or_else(())
+        jobs = setup_of(self._view).replication(self._guest, newest_time(self._view)).or_else(())
         nodes = (move.source, move.target)
         between = {job.id for job in jobs if self.route_at(job, lost or move.at) == nodes}
         if not between and move.kind is MoveKind.UNKNOWN and len(jobs) == 1:
