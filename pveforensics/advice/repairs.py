@@ -170,7 +170,7 @@ class _Plan:
         self._context = context
         self._prohibitions = prohibitions
         self._new_writer = partial(StepWriter, procedures, prohibitions)
-        self._new_checker = partial(start_checker, context, all_needs)
+        self._new_checker = start_checker(context, all_needs).fork
         self._drafts: list[RepairDraft] = []
 
     def add_needs(self, needs: Iterable[Need]) -> None:
@@ -276,20 +276,24 @@ class _Plan:
 
     def write_alternatives(self, alternatives: Iterable[tuple[Need, Need]]) -> Iterator[Repair]:
         """Yield the repair for each need that can replace another. It begins at the end of the logs, like the plan."""
-        case = self._context.case
-        with_choice = (need for draft in self._drafts for need in draft.needs if need.alternative)
-        choices = ((replace(need, procedure=need.alternative), need) for need in with_choice)
-        for need, replaced in (*alternatives, *choices):
-            usual = next((draft for draft in self._drafts if replaced in draft.needs), None)
-            # A finding that forbids reconnecting the nodes shows that they are running.
+        draft_of = {need: draft for draft in reversed(self._drafts) for need in draft.needs}
+        offered = [(*_complete([need], self._context), replaced) for need, replaced in alternatives]
+        # A finding that forbids reconnecting the nodes shows that they are running.
+        of_findings = find_prohibitions(self._context.case.findings, self._context.gate)
+        new_writer = partial(StepWriter, self._procedures, of_findings)
+        for need, replaced in (*offered, *self._list_choices()):
+            usual = draft_of.get(replaced)
             if usual is None or usual.writer.unfinished:
                 continue
-            of_findings = find_prohibitions(case.findings, self._context.gate)
-            new_writer = partial(StepWriter, self._procedures, of_findings)
-            needs = _complete([need], self._context)
-            draft = RepairDraft(self._procedures[need.procedure], needs, new_writer, self._context)
+            draft = RepairDraft(self._procedures[need.procedure], [need], new_writer, self._context)
             review_plan([draft], self._new_checker())
             yield replace(draft.finish(), alternative_to=usual.goal)
+
+    def _list_choices(self) -> list[tuple[Need, Need]]:
+        """Return each planned need that names an alternative, after the completed need of that alternative."""
+        usual = {need.subject: need for draft in self._drafts for need in draft.needs if need.alternative}
+        choices = _complete((replace(need, procedure=need.alternative) for need in usual.values()), self._context)
+        return [(choice, usual[choice.subject]) for choice in choices]
 
 
 def _without_general_search(drafts: Sequence[RepairDraft]) -> list[RepairDraft]:

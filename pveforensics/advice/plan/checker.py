@@ -1,8 +1,9 @@
 """Walks the steps of a plan from the state at the end of the logs, and refuses those that would fail or lose data."""
 
+import copy
 from collections import ChainMap
 from collections.abc import Iterable, Iterator, Mapping
-from typing import NamedTuple
+from typing import NamedTuple, Self
 
 from pveforensics.advice.plan.effects import PlannedStep
 from pveforensics.common.grouping import group_by_key
@@ -35,10 +36,17 @@ class PlanChecker:
 
     def __init__(self, known: Iterable[PlanCondition], unsaved: Iterable[UnsavedData] = ()) -> None:
         self._known = {(condition.kind, condition.subject): condition.holds for condition in known}
-        self._unsaved = {data: set(data.datasets) for data in unsaved}
+        self._unsaved = {data: frozenset(data.datasets) for data in unsaved}
         self._data_by_subject = group_by_key((name, data) for data in self._unsaved for name in _subjects_of(data))
         self.switched_off: dict[PlanCondition, None] = {}
         """What the steps have disabled and not enabled again, in order."""
+
+    def fork(self) -> Self:
+        """Return a checker in the same state, whose steps do not change this one."""
+        other = copy.copy(self)
+        other._known, other._unsaved = dict(self._known), dict(self._unsaved)  # noqa: SLF001 - It is of this class.
+        other.switched_off = dict(self.switched_off)
+        return other
 
     def unmet(self, planned: PlannedStep) -> list[PlanCondition]:
         """Return the needs of a step that are known not to hold."""
@@ -83,7 +91,7 @@ class PlanChecker:
         for data in self._unsaved_about(subject):
             if data.node != node:
                 continue
-            self._unsaved[data].discard(subject)
+            self._unsaved[data] -= {subject}
             if subject == data.vmid or not self._unsaved[data]:
                 del self._unsaved[data]
 
