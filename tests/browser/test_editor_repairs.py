@@ -172,7 +172,12 @@ def test_the_steps_in_a_warning_go_only_with_their_whole_repair(edit, tmp_path):
     page = edit(fenced())
     warning = words_of(page.locator(f"{STORY} [data-kind=hazard]"))
     assert "pvesr disable" in shown(page, ".alert")
+    assert "Disable replication, because" in shown(page, ".alert")
     control(page.locator("#repair > h2"))
     assert "These cautions and protecting steps go with it" in page.locator("dialog").inner_text()
     answer(page, "Remove")
-    assert found_in(save(page, tmp_path / "saved.html"), [warning, "pvesr disable", "Then finish"]) == [warning]
+    assert "pvesr disable" not in shown(page, ".alert")
+    # The return to the saved disks is another repair, and keeps its own step that disables the job.
+    assert found_in(save(page, tmp_path / "saved.html"), [warning, "Disable replication, because", "Then finish"]) == [
+        warning
+    ]
