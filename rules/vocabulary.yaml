@@ -382,7 +382,7 @@ states:
     unfinished: {fields: guest operation}
     partial: {fields: guest error}
     left_guest_off: {fields: left_stopped restart_reason guest reason error}
-    failed: {fields: type how guest error reason further_reason volume named_volume helper lacks lacked_name left_on left_by left_disk left_storage left_why left_basis failed_mount replicated_to dropped_disks dropped_storage detached_as dropped started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error error_kind backed_up_server failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
+    failed: {fields: type how guest error reason further_reason volume named_volume helper lacks lacked_name left_on left_by left_disk left_storage left_why unreplicated_disk left_basis failed_mount replicated_to dropped_disks dropped_storage detached_as dropped started_by told target user upid dated undated_guests from_node said_by allows_fuse left_stopped restart_reason stopped_for_s guest_stopped kept_down left_paused resume_failed undated_end archive tid saved pending mode disruptive_mode same_error error_kind backed_up_server failed_part ordinary full_storage unavailable_storage blocked_by hook_status hook hook_error quote argument option unparsed sync_step problem, start_is_bound: true}
 
   config:
     votes: {fields: what present why votes total others decisive qdevice_obstacles, shown_by: totem}

@@ -113,11 +113,15 @@ class _StartWithoutDisk:
             "left_disk": name,
             "left_storage": self._storage_id,
             "left_why": why.value,
+            "unreplicated_disk": self._name_excluded(why),
             "left_basis": _basis_of(why, departure.arrival),
             "replicated_to": join_names(sorted(targets or ())),
             "dropped_disks": " ".join(dropped),
             "dropped_storage": only_name(set(dropped.values())),
         }
+
+    def _name_excluded(self, why: WhyLeft) -> str:
+        return self._disk.key if self._disk and why is WhyLeft.EXCLUDED else ""
 
     def _storages_of_dropped(self, home: str, lacked: str | None) -> dict[str, str]:
         """Return the storage of each disk that the guest gave up. `lacked` is that of the error, if it is one."""
