@@ -7,7 +7,7 @@ from pveforensics.common.filter_rules import removes_drop_of_corosync
 from pveforensics.common.span_index import index_intervals
 from pveforensics.history.actions.commands import commands_on
 from pveforensics.history.cluster.quorum import inquorate_spans
-from pveforensics.history.network.carriers import carriers_of
+from pveforensics.history.network.carriers import carriers_of, changes_of_links
 from pveforensics.history.network.network_cards import HANGS
 from pveforensics.history.nodes.states import corosync_at
 from pveforensics.index.timeline_index import TimelineIndex
@@ -31,7 +31,7 @@ _OTHER_FAULTS = (
 
 
 class CutDiagnosis(NamedTuple):
-    """Why running peers were unreachable. `worked` is `links` if no NIC failed, and `ssh` if a login arrived too."""
+    """Why running peers were unreachable. `worked` lists `links` if no NIC failed, and `ssh` if a login arrived."""
 
     reason: VoteReason = VoteReason.CUT_OFF
     worked: str = ""
@@ -45,9 +45,11 @@ def diagnose_cut(view: TimelineIndex, period: Interval, peers: Sequence[str]) ->
     start, nodes = period.start, (period.node, *peers)
     if lost := next((line for node in nodes for line in _find_lost_links(view, node, start)), None):
         return CutDiagnosis(VoteReason.NO_LINK, evidence=[lost])
-    has_links = all(_has_kept_links(view, node, start) for node in nodes)
-    logins = _prove_reachable(view, period, peers) if has_links else []
-    worked = "ssh" if logins else "links" if has_links else ""
+    has_no_fault = all(_has_kept_links(view, node, start) for node in nodes)
+    logins = _prove_reachable(view, period, peers) if has_no_fault else []
+    # A log without any line about a link may lack the kernel's messages, so its silence says nothing about the NICs.
+    has_links = has_no_fault and all(changes_of_links(view, node) for node in nodes)
+    worked = " ".join(name for name, is_shown in (("links", has_links), ("ssh", logins)) if is_shown)
     if removals := list(_find_removed_rules(view, period, nodes)):
         return CutDiagnosis(VoteReason.FIREWALL_RULE, worked, (*removals[-1:], *logins))
     return CutDiagnosis(VoteReason.ONLY_COROSYNC if logins else VoteReason.CUT_OFF, worked, logins)

@@ -144,13 +144,15 @@ def describe_absent_voters(losses: Sequence[Finding]) -> str:
 
 def describe_what_worked(loss: Interval | None) -> str:
     """Return a sentence on what still worked while a node could not reach its running peers."""
-    if loss is None or not loss.fields.get("worked"):
+    if loss is None:
         return ""
     unreached = (peer for peer, reason in read_reasons(loss.fields).items() if reason not in _WITHOUT_CUT)
     nodes = list_nodes((loss.node, *unreached))
-    links = f"At the loss of quorum, corosync was running on {nodes}, and no NIC had logged a loss of its link."
-    login = f" {loss.node} still accepted SSH from corosync's subnet." if loss.fields["worked"] == "ssh" else ""
-    return links + login
+    sentences = {
+        "links": f"At the loss of quorum, corosync was running on {nodes}, and no NIC had logged a loss of its link.",
+        "ssh": f"{loss.node} still accepted SSH from corosync's subnet.",
+    }
+    return " ".join(sentences[name] for name in loss.fields.get("worked", "").split())
 
 
 def describe_earlier_fault(loss: Interval | None) -> str:

@@ -218,6 +218,13 @@ def test_the_nic_of_corosync_is_the_reason():
     assert periods(pve.case(files))[0].fields["reason"] == "no_link"
 
 
+@pytest.mark.parametrize(("nodes", "worked"), [(["alpha", "beta", "gamma"], "links"), (["gamma"], ""), ([], "")])
+def test_only_logs_with_lines_about_links_clear_the_nics(nodes, worked):
+    link_up = "02:01:00 kernel: igb 0000:03:00.1 eno2: igb: eno2 NIC Link is Up 1000 Mbps Full Duplex"
+    files = split([1, 2], [3], more={node: [link_up] for node in nodes})
+    assert periods(pve.case(files))[0].fields["worked"] == worked
+
+
 def test_without_the_logs_of_the_peers_nothing_is_cleared():
     case = cut_off(login("02:15:00"), without=("alpha", "beta"))
     assert reasons(case) == {"gamma": "alpha:unknown beta:unknown"}
