@@ -181,7 +181,7 @@ fuzz: $(PROGRAM)
 	$(BIN)/python -P tests/fuzz/run.py --seconds $$(($(FUZZ_SECONDS) / 2))
 
 # Print how the results of the checkout, or of the commit NEW, differ from those of OLD. ONLY selects recordings by name.
-OLD ?= ea0caa19
+OLD ?= 5da76b38
 compare-release: $(DEV)
 	@$(BIN)/python tests/releases/compare_release.py $(OLD) $(NEW) --only '$(ONLY)' --batches $(BATCHES)
 
