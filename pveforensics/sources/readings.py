@@ -144,7 +144,7 @@ class ScannedLog(Struct, frozen=True):
 
     `routine` holds routine lines until it is known which matter, and `alarming` has one example of each unrecognized
     error. `runs_of_hosts` is the coverage per host in a log of several hosts. `moved_lines` describes the original
-    layout: `newest first`, `spaced` with empty lines, or `side by side`. If `is_cut` is true, many lines are truncated,
+    layout: `newest first`, or `spaced` with empty lines. If `is_cut` is true, many lines are truncated,
     so the absence of a message proves nothing. `lacks_records` marks an export with only part of a search result.
     """
 
@@ -200,13 +200,11 @@ class ScannedLog(Struct, frozen=True):
     def line_in_file(self, line: int) -> int:
         """Return the number that a line has in the file as it was saved.
 
-        This undoes the restoration in `moved_lines`: the lines were reversed, a right pane was moved below the left
-        one, or every second line was dropped because it was empty.
+        This undoes the restoration in `moved_lines`: the lines were reversed, or every second line was dropped because
+        it was empty.
         """
         if "newest first" in self.moved_lines:
             line = max(self.lines + 1 - line, 1)
-        if "side by side" in self.moved_lines:
-            line = (line - 1) % max(self.lines // 2, 1) + 1
         return 2 * line - 1 if "spaced" in self.moved_lines else line
 
 

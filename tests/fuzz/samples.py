@@ -173,15 +173,13 @@ def _table(row: str, cell: str) -> str:
 
 
 def office_files() -> Iterator[bytes]:
-    """Yield the text parts of Word, OpenDocument and PowerPoint files, rich text and a web page."""
+    """Yield the text parts of Word, OpenDocument and PowerPoint files, and a web page."""
     word = _table("<w:tr>{}</w:tr>", "<w:tc><w:p><w:pPr><w:tabs/></w:pPr><w:t>{}</w:t></w:p></w:tc>")
     open_document = _table("<text:p>{}</text:p>", '{}<text:s text:c="2"/>')
-    rich = _table("{}\\par\n", "{}\\u32?")
     texts = (
         f"<w:document>{word}</w:document>",
         f"<office:document-content>{open_document}</office:document-content>",
         f"<p:sld>{_table('<a:p>{}</a:p>', '<a:t>{}&#32;</a:t>')}</p:sld>",
-        f"{{\\rtf1{{\\fonttbl\\f0 Menlo;}}{rich}\\'e4}}",
         f"<!doctype html><style>a</style><table>{_table('<tr>{}</tr>', '<td>{}</td>')}</table><pre>{LOG}</pre>",
     )
     return (text.encode() for text in texts)

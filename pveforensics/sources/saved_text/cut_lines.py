@@ -4,13 +4,14 @@ import itertools
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.line_order import stamp_of
-from pveforensics.sources.saved_text.whole_lines import STAMP, TERMINALS
+from pveforensics.sources.saved_text.whole_lines import STAMP, TAG, TERMINALS
 
 _MARKS = (
     (LazyPattern(r"^(?!.*</?[\w:.-]+[^<>]*>$).*>$"), "they end with the pager's `>` mark", "--no-pager"),
     (LazyPattern("[┬┼╪┴].*[─═]$"), "the right edge of the table is missing", "--output-format json"),
     (LazyPattern(r"\S…\S.*\S$"), "they are shortened with `…`", "--no-pager --full"),
 )
+_TWO_PANES = LazyPattern(rf"│?{STAMP} \S+ {TAG}[^│|]*[│|] ?{STAMP} ")
 _NARROWEST = 40
 _MIN_LINES = 3
 _ENDING = 30
@@ -40,6 +41,8 @@ def problems_of_cut_lines(lines: list[str], *, of_export: bool = False) -> tuple
     widest = max(map(len, last_lines), default=0)
     if widest < _NARROWEST:
         return ()
+    if sum(map(bool, map(_TWO_PANES.match, filled))) >= _MIN_LINES - 1:
+        return ("the text has two panes side by side; provide each log in a file of its own",)
     if problem := _describe_truncation_marks([line for line in last_lines if len(line) >= widest - 1]):
         return (problem,)
     cut = [line for line in last_lines if len(line) == widest]

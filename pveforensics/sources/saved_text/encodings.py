@@ -32,7 +32,7 @@ def _code_page(head: bytes) -> str:
 
 
 def encode_text(text: str) -> bytes:
-    """Encode restored text. Escapes in RTF and JSON can yield half of a surrogate pair, which UTF-8 cannot hold."""
+    """Encode restored text. Escapes in JSON can yield half of a surrogate pair, which UTF-8 cannot hold."""
     try:
         return text.encode("utf-8", "surrogateescape")
     except UnicodeEncodeError:

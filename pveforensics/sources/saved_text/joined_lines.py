@@ -9,13 +9,10 @@ from pveforensics.sources.saved_text.line_changes import LineChange
 from pveforensics.sources.saved_text.whole_lines import STAMP, TAG
 from pveforensics.sources.saved_text.wrapped_lines import has_no_room
 
-_BEGIN = LazyPattern(rf"(?:(?<!\w)|(?<=\\n)){STAMP} [^\s:\[\]]+ {TAG}")
+_BETWEEN = LazyPattern(rf"""(?:\s|(?:\\r)?\\n|(?:['"], ?)?['"])(?={STAMP} [^\s:\[\]]+ {TAG})""")
+"""This matches what precedes a record: a space, an escaped line end, or the quotation marks of a list."""
 _STAMPED = LazyPattern(STAMP)
-_NEXT = LazyPattern(rf"\s+(?={STAMP} [^\s:\[\]]+ {TAG})")
-_BETWEEN = LazyPattern(r"""(?:\s|\\[rn]|['"`], ?['"`])+$""")
-_END_OF_TEXT = LazyPattern(r'(?<!\\)".*')
-_LONGEST_SEPARATOR = 20
-"""At most this many characters separate two records."""
+_END_OF_LIST = LazyPattern(r"""(?:\\n|['"]\])$""")
 _LONGEST_RECORD = 8_192
 _MIN_RECORDS = 3
 """Two records on one line may be the result of an interrupted write, which the log readers handle."""
@@ -23,10 +20,15 @@ _MIN_RECORDS = 3
 
 def find_change(lines: list[str]) -> LineChange | None:
     """Return a change that puts each record on its own line, if some line holds several records."""
-    for line in lines[:100]:
-        if line.count(":") >= 3 * _MIN_RECORDS and len(_BEGIN.findall(line)) >= _MIN_RECORDS:
-            return _split_lines
-    return None
+    return _split_lines if any(map(_has_several_records, lines[:100])) else None
+
+
+def _has_several_records(line: str) -> bool:
+    return line.count(":") >= 3 * _MIN_RECORDS and len(_records_in(line)) >= _MIN_RECORDS
+
+
+def _records_in(text: str) -> list[str]:
+    return [record.rstrip() for record in _BETWEEN.split(text) if record.strip()]
 
 
 def find_running_text(lines: list[str]) -> LineChange | None:
@@ -51,12 +53,12 @@ def _do_records_begin_anywhere(lines: list[str]) -> bool:
     Records that nearly all begin in the same few columns only have a prefix, such as a line number. In reflowed text,
     fewer than half of the lines start with a timestamp, and several more records begin elsewhere.
     """
-    columns = [found.start() for line in lines if (found := _BEGIN.search(line))]
+    columns = [found.start() for line in lines if (found := _BETWEEN.search(line))]
     has_fixed_prefix = len(set(columns)) <= _MIN_RECORDS and len(columns) * 10 >= len(lines) * 9
     if has_fixed_prefix:
         return False
     starts = sum(map(bool, map(_STAMPED.match, lines)))
-    return starts * 2 < len(lines) and len(_BEGIN.findall(" ".join(lines))) >= starts + _MIN_RECORDS
+    return starts * 2 < len(lines) and len(_records_in(" ".join(lines))) >= starts + _MIN_RECORDS
 
 
 def _split_running_text(between: str, lines: Iterable[str]) -> Iterator[str]:
@@ -64,7 +66,7 @@ def _split_running_text(between: str, lines: Iterable[str]) -> Iterator[str]:
     waiting = ""
     for line in lines:
         rest = line.lstrip() if between else line
-        *whole, waiting = _NEXT.split(f"{waiting}{between}{rest}" if waiting else line)
+        *whole, waiting = _BETWEEN.split(f"{waiting}{between}{rest}" if waiting else line)
         yield from whole
         if len(waiting) > _LONGEST_RECORD:  # The text is no longer a log.
             yield waiting
@@ -73,18 +75,11 @@ def _split_running_text(between: str, lines: Iterable[str]) -> Iterator[str]:
 
 
 def _split_lines(lines: Iterable[str]) -> Iterator[str]:
-    """Split each line that holds several records, and remove the separators and quotation marks between them."""
+    """Split each line that holds several records, and remove the quotation marks of a list or a JSON string."""
     for line in lines:
-        begins = [found.start() for found in _BEGIN.finditer(line)]
-        if len(begins) < _MIN_RECORDS:
+        if not _has_several_records(line):
             yield line
             continue
-        is_text_of_json = line[: begins[0]].endswith('"')
-        for start, end in zip([0, *begins], [*begins, len(line)], strict=True):
-            record = line[start:end].rstrip()
-            record = record[:-_LONGEST_SEPARATOR] + _BETWEEN.sub("", record[-_LONGEST_SEPARATOR:])
-            # Within a JSON string, an unescaped quotation mark ends the record, and the escaped ones belong to it.
-            if is_text_of_json and start:
-                record = _END_OF_TEXT.sub("", record).replace('\\"', '"')
-            if record:
-                yield record
+        is_json_string = line.lstrip().startswith('"')
+        text = line.rstrip(",").removesuffix('"').replace('\\"', '"') if is_json_string else line
+        yield from _records_in(_END_OF_LIST.sub("", text))

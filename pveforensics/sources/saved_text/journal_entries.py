@@ -11,7 +11,6 @@ import msgspec
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.journal_line import JournalLineWriter, author_of_entry, verified_program
 from pveforensics.sources.logs.scan.line_batches import LONGEST_LINE
-from pveforensics.sources.saved_text.damaged_json import mend_json
 from pveforensics.sources.saved_text.line_changes import RecordChange, split_lines
 
 LONGEST_ENTRY = 4 << 20
@@ -147,7 +146,7 @@ class JournalEntries(RecordChange):
         if self._begin is _JSON:
             text = text[text.index("{") : text.rfind("}") + 1]
             plain = _read_plain_json(text)
-            found = [plain] if plain is not None else _read_any_json(text)
+            found = [plain] if plain is not None else [_used_fields(each) for each in _decode_objects(text)]
             self.damaged += not found
             return found
         plain = _read_plain_export(text) if self._begin is _EXPORT else None
@@ -195,11 +194,6 @@ def _read_plain_json(text: str) -> _EntryFields | None:
         return _decode_entry(text)
     except (msgspec.DecodeError, RecursionError, UnicodeError):
         return None
-
-
-def _read_any_json(text: str) -> list[_EntryFields]:
-    """Return the fields of each JSON object in the text, which is repaired if necessary."""
-    return [_used_fields(found) for found in decode_objects(text) or decode_objects(mend_json(text))]
 
 
 def _read_plain_export(text: str) -> _EntryFields | None:
@@ -257,7 +251,7 @@ def _field_text(value: Any) -> str:
     return str(value) if isinstance(value, str | int) else ""
 
 
-def decode_objects(text: str) -> list[Mapping[str, Any]]:
+def _decode_objects(text: str) -> list[Mapping[str, Any]]:
     """Decode JSON objects that are separated by commas. Return [] if any of them is damaged."""
     try:
         found: list[Mapping[str, Any]] = msgspec.json.decode(f"[{text}]", type=list[dict[str, Any]])

@@ -11,10 +11,7 @@ from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.damaged_json import find_objects
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange, join_lines
 from pveforensics.sources.saved_text.log_records import RecordReader
-from pveforensics.sources.saved_text.printed_objects import write_json
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
-
-CUT_BY_AGENT = "the guest agent returned only the beginning of the output"
 
 _decode = msgspec.json.Decoder().decode
 _SAMPLE = 50
@@ -22,9 +19,7 @@ _UPTIME = LazyPattern(r"\d{1,9}\.\d+")
 _DEEPEST = 12
 _TAGGED = LazyPattern(r"(\S{10,35})\t([\w.-]+)\t\{")
 """Fluentd writes the time and the tag before the object."""
-_HASH = LazyPattern(r'\[\d+\] [\w.-]+: \[+(?P<time>\d{10}(?:\.\d+)?), *(?:\{\}\], *)?\{(?P<fields>".*\})\]$')
-"""This matches a record as Fluent Bit prints it."""
-_BRACKET = LazyPattern(rf" *[{{\[]|{_TAGGED.pattern}")
+_BRACKET = LazyPattern(rf" *[{{\[](?!')|{_TAGGED.pattern}")
 _RECORD = LazyPattern(rf'[ \[]*\{{ *"|{_TAGGED.pattern}')
 """This matches a line that begins a record, unlike list brackets or a program's own messages between records."""
 _OF_CLUSTER_LOG = ('"uid"', '"msg"', '"pri"', '"tag"', '"user"')
@@ -65,9 +60,7 @@ def _may_contain_log(text: str) -> bool:
 def read_object(line: str) -> dict[str, str]:
     """Return the JSON object on a line with flat keys such as `host.name`, or {} if the line holds no object."""
     line = line.strip()
-    if hashed := _HASH.match(line):
-        line = f'{{"time":{hashed["time"]},{hashed["fields"].replace(chr(34) + "=>", chr(34) + ":")}'
-    elif not line.startswith("{"):
+    if not line.startswith("{"):
         line = _TAGGED.sub(r'{"time":"\1","tag":"\2",', line, count=1)
     line = line.rstrip(",").replace("\t", " ")  # An editor may have put tabs into strings, which JSON forbids.
     # The first and the last line of a list have its brackets.
@@ -119,7 +112,7 @@ class _JsonDocument(RecordChange):
         text = self.take_whole(source)
         without_title = itertools.dropwhile(lambda line: not _BRACKET.match(line), text)
         try:
-            document = _read_value(join_lines(without_title))
+            document = _decode(join_lines(without_title))
         except (msgspec.DecodeError, RecursionError, UnicodeError):
             document, self.damaged = find_objects("\n".join(text))
         records = _find_records(document)
@@ -131,7 +124,9 @@ class _JsonDocument(RecordChange):
             for record in records
             if record.keys() >= {"msg", "pri", "time"} and _UPTIME.fullmatch(record["time"])
         ]
-        if len(kernel) * 2 > len(records):
+        if isinstance(output := _value_at(document, "out-data"), str):  # `qm guest exec` prints this.
+            yield from output.splitlines()
+        elif len(kernel) * 2 > len(records):
             yield from (f"[{float(record['time']):12.6f}] {record['msg']}" for record in kernel)
         elif reader.is_log:
             # In a damaged document, an object without a time may be only a fragment of a record.
@@ -143,14 +138,6 @@ class _JsonDocument(RecordChange):
             # The document is not a log, so it is passed on unchanged and without problems.
             self.damaged, self.exceeds_limit, self.missing_records = 0, False, ""
             yield from itertools.chain(text, source)
-
-
-def _read_value(text: str) -> Any:
-    """Decode JSON, or a list as Python prints it."""
-    try:
-        return _decode(text)
-    except (msgspec.DecodeError, RecursionError, UnicodeError):
-        return _decode(write_json(text))
 
 
 def _find_records(found: Any) -> list[dict[str, str]]:
@@ -219,7 +206,7 @@ def _shortfall(response: dict[str, Any], returned: int) -> Iterator[str]:
 def _interruptions(response: dict[str, Any]) -> Iterator[str]:
     """Yield a clause for each reason why the server did not search all of its data."""
     if response.get("out-truncated"):
-        yield CUT_BY_AGENT
+        yield "the guest agent returned only the beginning of the output"
     if response.get("timed_out") is True:
         yield "the search timed out on the log server"
     if response.get("terminated_early") is True:

@@ -1,11 +1,10 @@
 """Reads log lines whose values have labels.
 
-`logcli` prints a time, Loki's labels in braces and the message. Other tools print `name=value` or, like Kibana,
-`name:value` for every field. A log viewer may show only the node and the unit, in brackets after the time of day.
+`logcli` prints a time, Loki's labels in braces and the message. Other tools print `name=value` for every field.
+A log viewer may show only the node and the unit, in brackets after the time of day.
 """
 
 import re
-from collections import Counter
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.logs.formats.line import program_name
@@ -21,13 +20,10 @@ _LABELS = LazyPattern(_LABEL)
 _NAMED = LazyPattern(r'(?:^|(?<=\s))([\w.@-]+)=("(?:[^"\\]|\\.)*"|\S*)')
 # The group is atomic to prevent catastrophic backtracking on long lines.
 _ALL_NAMED = LazyPattern(r'(?>[\w.@-]+=(?:"(?:[^"\\]|\\.)*"|\S*)(?:\s+|$)){3,}$')
-_WITH_COLON = LazyPattern(r"(?:^|(?<=[\s\[]))(@?[A-Za-z_][\w.@-]{0,60}):")
 _VIEWER_ROW = LazyPattern(
     r"(?P<day>\d{4}-\d\d-\d\d[ T])?(?P<hour>\d{1,2})(?P<rest>:\d\d:\d\d)(?:\.\d+)?(?: (?P<half>[AP])M)?\s+\[(?P<host>[\w.-]+) (?P<unit>[\w.@-]+)\]\s+(?P<line>.*)",
     re.DOTALL,
 )
-
-_MIN_COUNT = 3
 
 
 def find_change(lines: list[str]) -> LineChange | None:
@@ -35,30 +31,9 @@ def find_change(lines: list[str]) -> LineChange | None:
     if share_of_lines(lines, _VIEWER_ROW) >= 0.5:
         return change_each(_convert_viewer_row)
     if share_of_lines(lines, _LINE, _ALL_NAMED) < 0.5:
-        return _find_colons(lines)
+        return None
     reader = RecordReader([record for line in lines[:100] if (record := _read_line(line))])
     return change_each(lambda line: reader.line(_read_line(line)) or line) if reader.is_log else None
-
-
-def _find_colons(lines: list[str]) -> LineChange | None:
-    """Return a change for `name:value` fields. A name must occur in nearly all lines, as messages have colons too."""
-    filled = [line for line in lines[:40] if line.strip()]
-    counts = Counter(name for line in filled for name in set(_WITH_COLON.findall(line)))
-    names = {name for name, count in counts.items() if count * 10 >= len(filled) * 9}
-    if min(len(names), len(filled)) < _MIN_COUNT:
-        return None
-
-    def read(line: str) -> dict[str, str]:
-        line = line[4:-1] if line.startswith("map[") else line  # Go prints a map like this.
-        labels = [label for label in _WITH_COLON.finditer(line) if label[1] in names]
-        if not labels:
-            return {}
-        ends = [*(label.start() for label in labels[1:]), len(line)]
-        record = {label[1]: line[label.end() : end].strip() for label, end in zip(labels, ends, strict=True)}
-        return {"time": line[: labels[0].start()].strip(), **record}
-
-    reader = RecordReader([read(line) for line in filled])
-    return change_each(lambda line: reader.line(read(line)) or line) if reader.is_log else None
 
 
 def _read_line(line: str) -> dict[str, str]:

@@ -27,13 +27,6 @@ _TABBED_DATE = LazyPattern(r"^(?=[^:]{0,12}\t)[^\s\d]{3,4}\.?[\t ]+\d{1,2}[\t ]+
 _TABBED_TAG = LazyPattern(r"\[[A-Z]{2,6} *\t\s*\]|:\t+ *\[[A-Z]{2,6} *\]")
 _BMC_ROW = LazyPattern(r"\s*\d{1,6} *\| *(?:\d\d[/.]\d\d[/.]\d{2,4}|[A-Z][a-z]{2}-\d\d-\d{4}|Pre-Init\b)")
 """This matches a row of a BMC event log, whose number is part of the record."""
-_LINE_PREFIXES = (
-    LazyPattern(r"([-*+•·])(?: |$)"),
-    LazyPattern(r"(\|) (?!.*\|\s*$)"),
-    LazyPattern(r"((?:[\w.@~-]*/[\w.@~/-]+|[\w.@~-]+\.(?:log|txt|out|\d)):)(?:\d+:)?"),
-    LazyPattern(r"\[\d{1,2}[./]\d{1,2}[./]\d{2,4}, \d{1,2}:\d\d(?::\d\d)?(?: [AP]M)?\] ([^:]{1,40}): "),
-)
-"""These match a bullet, a bar that does not belong to a table, grep's file name, and the sender in a chat."""
 _FIREWALL_SECTION = LazyPattern(r"\[(?:OPTIONS|RULES|ALIASES|IPSET |group )")
 """Proxmox VE itself double-spaces a short firewall configuration, and repairs name its lines by their numbers."""
 _CODE = LazyPattern(r"^`(.*)`\s*$")
@@ -55,7 +48,7 @@ def find_change(lines: list[str]) -> LineChange | None:
         return drop_empty_lines
     if change := _find_wrapped(filled) or _find_visible_line_ends(filled) or _find_quote_marks(lines):
         return change
-    for find in (_find_line_numbers, _find_backticks, _find_common_prefix, _find_cells_or_indent):
+    for find in (_find_line_numbers, _find_backticks, _find_cells_or_indent):
         if change := find(filled):
             return change
     return None
@@ -116,16 +109,6 @@ def _find_backticks(filled: list[str]) -> LineChange | None:
     return change_each(functools.partial(_CODE.sub, r"\1")) if all(map(_CODE.match, filled)) else None
 
 
-def _find_common_prefix(filled: list[str]) -> LineChange | None:
-    """Return a change that removes a bullet, bar, file name or chat sender that is the same on all lines."""
-    if len(filled) < _MIN_LINES:
-        return None
-    for mark in _LINE_PREFIXES:
-        if mark.match(filled[0]) and len({found and found[1] for found in map(mark.match, filled)}) == 1:
-            return change_each(functools.partial(re.compile(f"^(?:{mark.pattern})").sub, ""))
-    return None
-
-
 def _find_cells_or_indent(filled: list[str]) -> LineChange | None:
     """Return a change that removes a spreadsheet's quotation marks or, if no line has any, a common indent."""
     if quoted := [line for line in filled if line.startswith('"')]:
@@ -161,7 +144,7 @@ def _possible_prefixes(filled: list[str]) -> tuple[LazyPattern, ...]:
     """Return the prefixes to look for. A BMC record has none, and its hexadecimal ID only sometimes looks like one."""
     if len(filled) <= _MIN_LINES or _BMC_ROW.match(filled[0]):
         return ()
-    return (_QUOTE, _NUMBER, _INDENT, *_LINE_PREFIXES)
+    return (_QUOTE, _NUMBER, _INDENT)
 
 
 def _lacks_mark(mark: LazyPattern, _: list[str], line: str) -> bool:

@@ -10,7 +10,6 @@ from pveforensics.sources.logs.formats.recognize import is_journal_file
 from pveforensics.sources.members import TextInPieces, TextMember
 from pveforensics.sources.saved_text import (
     cut_lines,
-    damaged_json,
     drawn_tables,
     frames,
     guest_sessions,
@@ -18,23 +17,19 @@ from pveforensics.sources.saved_text import (
     joined_lines,
     journal_entries,
     json_exports,
-    kept_outputs,
     labelled_lines,
     line_order,
-    listed_fields,
     markings,
     notes,
     office_files,
     panic_screens,
-    printed_objects,
-    recognized_text,
     relay_headers,
-    side_by_side,
     stamp_forms,
     table_exports,
     task_tables,
     typography,
     wrapped_lines,
+    xml_exports,
 )
 from pveforensics.sources.saved_text.encodings import encode_lines
 from pveforensics.sources.saved_text.journal_entries import JournalEntries
@@ -61,24 +56,20 @@ AROUND_TEXT: tuple[FindChange, ...] = (
     inline_markup.find_emphasis,
     markings.find_change,
     office_files.find_change,
-    side_by_side.find_change,
     frames.find_change,
-    kept_outputs.find_change,
     guest_sessions.find_change,
 )
 """These find what programs did to a text as a whole. What was done last is undone first."""
 
+
 WRAPS: tuple[FindChange, ...] = (joined_lines.find_running_text, wrapped_lines.find_change)
 """These find line breaks within log lines."""
-
 EXPORTS: tuple[FindChange, ...] = (
-    damaged_json.find_change,
     drawn_tables.find_change,
-    table_exports.find_sql,
     json_exports.find_change,
     table_exports.find_change,
     labelled_lines.find_change,
-    listed_fields.find_change,
+    xml_exports.find_change,
     stamp_forms.find_change,
     stamp_forms.find_kernel_buffer,
     panic_screens.find_change,
@@ -89,7 +80,6 @@ WITHIN_LINES: tuple[FindChange, ...] = (
     joined_lines.find_change,
     markings.find_tabs,
     relay_headers.find_change,
-    recognized_text.find_change,
     line_order.find_change,
 )
 """These find alterations of lines that are already recognizable as log lines."""
@@ -97,7 +87,6 @@ WITHIN_LINES: tuple[FindChange, ...] = (
 _MOVES: dict[object, str] = {
     line_order.turn_lines: "newest first",
     markings.drop_empty_lines: "spaced",
-    side_by_side.part_panes: "side by side",
 }
 """These changes move lines. The values are the entries of `ScannedLog.moved_lines`."""
 _CONVERTERS = frozenset(
@@ -108,7 +97,6 @@ _CONVERTERS = frozenset(
         json_exports,
         office_files,
         panic_screens,
-        printed_objects,
         table_exports,
         task_tables,
         journal_entries,
@@ -212,8 +200,6 @@ def _plan_restoration(lines: list[str], mtime: float | None) -> _Restoration:
     if share_of_lines(lines, _PLAIN) >= 0.5:
         inner, lines = _undo_changes(WITHIN_LINES, lines)
     else:
-        printed, lines = _undo_changes((printed_objects.find_change,), lines)
-        outer += printed
         inner, records = _undo_changes((JournalEntries().find_change,), lines)
         is_journal = bool(inner)
         if is_journal:

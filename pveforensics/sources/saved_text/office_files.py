@@ -6,7 +6,6 @@ from collections.abc import Callable, Iterable, Iterator
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.character_references import resolve_references
 from pveforensics.sources.saved_text.line_changes import LineChange, RecordChange
-from pveforensics.sources.saved_text.rich_text import lines_of_rich_text
 
 _PART = LazyPattern(
     r"(?:\.(?:doc[xm]|dot[xm]|xls[xm]|ppt[xm]|od[tsp]|ott)/|^(?=(?:word|xl|ppt|docProps|customXml)/.+\.xml$|(?:.+/)?_rels/|\[Content_Types\]))(?P<part>.+)$",
@@ -49,10 +48,8 @@ def workbook_part(path: str) -> tuple[str, str] | None:
 
 
 def find_change(lines: list[str]) -> LineChange | None:
-    """Return a change that extracts the text, if the lines begin an RTF file, an Office document or a web page."""
+    """Return a change that extracts the text, if the lines begin an Office document or a web page."""
     first = next((line.lstrip(" ") for line in lines[:5] if line.strip()), "")
-    if first.startswith("{\\rtf"):
-        return _WholeDocument(lines_of_rich_text)
     head = "\n".join(lines[:40])[:8192]
     if first.startswith("<") and ("<w:document" in head or "<office:document" in head or "<p:sld" in head):
         return _WholeDocument(_lines_of_office_text)

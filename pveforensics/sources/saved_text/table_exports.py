@@ -3,14 +3,12 @@
 import contextlib
 import csv
 import functools
-import io
 import itertools
-import re
 from collections.abc import Iterable, Iterator
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.sources.saved_text.json_exports import read_object
-from pveforensics.sources.saved_text.line_changes import LineChange, change_each, share_of_lines
+from pveforensics.sources.saved_text.line_changes import LineChange, share_of_lines
 from pveforensics.sources.saved_text.log_records import RecordReader
 from pveforensics.sources.saved_text.whole_lines import WHOLE_LINE
 
@@ -18,14 +16,8 @@ _DELIMITERS = (",", ";", "\t", "|")
 _BLANKS = "  "
 _WHOLE = LazyPattern(WHOLE_LINE)
 _NAME = LazyPattern(r"[\w@. #&/()\[\]-]{0,60}")
-_SQL = LazyPattern(
-    r"\s*(?:INSERT INTO [^()]{1,200}(?:\((?P<names>[^()]*)\))? *VALUES *)?(?:\((?P<cells>.*)\)[,;])?\s*$",
-    re.IGNORECASE | re.DOTALL,
-)
-"""This matches a row of an SQL dump, with or without its own INSERT statement."""
 _ILO_COLUMNS = {"severity", "class", "description"}
 """These columns identify iLO's Integrated Management Log, which has its own reader."""
-_UNDERLINED = LazyPattern(r"\s*-+(?: +-+){2,}")
 _ANYTHING = LazyPattern(r"\w")
 """This matches in every row except the rule below the header."""
 _SAMPLE = 50
@@ -35,7 +27,7 @@ _LEAST_COLUMNS = 3
 
 def find_change(lines: list[str]) -> LineChange | None:
     """Return a change that turns the rows of a table into log lines, if its columns are those of a log."""
-    return _find_split_lines(lines) or _find_columns(lines) or _find_with_header(lines) or _find_without_header(lines)
+    return _find_split_lines(lines) or _find_with_header(lines) or _find_without_header(lines)
 
 
 def _find_with_header(lines: list[str]) -> LineChange | None:
@@ -71,27 +63,6 @@ def _read_filled_rows(lines: list[str], delimiter: str) -> list[list[str]]:
     return [row for row in read_rows(lines, delimiter) if _ANYTHING.search("".join(row))]
 
 
-def find_sql(lines: list[str]) -> LineChange | None:
-    """Return a change that converts an SQL dump to CSV."""
-    is_dump = any("INSERT INTO" in line for line in lines) and share_of_lines(lines, _SQL) >= 0.5
-    return change_each(_write_row) if is_dump else None
-
-
-def _write_row(line: str) -> str:
-    """Return the values of an SQL row, or the column names of a bare INSERT statement, as a line of CSV."""
-    found = _SQL.match(line)
-    if found is None or found["cells"] is None:
-        return re.sub(r'[`"\s]', "", found["names"] or "") if found else ""
-    values = found["cells"].replace("''", "\\'").replace("\r", "")
-    try:
-        cells = next(csv.reader([values], quotechar="'", escapechar="\\", skipinitialspace=True), [])
-    except csv.Error:
-        return line
-    out = io.StringIO()
-    csv.writer(out, lineterminator="").writerow(cells)
-    return out.getvalue()
-
-
 def _find_split_lines(lines: list[str]) -> LineChange | None:
     """Return a change that rejoins log lines that a spreadsheet or `column -t` split into cells.
 
@@ -113,23 +84,6 @@ def _join_cells(delimiter: str, last: str, lines: Iterable[str]) -> Iterator[str
     for cells in rows:
         *first, message = [cell.strip("\r\n").replace("\n", " ") for cell in cells if cell.strip()] or [""]
         yield " ".join(first) + last * bool(first) + message
-
-
-def _find_columns(lines: list[str]) -> LineChange | None:
-    """Return a change for fixed-width columns with underlined names, as PowerShell and database consoles print."""
-    rule = next(
-        (index for index, line in enumerate(lines[1:_MAX_TITLE_LINES], 1) if _UNDERLINED.fullmatch(line.rstrip())), 0
-    )
-    if not rule:
-        return None
-    starts = [found.start() for found in re.finditer("-+", lines[rule])]
-    edges = [*zip(starts, [*starts[1:], None], strict=True)]
-
-    def read(line: str) -> dict[str, str]:
-        return {lines[rule - 1][start:end].strip(): line[start:end].strip() for start, end in edges}
-
-    reader = RecordReader([read(line) for line in lines[rule + 1 : rule + 1 + _SAMPLE] if line.strip()])
-    return change_each(lambda line: reader.line(read(line)) or line) if reader.is_log else None
 
 
 def _find_without_header(lines: list[str]) -> LineChange | None:

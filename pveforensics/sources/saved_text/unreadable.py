@@ -35,13 +35,14 @@ def reason_not_read(head: bytes, path: str = "") -> str:
     if _BASE64.match(head):
         return "a base64-encoded file; decode it first, for example with `base64 -d`"
     begin = head[:16].decode("latin-1")
-    kind = next(
-        (reason for reason, starts in _TABLE["kinds"].items() if begin.startswith(tuple(starts))),
-        "unknown file type",
+    for reason, starts in _TABLE["kinds"].items():
+        if begin.startswith(tuple(starts)):
+            return str(reason).format(instead=_INSTEAD)
+    kind = (
+        f"possibly a log in an unsupported or incomplete format; {_INSTEAD}"
+        if is_unread_log(head)
+        else "unknown file type"
     )
-    kind = kind.format(instead=_INSTEAD)
-    if is_unread_log(head):
-        kind = f"possibly a log in an unsupported or incomplete format; {_INSTEAD}"
     return f"{kind}; the lines appear to be wrapped, so provide the original file" if _seems_wrapped(head) else kind
 
 

@@ -5,7 +5,6 @@ import io
 import json
 from datetime import UTC, datetime
 from html import escape
-from pprint import pformat
 from quopri import encodestring
 from textwrap import fill
 from typing import NamedTuple
@@ -32,15 +31,6 @@ class Row(NamedTuple):
     @property
     def cells(self):
         return self.iso, self.host, self.program, self.message
-
-    @property
-    def entry(self):
-        return {
-            "MESSAGE": self.message,
-            "_HOSTNAME": self.host,
-            "__REALTIME_TIMESTAMP": self.at,
-            "SYSLOG_IDENTIFIER": self.program,
-        }
 
     @property
     def iso(self):
@@ -105,25 +95,12 @@ FORMS = {
     "rows of a database": each(
         lambda row: f"{row.pid}|{row.at:%Y-%m-%d %H:%M:%S}|{row.host}|{row.program}|{row.message}"
     ),
-    "columns below names that dashes underline": "Time                Host     Program      Message\n----                ----     -------      -------\n"
-    + each(lambda row: f"{row.at:%Y-%m-%d %H:%M:%S} {row.host:8} {row.program:12} {row.message}"),
     "an event of JSON in each cell": table(
         ["_time", "_raw"],
         lambda row: [row.iso, json.dumps({"host": row.host, "program": row.program, "message": row.message})],
     ),
-    "records as Fluent Bit prints them": each(
-        lambda row: (
-            f'[0] syslog: [[{row.at.timestamp():.9f}, {{}}], {{"host"=>"{row.host}", "ident"=>"{row.program}", "message"=>{json.dumps(row.message)}}}]'
-        )
-    ),
     "hours of half a day": each(lambda row: row.line.replace(row.line[:15], f"{row.at:%b %d %I:%M:%S %p}")),
     "a month in another language": each(lambda row: f"17 févr. 2026 {row.line[7:]}"),
-    "a dump of a database": "-- dump\nINSERT INTO `events` (`id`, `at`, `host`, `tag`, `message`) VALUES\n"
-    + ",\n".join(
-        f"({row.pid}, '{row.at:%Y-%m-%d %H:%M:%S}', '{row.host}', '{row.program}:', '{row.message.replace(chr(39), chr(39) * 2)}')"
-        for row in ROWS
-    )
-    + ";\n",
     "facility and level before the host": each(
         lambda row: f"{row.at:%a %b %d %H:%M:%S %Y} daemon.info {row.line[16:]}"
     ),
@@ -192,11 +169,6 @@ FORMS = {
     )
     + "</table:table></office:document-content>",
     "a list as Python prints it": repr([row.line for row in ROWS]),
-    "bytes in a dictionary of Python": repr({"kestrel": {"stdout": each(lambda row: row.line).encode(), "rc": 0}}),
-    "two panes of a terminal": "".join(
-        f"{left.line:{max(len(row.line) for row in ROWS)}}│{right}\n"
-        for left, right in zip(ROWS[:3], [*(row.line for row in ROWS[3:]), ""], strict=True)
-    ),
     "quoted lines of a list": each(lambda row: f"'{row.line}',"),
     "lines around what grep found": each(lambda row: f"/var/log/syslog{':' if row.pid == '702' else '-'}{row.line}"),
     "line ends that are written out": each(lambda row: row.line).replace("\n", r"\n"),
@@ -211,12 +183,6 @@ FORMS = {
     ),
     "a stream of containers": each(lambda row: f"[pod/relay-0/syslog] {row.iso[:-1]}.250Z {row.line}"),
     "lines joined to one": " ".join(row.line for row in ROWS),
-    "values that a console wrapped": each(
-        lambda row: (
-            fill(f"Line     : {row.line}", 70, subsequent_indent=" " * 11, break_on_hyphens=False)
-            + "\nFilename : syslog\n"
-        )
-    ),
     "a page of a log server that a mail program wrapped, newest first": "".join(
         fill(line, 64, break_long_words=False, break_on_hyphens=False) + "\n"
         for row in reversed(ROWS)
@@ -226,9 +192,6 @@ FORMS = {
             row.line,
             f"host = {row.host} source = /var/log/syslog",
         )
-    ),
-    "values that a console broke within words": each(
-        lambda row: f"{f'Line    : {row.line}'[:60]}\n{' ' * 10}{f'Line    : {row.line}'[60:]}\nPath    : syslog\n"
     ),
     "one paragraph of a mail": fill(
         " ".join(row.line for row in ROWS), 78, break_long_words=False, break_on_hyphens=False
@@ -243,7 +206,6 @@ FORMS = {
     "a recorded terminal": '{"version": 2, "width": 80}\n'
     + each(lambda row: json.dumps([0.5, "o", f"{row.line}\r\n"])),
     "the source of a mail": encodestring(each(lambda row: row.line).encode()).decode(),
-    "text read off a picture": each(lambda row: " ".join(row.line.replace("[", " [ ", 1).replace("]:", "] :").split())),
     "a text in an address": quote(each(lambda row: row.line)),
     "elements of XML": "<logs>\n"
     + each(
@@ -252,54 +214,6 @@ FORMS = {
         )
     )
     + "</logs>\n",
-    "frames that a mail program wrapped": fill(
-        "".join(
-            f"{len(text)} {text}"
-            for row in ROWS
-            if (text := f"<30>1 {row.iso} {row.host} {row.program} {row.pid} - - {row.message.strip()}")
-        ),
-        78,
-        break_long_words=False,
-        break_on_hyphens=False,
-    ),
-    "frames that were wrapped with an indent": fill(
-        "".join(f"{len(text)} {text}" for row in ROWS if (text := f"<30>{row.line}")),
-        78,
-        subsequent_indent="    ",
-        break_on_hyphens=False,
-    ),
-    "dictionaries of Python": each(lambda row: repr(row.entry)),
-    "a list of dictionaries, one field a line": pformat([row.entry for row in ROWS], width=60),
-    "hashes of Ruby": each(
-        lambda row: (
-            f"{{{', '.join(f'{json.dumps(name)} => {json.dumps(str(value))}' for name, value in row.entry.items())}}}"
-        )
-    ),
-    "maps of Go": each(lambda row: f"map[{' '.join(f'{name}:{value}' for name, value in row.entry.items())}]"),
-    "objects of JavaScript": each(
-        lambda row: "{\n" + "".join(f"  {name}: {str(value)!r},\n" for name, value in row.entry.items()) + "}"
-    ),
-    "a list in YAML": each(
-        lambda row: "- " + "\n  ".join(f"{name}: {str(value)!r}" for name, value in row.entry.items())
-    ),
-    "tables of TOML": each(
-        lambda row: "[[entry]]\n" + "\n".join(f"{name} = {json.dumps(str(value))}" for name, value in row.entry.items())
-    ),
-    "names before a colon": each(
-        lambda row: (
-            f"{row.at:%b %d, %Y @ %H:%M:%S}.000\thost.name:{row.host} message:{row.message} process.name:{row.program} _id:x"
-        )
-    ),
-    "one field a line": each(
-        lambda row: (
-            f"@timestamp\t{row.at:%b %d, %Y @ %H:%M:%S}.000\nhost.name\t{row.host}\nmessage\t{row.message}\nprocess.name\t{row.program}"
-        )
-    ),
-    "records of a database": each(
-        lambda row: (
-            f"-[ RECORD {row.pid} ]\nreceivedat | {row.at:%Y-%m-%d %H:%M:%S}\nfromhost | {row.host}\nmessage | {row.message}\nsyslogtag | {row.program}:"
-        )
-    ),
     "numbers with a bar": each(lambda row: f"{int(row.pid) - 699:4}   │ {row.line}"),
 }
 
@@ -331,7 +245,7 @@ def messages_of(text):
 
 @pytest.mark.parametrize("indent", [None, 2])
 @pytest.mark.parametrize("around", ["[]", '{"data": []}'])
-def test_a_document_of_json_is_read_without_its_beginning_or_end_and_wrapped(indent, around):
+def test_a_document_of_json_is_read_without_its_beginning_or_end(indent, around):
     records = [
         {"time": row.iso, "host": {"name": row.host}, "program": row.program, "message": row.message}
         for row in 2 * ROWS
@@ -341,15 +255,6 @@ def test_a_document_of_json_is_read_without_its_beginning_or_end_and_wrapped(ind
     assert len(whole) == len(records)
     assert messages_of(text[text.index("name") :]) == whole[1:]
     assert messages_of(text[: text.rindex("name")]) == whole[:-1]
-    assert (
-        messages_of("\n".join(line[at : at + 60] for line in text.split("\n") for at in range(0, len(line), 60)))
-        == whole
-    )
-
-
-def test_a_dump_of_a_database_is_read_without_its_beginning():
-    rows = "".join(f"INSERT INTO log VALUES({row.pid},'{row.line}');\n" for row in ROWS[:2])
-    assert messages_of(f"   [MAIN  ] gone');\n{rows}")[1:] == [row.line.rpartition(": ")[2] for row in ROWS[:2]]
 
 
 def test_a_row_whose_end_is_cut_holds_nothing_of_the_next_one():

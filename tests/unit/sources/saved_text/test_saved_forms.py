@@ -11,7 +11,6 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
-import yaml
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from support.bundles.saved_ways import ENCODINGS, WAYS, number, save
@@ -83,41 +82,12 @@ def mark_lines(form, text=POOL):
     return "".join(f"{form.format(line=line, number=number)}\n" for number, line in enumerate(text.splitlines(), 1))
 
 
-@pytest.mark.parametrize(
-    "text",
-    [
-        pytest.param(mark_lines("- {line}"), id="bullets"),
-        pytest.param(mark_lines("| {line}"), id="bars"),
-        pytest.param(mark_lines("`{line}`"), id="each line as code"),
-        pytest.param(mark_lines("pve1/zpool.txt:{number}:{line}"), id="grep"),
-        pytest.param(mark_lines("[17.02.26, 10:42:0{number}] Uli: {line}"), id="a chat"),
-        pytest.param(mark_lines("[0;1;39m{line}[0m"), id="what is left of colour codes"),
-        pytest.param(json.dumps({"rc": 0, "text": POOL}), id="a text in JSON"),
-        pytest.param(json.dumps(POOL.splitlines()), id="lines in JSON"),
-        pytest.param(repr(POOL.splitlines()), id="lines of Python"),
-        pytest.param(repr({"rc": 0, "stdout": POOL}), id="an object of Python"),
-        pytest.param(
-            "".join(json.dumps({"n": number, "line": line}) + "\n" for number, line in enumerate(POOL.splitlines())),
-            id="objects",
-        ),
-        pytest.param(
-            json.dumps({"rc": 0, "stdout_lines": POOL.splitlines(), "stdout": POOL}, indent=2),
-            id="what Ansible returns",
-        ),
-        pytest.param(yaml.safe_dump({"rc": 0, "stdout": POOL}), id="a text in YAML"),
-        pytest.param(yaml.safe_dump({"rc": 0, "stdout_lines": POOL.splitlines()}), id="lines in YAML"),
-        pytest.param(
-            "".join(f'"zpool.txt","{number}","{line}"\n' for number, line in enumerate(POOL.splitlines())),
-            id="a column",
-        ),
-        pytest.param("".join(f"{line:120}│\n" for line in POOL.splitlines()), id="a pane"),
-    ],
-)
-def test_marks_around_a_dump_go(text):
-    assert restored(text.encode()).rstrip() == POOL.rstrip()
+@pytest.mark.parametrize("form", ["`{line}`", "[0;1;39m{line}[0m"], ids=["each line as code", "rests of color codes"])
+def test_marks_around_a_dump_go(form):
+    assert restored(mark_lines(form).encode()).rstrip() == POOL.rstrip()
 
 
-@pytest.mark.parametrize("form", ["> {line}", "{number:4}  {line}", "    {line}", "zpool.txt:{line}"])
+@pytest.mark.parametrize("form", ["> {line}", "{number:4}  {line}", "    {line}"])
 def test_lines_that_were_wrapped_after_they_were_marked_are_whole_again(form):
     wrapped = "\n".join(
         part for line in mark_lines(form).splitlines() for part in textwrap.wrap(line, 50, expand_tabs=False) or [""]
@@ -154,9 +124,25 @@ def test_numbers_of_lines_hold_in_a_double_spaced_log():
     assert all(lines[line.line - 1] == line.text for event in events for line in event.evidence)
 
 
-def test_command_output_is_extracted_from_an_object():
-    text = "  pool: tank\n state: ONLINE\n\nerrors: No known data errors\n"
-    assert restored(json.dumps({"host": "kestrel", "rc": 0, "stdout": text}).encode()) == text
+def test_the_output_of_the_guest_agent_keeps_its_boot_separators():
+    text = f"{LOG}-- Boot {'a' * 32} --\n"
+    assert restored(json.dumps({"exitcode": 0, "exited": 1, "out-data": text}, indent=3).encode()) == text
+
+
+def test_two_panes_of_a_terminal_are_reported():
+    text = "".join(f"{left:140}│{right}\n" for left, right in zip(LINES[:3], LINES[3:], strict=True))
+    member = restore_member(MadeMember("log.txt", text.encode(), None, ""))
+    assert isinstance(member, RestoredMember)
+    assert member.is_cut
+    assert "two panes" in member.problems[0]
+
+
+def test_an_rtf_file_is_reported_as_unread(tmp_path):
+    (tmp_path / "syslog").write_text(LOG)
+    (tmp_path / "log.rtf").write_text("{\\rtf1\\ansi " + "\\par\n".join(LINES * 2) + "}")
+    with open_bundles([str(tmp_path)], Limits()) as bundle:
+        (unread,) = read_sources(bundle, load_pack().signatures).not_read
+    assert (unread.path, unread.reason) == ("log.rtf", "an RTF file; save it as plain text (.txt)")
 
 
 def rows(order=1):
@@ -436,9 +422,6 @@ OFFICE = {
     "page.html": lambda lines: (
         f"<!DOCTYPE html><html><style>p {{}}</style><body><pre>{html.escape(chr(10).join(lines))}</pre></body></html>"
     ),
-    "log.rtf": lambda lines: (
-        "{\\rtf1\\ansi{\\fonttbl{\\f0 Mono;}}\\f0 " + "\\par\n".join(line.replace("{", "\\{") for line in lines) + "}"
-    ),
 }
 
 
@@ -481,32 +464,9 @@ def test_a_frame_without_anything_in_it_stays():
     assert restored("│ a │\n│ b │\n─────\n".encode()) == "│ a │\n│ b │\n─────\n"
 
 
-def test_a_prompt_around_json_is_taken_away():
-    text = json.dumps({"pools": {"tank": {"state": "DEGRADED"}}}, indent=2)
-    assert json.loads(restored(f"root@kestrel:~# zpool status -j\n{text}\nroot@kestrel:~#\n".encode())) == json.loads(
-        text
-    )
-
-
 def test_tabs_that_an_editor_put_into_json_are_blanks():
     text = "".join(json.dumps(record).replace("   ", "\t") + "\n" for record in rows())
     assert messages(restored(text.encode())) == messages(LOG)
-
-
-@pytest.mark.parametrize("width", [40, 80])
-def test_a_document_of_json_that_people_edited_is_json(width):
-    found = {
-        "pools": {
-            "tank": {"state": "DEGRADED", "status": "One or more devices are faulted in response to persistent errors."}
-        }
-    }
-    written = json.dumps(found, indent=2).replace('."', '.",').replace("are faulted", "are\tfaulted")
-    broken = "\n".join(
-        part
-        for line in written.split("\n")
-        for part in (textwrap.wrap(line, width, expand_tabs=False, replace_whitespace=False) or [""])
-    )
-    assert json.loads(restored(broken.encode())) == found
 
 
 def test_wrapped_tables_are_joined():
@@ -536,14 +496,6 @@ def test_commas_do_not_turn_a_log_into_a_table():
 def test_frames_with_wrong_lengths_are_split_where_they_begin():
     frames = [f"<30>1 2026-02-03T04:11:0{place}Z kestrel app {place}1 - - pass {place}." for place in range(5)]
     assert restored("".join(f"{len(frame) + 2} {frame}" for frame in frames).encode()).splitlines() == frames
-
-
-def test_a_frame_without_an_end_takes_no_time():
-    frames = [f"<30>1 2026-02-03T04:11:0{place}Z kestrel app {place}1 - - pass {place}." for place in range(5)]
-    text = "".join(f"{len(frame)} {frame}" for frame in frames)
-    plain = "words without a frame\n" * 20_000
-    lines = restored(f"{text}999999 {frames[0]}\n{plain}".encode()).splitlines()
-    assert lines[:5] == frames
 
 
 def test_only_empty_lines_between_lines_go():
