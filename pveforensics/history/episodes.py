@@ -17,6 +17,9 @@ from pveforensics.timebase import FOREVER_US, MINUTE, SECOND, Instant, is_still_
 _SECONDS_OF = {"min": 60, "h": 3600, "day": 86_400, "week": 7 * 86_400, "month": 30 * 86_400, "year": 365 * 86_400}
 _AGE = LazyPattern(rf"(\d{{1,3}}) ?({'|'.join(_SECONDS_OF)})")
 
+_FIRST_LINES = 4
+"""An episode cites this many of its first lines, followed by the latest."""
+
 _HUNG_TASK_REPORTS = 10
 HUNG_TASK_CHECK_US = 125 * SECOND
 """By default, the kernel looks for hung tasks about every two minutes, and reports ten of them in one boot."""
@@ -49,12 +52,16 @@ class Episode(Struct):
         for line in event.evidence[:1]:
             if line in self.evidence:
                 continue
-            del self.evidence[4:]  # Only the first four lines are kept, followed by the latest.
-            if event.signature not in self.signatures and len(self.signatures) < 4:
+            del self.evidence[_FIRST_LINES:]
+            if event.signature not in self.signatures and len(self.signatures) < _FIRST_LINES:
                 self.evidence.insert(len(self.signatures), line)
                 self.signatures.add(event.signature)
             else:
                 self.evidence.append(line)
+
+    def cite_end(self, lines: Iterable[Evidence]) -> None:
+        """Cite what ended the episode in place of its latest line."""
+        self.evidence = [*self.evidence[:_FIRST_LINES], *lines]
 
     def first_repetition(self, at: Instant | None, event: Event) -> Instant | None:
         """Return when a message came next. `message repeated N times` covers the time since the previous line."""
@@ -231,7 +238,7 @@ class NodeEpisodes(Struct):
         """Close an episode with the line that shows its recovery, and cite that line."""
         self.close_if_over(key, event.at)
         if episode := self.going_on.get(key):
-            episode.evidence[4:] = event.evidence[:1]
+            episode.cite_end(event.evidence[:1])
         self._close(key, event.at, ClosedBy.BACK)
 
     def close(self) -> list[Interval]:

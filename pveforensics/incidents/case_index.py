@@ -63,9 +63,8 @@ class CaseIndex:
         self.log_ends = {node.name: max(end for _, end in node.coverage) for node in case.nodes if node.coverage}
         self.start = min((start for node in case.nodes for start, _ in node.coverage), default=None)
         self.end = max(self.log_ends.values(), default=None)
-        self._logs = {source.path for source in case.sources if source.format}
-        self.has_logs = bool(self._logs)
-        self._logs -= _outputs_without_messages(case)
+        self.has_logs = any(source.format for source in case.sources)
+        self._logs = _find_logs(case)
         self._node_series = {node.name: NodeSeries(node.boots, node.coverage) for node in case.nodes}
         self._interval_series: dict[tuple[str, str], IntervalSeries] = {}
         self._event_series: dict[tuple[str, str], EventSeries] = {}
@@ -505,8 +504,13 @@ class CaseIndex:
         return ClusterSize(len(cluster.members) or self.size.nodes, is_exact=bool(cluster.members))
 
 
-def _outputs_without_messages(case: Case) -> set[str]:
-    """Return the command output that was searched like a log only because of a word such as `linkdown`."""
+def _find_logs(case: Case) -> set[str]:
+    """Return the paths of the logs.
+
+    Command output is also searched like a log if it has a word such as `linkdown`. It then has two sources, and counts
+    as a log only if that search found a message or a time.
+    """
     documents = (source for source in case.sources if not source.format and source.kind not in _TASK_RECORDS)
     outputs = {source.path for source in documents if source.recognized == source.lines}
-    return outputs - {source.path for source in case.sources if source.format and (source.recognized or source.first)}
+    searched = (source for source in case.sources if source.format)
+    return {source.path for source in searched if source.recognized or source.first or source.path not in outputs}

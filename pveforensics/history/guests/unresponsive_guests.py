@@ -138,7 +138,7 @@ def _end_by_force(episodes: NodeEpisodes, commands: Sequence[_Timeout], next_tim
         if sum(event.count for _, event in unexplained) > 1 and unexplained[0][0] < task.at:
             episode.fields["ended_by"] = "reset" if is_reset else "stop"
             episode.start = episode.start and episode.start.meant_as(Meaning.DETECTED)
-            episode.evidence[4:] = task.result_lines
+            episode.cite_end(task.result_lines)
             episodes.end(key, task.end, ClosedBy.BACK if is_reset else ClosedBy.STOPPED)
 
 

@@ -202,7 +202,7 @@ def _missing_pmxcfs(
     if start is None:
         return outage.as_interval(boot_end, ClosedBy.BOOT_END if boot_end else ClosedBy.NOTHING)
     outage.fields["restarted"] = "yes"
-    outage.evidence[4:] = start.evidence[:1]
+    outage.cite_end(start.evidence[:1])
     return outage.as_interval(start.at, ClosedBy.STARTED)
 
 

@@ -310,7 +310,7 @@ def _end_outages_of_pools_in_use(view: TimelineIndex, node: str, episodes: NodeE
         use = first_use_of_pool(view, node, episode.fields, episode.last)
         episodes.close_if_over(key, use.at if use else None)
         if use and key in episodes.going_on:
-            episode.evidence[4:] = use.evidence
+            episode.cite_end(use.evidence)
             episodes.end(key, use.at, ClosedBy.BACK)
 
 
@@ -405,7 +405,7 @@ def _end_outages_when_responding(view: TimelineIndex, node: str, episodes: NodeE
         hangs = recorded_hangs(view, node, episode.fields["storage"], episode.last, episode.last)
         recovery = hangs[-1].following if hangs else None
         if recovery is not None and recovery.state == "responding":
-            episode.evidence[4:] = recovery.evidence
+            episode.cite_end(recovery.evidence)
             episodes.end(key, recovery.at, ClosedBy.BACK)
 
 

@@ -85,14 +85,20 @@ def _span_of_shutdown(stopping: Interval) -> tuple[int, int] | None:
 def _is_normal(window: Interval, start: Instant, shutdowns: SpanIndex[Interval], history: History) -> bool:
     """Return whether a node lacked quorum only while it was starting or stopping."""
     if window.fields.get("opened_by") in ("start", "restart", "join"):
-        last_period = history.node_periods.get(window.node, ())[-1:]
-        signs = (*(period.start for period in last_period), *(line.at for line in window.evidence))
-        end = window.end or max(filter(None, signs), default=None)
+        end = window.end or _last_known_time(window, history)
         return end is None or end.us - start.us <= _STARTUP_US
     if window.end is None or window.end.us - start.us > _SHUTDOWN_US:
         return False
     is_shutting_down = any(shutdown.node == window.node for shutdown in shutdowns.around(window.end))
     return is_shutting_down or window.fields.get("closed_by") == ClosedBy.STOPPED
+
+
+def _last_known_time(window: Interval, history: History) -> Instant | None:
+    """Return how long a window without an end lasted at least: until its last line or its node's last change of state."""
+    times = [line.at for line in window.evidence]
+    if periods := history.node_periods.get(window.node):
+        times.append(periods[-1].start)
+    return max(filter(None, times), default=None)
 
 
 def _of_unplanned_periods(node: str, periods: Sequence[NodePeriod]) -> Iterator[Observation]:

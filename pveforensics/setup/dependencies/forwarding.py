@@ -68,19 +68,19 @@ def _check_forwarding(
         defect = _check_routing(view, settings, stanza, affected) if affected else None
     drops = _drops_on_firewall_bridges(view, settings, devices)
     sids = [*(device.sid for device in affected if defect), *drops]
-    return _with_guests(defect or next(iter(drops.values()), None), bridge, sids, has_firewall_bridges=bool(drops))
+    defect = defect or next(iter(drops.values()), None)
+    return _with_facts_for_repair(defect, bridge, sids, has_firewall_bridges=bool(drops)) if defect else None
 
 
-def _with_guests(
-    defect: NodeDefect | None, bridge: str, sids: Sequence[str], *, has_firewall_bridges: bool
-) -> NodeDefect | None:
-    if defect is None:
-        return None
+def _with_facts_for_repair(
+    defect: NodeDefect, bridge: str, sids: Sequence[str], *, has_firewall_bridges: bool
+) -> NodeDefect:
+    """Add the guests that are cut off, and the interfaces for which `forward-guest-traffic.yaml` accepts traffic."""
     facts = {**defect.facts, "bridge": bridge, "sids": " ".join(dict.fromkeys(sids))}
     if defect.problem == "filter":
-        facts["outbound"] = bridge
+        facts["outbound"] = bridge  # Bridged traffic leaves by the bridge on which it came in.
     if has_firewall_bridges:
-        facts["firewall_bridges"] = "yes"
+        facts["firewall_bridges"] = "yes"  # The bridges of `firewall=1` need a rule of their own.
     return replace(defect, facts=facts)
 
 
