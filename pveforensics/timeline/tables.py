@@ -14,7 +14,7 @@ from pveforensics.common.structure_masking import secrets_in
 from pveforensics.errors import UsageError
 from pveforensics.model import Event
 from pveforensics.model.known_secrets import KnownSecrets, secrets_near, services_of
-from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, TimelineRow, row_of_event, shown_messages
+from pveforensics.timeline.rows import BATCH_ROWS, KEY_LINES, TIME_COLUMNS, TimelineRow, row_of_event, shown_messages
 from pveforensics.timeline.selection import GuestRows, MessageFilter
 
 TIME = pa.timestamp("us", "UTC")
@@ -122,11 +122,11 @@ def _batch_of_events(events: Sequence[Event], known: KnownSecrets, messages: Mes
 
 
 def plain_rows(batch: pa.RecordBatch) -> list[TimelineRow]:
-    """Return a batch of lines as the rows that a timeline without pyarrow has."""
+    """Return a batch as the rows that a timeline without pyarrow has."""
     names = batch.schema.names
     # Arrow converts dictionaries and timestamps many times more slowly than strings and numbers.
     plain = {field.name: pa.string() if pa.types.is_dictionary(field.type) else field.type for field in batch.schema}
-    plain["time"] = pa.int64()
+    plain |= dict.fromkeys(TIME_COLUMNS, pa.int64())
     columns = [batch[name].cast(plain[name]).to_pylist() for name in names]
     return [dict(zip(names, values, strict=True)) for values in zip(*columns, strict=True)]
 
