@@ -14,7 +14,6 @@ _DELIMITERS = ",;\t"
 _HEADER_LINES = 20
 """The header is looked for in this many lines, because a title, a date or a comment may precede it."""
 
-_UNDECODED = re.compile("[\udc80-\udcff]")
 _PART_OF_PATH = re.compile(r"/|\.\w+$")
 
 
@@ -24,23 +23,9 @@ def read_list(data: bytes, name: str) -> list[dict[str, str]]:
     Raises UsageError with a message that begins with `name` if the data is no such list.
     """
     try:
-        return _rows_with_raw_paths(data, name) or _parse_rows(decode_text(data, f"{name}: The file"), name)
+        return _parse_rows(decode_text(data, f"{name}: The file"), name)
     except csv.Error as error:
         raise UsageError(f"{name}: The file is not valid CSV ({error}).") from error
-
-
-def _rows_with_raw_paths(data: bytes, name: str) -> list[dict[str, str]]:
-    """Return the rows of a list that is UTF-8 except for the names of existing files, as `find` prints them."""
-    text = data.decode("utf-8-sig", "surrogateescape")
-    if "\0" in text or not _UNDECODED.search(text):
-        return []
-    try:
-        rows = _parse_rows(text, name)
-    except UsageError:  # The header may be readable in a code page.
-        return []
-    undecoded = [(column, cell) for row in rows for column, cell in row.items() if _UNDECODED.search(cell)]
-    are_files = all(column == "path" and os.path.lexists(cell) for column, cell in undecoded)
-    return rows if are_files else []
 
 
 def _parse_rows(text: str, name: str) -> list[dict[str, str]]:

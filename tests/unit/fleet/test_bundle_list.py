@@ -39,8 +39,7 @@ def test_a_list_that_could_be_misread_is_refused(data, problem):
         read_list(data, "list")
 
 
-@pytest.mark.parametrize("name", [b"pe\xf1a.tgz", "9\u202fAM.tgz".encode()])
-def test_the_name_of_an_existing_file_is_kept_exactly(tmp_path, name):
-    path = tmp_path / os.fsdecode(name)
+def test_the_name_of_an_existing_file_is_kept_exactly(tmp_path):
+    path = tmp_path / "9\u202fAM.tgz"
     path.touch()
     assert read_list(os.fsencode(path) + b"\n", "list") == [{"path": str(path)}]
