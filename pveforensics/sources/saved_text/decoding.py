@@ -15,8 +15,8 @@ from pveforensics.sources.saved_text.encodings import encode_lines, encode_text,
 from pveforensics.sources.saved_text.line_changes import LineChange, sample_lines, split_lines
 from pveforensics.sources.saved_text.markings import find_quoting
 
-_OTHER_LINE_ENDS = ("\u2028", "\u0085", "\v", "\r", "%0A", r"\n")
-"""These can end lines in a text without newlines: from word processors, old Macs, URLs and JSON strings."""
+_OTHER_LINE_ENDS = ("\u2028", "\u0085", "\v", "\r", r"\n")
+"""These can end lines in a text without newlines: from word processors, old Macs and JSON strings."""
 
 _RETURN_BEFORE_LINE = re.compile(r"\r(?![\r\n (]|\d+[% ])")
 """This matches a carriage return that ends a line, but not one with which a progress bar overwrites its figures."""

@@ -1,7 +1,6 @@
-"""Removes color codes, invisible marks, special spaces, curly quotes, long dashes, and HTML and URL escapes."""
+"""Removes color codes, invisible marks, special spaces, curly quotes, long dashes, and HTML escapes."""
 
 from collections.abc import Mapping
-from urllib.parse import unquote
 
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.text_encodings import PLAIN_SPACING, SPECIAL_SPACING
@@ -32,16 +31,15 @@ def find_change(lines: list[str]) -> LineChange | None:
     has_colors = any(begin in text for begin in ("\x1b", "\u241b", "^[")) or _COLOR.search(text, 0, 4096) is not None
     # A text with tags is HTML or XML, whose own reader resolves the escapes.
     has_html_escapes = "<" not in text.replace("<b>", "") and _ESCAPES.search(text) is not None
-    is_url_encoded = "%20" in text and " " not in text
     table = _choose_translation(text)
-    if not (has_colors or has_html_escapes or is_url_encoded or table):
+    if not (has_colors or has_html_escapes or table):
         return None
 
     def clean(line: str) -> str:
         plain = _COLOR.sub("", line) if has_colors else line
         if has_html_escapes and "&" in plain:
             plain = resolve_references(plain).replace("\u00a0", " ").replace("\n", " ")
-        return (unquote(plain) if is_url_encoded else plain).translate(table)
+        return plain.translate(table)
 
     return change_each(clean)
 

@@ -8,7 +8,6 @@ from html import escape
 from quopri import encodestring
 from textwrap import fill
 from typing import NamedTuple
-from urllib.parse import quote
 
 import pytest
 
@@ -206,7 +205,6 @@ FORMS = {
     "a recorded terminal": '{"version": 2, "width": 80}\n'
     + each(lambda row: json.dumps([0.5, "o", f"{row.line}\r\n"])),
     "the source of a mail": encodestring(each(lambda row: row.line).encode()).decode(),
-    "a text in an address": quote(each(lambda row: row.line)),
     "elements of XML": "<logs>\n"
     + each(
         lambda row: (
