@@ -7,6 +7,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from msgspec.structs import replace
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.upid import UPID_HEAD
 from pveforensics.sources.member_reader import MemberReader, MemberReading
 from pveforensics.sources.members import MadeMember, WaitingText
 from pveforensics.sources.readings import WrittenStamp
@@ -24,7 +25,7 @@ _DATE = LazyPattern(
     r"(?P<year>20\d\d|\d\d)(?=[\"' ,;|\t]{1,9}(?:\d\d?:\d\d|_x86_64_))"
 )
 """This matches the date before a time, or in the heading of `sar`. After a label, a BMC always has the month first."""
-_TASK_START = LazyPattern(r"UPID:[^:\s]+:[0-9A-F]{8}:[0-9A-F]{8,9}:([0-9A-F]{8}):")
+_TASK = LazyPattern(UPID_HEAD)
 _KINDS_WITH_DATES = frozenset({"sel", "load"})
 _NEAR_DAYS = 10
 """The two readings of a date are at least 27 days apart, so only one can be this near to a given day."""
@@ -79,7 +80,7 @@ def _order_by_logs(dates: Sequence[re.Match[str]], text: str, others: Sequence[M
     """Return whether the day comes first, if only one order puts the last date near the tasks or other logs."""
     if_day_first = max(day_numbers(dates, month="second", day="first"))
     if_month_first = max(day_numbers(dates, month="first", day="second"))
-    starts = (_day_of(int(start, 16) * SECOND) for start in _TASK_START.findall(text))
+    starts = (_day_of(int(task["starttime"], 16) * SECOND) for task in _TASK.finditer(text))
     logged = [*((day, day) for day in starts), *_logged_days(others, datetime.date.fromordinal(if_day_first).year)]
     distances = [
         min((max(first - day, day - last, 0) for first, last in logged), default=_NEAR_DAYS + 1)

@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.upid import UPID
 from pveforensics.model import Evidence
 from pveforensics.model.actions import HA, SCHEDULER
 from pveforensics.model.dependencies import Resource, ResourceKind
@@ -27,7 +28,7 @@ CONFIGURATION = "the configuration"
 METADATA = "the metadata"
 """The part of a file that changes with its owner, its mode or its name."""
 
-_USER_OF_TASK = re.compile(r"UPID:[\w.-]+:(?:[0-9A-Fa-f]{8,9}:){3}[^:\s]+:[^:\s]*:(?P<user>[^:\s]+@[^:\s]+):")
+_USER_OF_TASK = re.compile(UPID)
 _USER_OF_REQUEST = re.compile(r"\]: <(?P<user>[^>\s]+@[^>\s]+)> ")
 _USER_OF_SUDO = re.compile(r"\bsudo(?:\[\d+\])?: +(?P<user>[a-z_][\w.-]*) : .*\bCOMMAND=")
 _SERVICE = LazyPattern(r'(?P<name>pve(?<!\wpve)(?:-ha-lrm|-ha-crm|scheduler|-guests))(?:\[\d+\]:|: |")')

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.upid import UPID
 from pveforensics.history.cluster.membership import losses_by_start
 from pveforensics.history.guests.guest_changes import GuestChange, GuestChangeKind
 from pveforensics.history.guests.guest_ids import name_guest
@@ -15,7 +16,7 @@ from pveforensics.model import Interval
 from pveforensics.setup.dated import setup_of
 from pveforensics.timebase import Meaning
 
-_TASK = LazyPattern(r"(?:starting|end) task UPID:(?:[^:]+:){4}(?P<type>\w+):(?P<vmid>\d*):\S+(?P<ok> OK)?$")
+_TASK = LazyPattern(rf"(?:starting|end) task {UPID}(?P<ok> OK)?$")
 
 
 @remembered
@@ -47,7 +48,7 @@ def _follow_node(view: TimelineIndex, node: str, entries: Sequence[DatedRow]) ->
         task = _TASK.match(row["msg"])
         if task is None:
             continue
-        guest, is_of_node = name_guest(view, task["vmid"], task["type"]), row.get("tag") == "pve-guests"
+        guest, is_of_node = name_guest(view, task["tid"], task["type"]), row.get("tag") == "pve-guests"
         if task["type"] == "stopall":
             stopped |= requested if task["ok"] else {}
             requested = {}

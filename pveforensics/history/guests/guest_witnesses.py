@@ -9,6 +9,7 @@ from msgspec import Struct
 
 from pveforensics.common.grouping import group_by_key
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.upid import UPID_HEAD
 from pveforensics.history.guests.guest_changes import STOPS, GuestChange
 from pveforensics.history.guests.guest_ids import name_guest
 from pveforensics.history.guests.guest_listings import listed_as_stopped
@@ -33,7 +34,7 @@ _UNWATCHED_US = DAY + HOUR
 _SAMPLES_S = 1800
 _LEAVING_TASKS = frozenset({*STOPS, *MOVING_TASKS, "hastop"})
 
-_START_AT_BOOT = LazyPattern(r"starting task UPID:(?:[^:]+:){4}(?P<type>qmstart|vzstart):(?P<vmid>\d+):")
+_START_AT_BOOT = LazyPattern(rf"starting task {UPID_HEAD}(?P<type>qmstart|vzstart):(?P<vmid>\d+):")
 _LEAVE_RUNNING = frozenset({*STARTING_TASKS, "qmreset", "qmresume", "vzreboot"})
 
 

@@ -9,6 +9,7 @@ from typing import NamedTuple, Self
 
 from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.upid import UPID
 from pveforensics.model import REMARK
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.sources.saved_text.line_changes import RecordChange
@@ -32,7 +33,7 @@ _FAILED = r"(?:Error|Fehler|Erreur|Errore?|Erro|Fout|Błąd|Ошибка) ?: "
 _STATUS = LazyPattern(rf"(?:OK|Unknown|RUNNING|[Rr]unning|(?i:warnings?): \d+|ERROR)$|{_FAILED}")
 _ERROR_PREFIX = LazyPattern(_FAILED)
 _USER = LazyPattern(r"[^\s@\"',;|:]+(?:@[\w.-]+){1,2}(?:![\w.-]+)?")
-_UPID = LazyPattern(r"UPID:[\w.-]+:[0-9A-F]{8}:[0-9A-F]{8,9}:(?P<start>[0-9A-F]{8}):[\w-]+:[^\s:]*:[^\s:]+:")
+_UPID = LazyPattern(UPID)
 _HEX_TIME = LazyPattern(r"[4-9][0-9A-F]{7}")
 _GUEST_TASK = LazyPattern(r"(?:VM|CT|VM/CT|HA) \d{3,9} - \S")
 _SIGN_OF_TASK = LazyPattern(r"UPID:|@p(?:am|ve)\b|\d{3} - ")
@@ -325,4 +326,4 @@ def _end_in_hex(task: _CopiedTask) -> str:
     upid = _UPID.fullmatch(task.upid)
     if upid is None or len(times) < 2:
         return ""
-    return f"{int(upid['start'], 16) + (max(times) - min(times)) // SECOND:08X}"
+    return f"{int(upid['starttime'], 16) + (max(times) - min(times)) // SECOND:08X}"

@@ -8,6 +8,7 @@ from collections.abc import Iterator
 
 import numpy as np
 
+from pveforensics.common.upid import UPID_HEAD
 from pveforensics.sources.logs.journal.entries import EntryColumns, FieldValues
 from pveforensics.sources.logs.journal.fields import NAMES
 from pveforensics.sources.readings import MatchedLine, WrittenStamp
@@ -23,7 +24,7 @@ _COLUMNS = [
 ]
 _SCRIPT_UNIT = re.compile(r"(?!pve|qmeventd|ssh|user@|run-|(?:serial-|console-|container-)?getty).+\.service")
 """Proxmox VE names its own tasks, and people log in through the other units."""
-_WORK_ON_GUEST = re.compile(r"<root@pam> (?:starting task UPID:(?:[^:]+:){5}|update (?:VM|CT) )(?P<vmid>\d+):")
+_WORK_ON_GUEST = re.compile(rf"<root@pam> (?:starting task {UPID_HEAD}[^:]+:|update (?:VM|CT) )(?P<vmid>\d+):")
 _ROOT_SHELL = re.compile(r" *(?P<user>[\w.@\\-]+) : TTY=.* ; COMMAND=\S*/(?:(?:ba|da|z|fi)?sh|su)(?: -l?)?$")
 
 

@@ -4,6 +4,7 @@ import re
 from collections.abc import Collection
 
 from pveforensics.common.lazy_pattern import LazyPattern
+from pveforensics.common.upid import UPID_HEAD
 from pveforensics.sources.logs.coverage import comparable_time
 from pveforensics.sources.logs.formats.months import month_number
 from pveforensics.sources.readings import TimeHint, WrittenStamp
@@ -33,7 +34,7 @@ MOST = 5_000
 _EARLIEST, _LATEST = 1_104_537_600, 4_102_444_800  # Times outside 2005 to 2100 are implausible.
 THIN_US = HOUR
 
-_UPID = re.compile(r"UPID:[\w.-]+:[0-9A-Fa-f]{8}:[0-9A-Fa-f]{8,9}:(?P<epoch>[0-9A-Fa-f]{8}):")
+_UPID = re.compile(UPID_HEAD)
 _EPOCHS = (
     ("replicate", "__replicate_", LazyPattern(r"__replicate_\d+-\d+_(\d{9,10})__"), SECOND, False),
     ("mce", " TIME ", LazyPattern(r"PROCESSOR \S+ TIME (\d{9,10}) "), SECOND, False),
@@ -73,7 +74,9 @@ class TimeHints:
         text = text[:4096]
         if "UPID:" in text:
             for upid in _UPID.finditer(text):
-                self._epoch(line, "upid", stamp, int(upid["epoch"], 16) * SECOND, exact=_is_start(text, upid.start()))
+                self._epoch(
+                    line, "upid", stamp, int(upid["starttime"], 16) * SECOND, exact=_is_start(text, upid.start())
+                )
         for what, word, pattern, unit_us, exact in _EPOCHS:
             if word in text and (found := pattern.search(text)):
                 self._epoch(line, what, stamp, int(found[1]) * unit_us, exact=exact)

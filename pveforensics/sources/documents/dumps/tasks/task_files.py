@@ -7,6 +7,7 @@ from itertools import takewhile
 from pveforensics.common.grouping import only_name
 from pveforensics.common.lazy_pattern import LazyPattern
 from pveforensics.common.raw_lines import shown_part
+from pveforensics.common.upid import UPID, upid_in_file_name
 from pveforensics.rulepack.reasons import (
     ends_unexpectedly,
     innermost_parameter_error,
@@ -54,14 +55,10 @@ from pveforensics.timebase import MINUTE, SECOND, parse_local
 
 LOG, LIST, TYPED = "task_log", "task_list", "typed_tasks"
 
-_FIELDS = (
-    r"UPID{0}(?P<node>[A-Za-z0-9.-]+){0}(?P<pid>[0-9A-Fa-f]{{8}}){0}(?P<pstart>[0-9A-Fa-f]{{8,9}}){0}(?P<starttime>[0-9A-Fa-f]{{8}}){0}"
-    r"(?P<type>[a-z][a-z_-]*){0}(?P<tid>{1}*){0}(?P<user>{1}+?){0}?"
-)
-_UPID = LazyPattern(_FIELDS.format(":", r"[^:\s]"))
+_UPID = LazyPattern(UPID + "?")
 _IN_NAME = (
-    LazyPattern(_FIELDS.format(":", r"[^:\s/]") + "$"),
-    LazyPattern(_FIELDS.format("_", r"[^_\s/]") + r"(?:\.log|\.txt)?$"),
+    LazyPattern(upid_in_file_name(":") + "$"),
+    LazyPattern(upid_in_file_name("_") + r"(?:\.log|\.txt)?$"),
 )
 _ENTRY = LazyPattern(
     _UPID.pattern
