@@ -320,6 +320,14 @@ class Repair(msgspec.Struct, frozen=True, kw_only=True, gc=False):
     manual: str = ""
 
 
+class Measure(msgspec.Struct, frozen=True, kw_only=True, gc=False):
+    step: str
+    expected_s: tuple[float, float] = (0.0, 0.0)
+    measured_s: float | None = None
+    note: str = ""
+    start: Time = None
+
+
 class Finding(msgspec.Struct, HasSubject, frozen=True, kw_only=True, gc=False):
     id: str
     rule: str = ""
@@ -340,6 +348,7 @@ class Finding(msgspec.Struct, HasSubject, frozen=True, kw_only=True, gc=False):
     causes: list[Cause] = []
     ruled_out: list[RuledOut] = []
     remedies: list[Remedy] = []
+    stopwatch: list[Measure] = []
     docs: str = ""
     manual: str = ""
     references: list[str] = []

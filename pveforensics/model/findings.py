@@ -46,6 +46,16 @@ class RuledOut(Struct, frozen=True):
     evidence: tuple[Evidence, ...] = ()
 
 
+class Measure(Struct, frozen=True):
+    """One step of a fence with its expected duration, its measured duration if known, and its start."""
+
+    step: str
+    expected_s: tuple[float, float]
+    measured_s: float | None
+    note: str = ""
+    start: Instant | None = None
+
+
 class Course(enum.StrEnum):
     """How a kind of finding develops over time."""
 
@@ -210,6 +220,7 @@ class Finding(Struct, HasSubject, frozen=True, dict=True):
     causes: tuple[Cause, ...] = ()
     ruled_out: tuple[RuledOut, ...] = ()
     remedies: tuple[Remedy, ...] = ()
+    stopwatch: tuple[Measure, ...] = ()
     why: str = ""
     docs: str = ""
     references: tuple[str, ...] = ()

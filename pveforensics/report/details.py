@@ -5,7 +5,9 @@ from typing import NamedTuple
 
 from pveforensics.case import schema
 from pveforensics.common.grouping import group_by_key
+from pveforensics.findings.fence_timing import is_on_time
 from pveforensics.findings.sentences import UNKNOWN_NODE
+from pveforensics.incidents.causes.root_cause import cause_name
 from pveforensics.model import LIMIT, REMARK, Acceptance, NotRead, join_names
 from pveforensics.model.backups import BackupState
 from pveforensics.model.wording import count_words, guest_label, sort_names, with_actor
@@ -22,6 +24,7 @@ from pveforensics.report.labels import (
     label_of,
 )
 from pveforensics.report.phrases import as_sentence, capitalize, size_in_decimal, time_us
+from pveforensics.timebase import duration_words
 
 MOST_ROWS = 200
 _MOST_GUESTS = 20
@@ -60,6 +63,31 @@ class Fold(NamedTuple):
     brief: str
 
 
+def fencing_timing(report: ReportContent) -> Fold:
+    """Return the steps of the leading incident's fences, beside the times that the protocol sets."""
+    findings = report.look_up([key for role in report.lead_roles for key in role.findings])
+    timed = [finding for finding in findings if finding.stopwatch]
+    rows = [_timing_row(each, step, names_node=len(timed) > 1) for each in timed for step in each.stopwatch]
+    measured = [step for each in timed for step in each.stopwatch if step.measured_s is not None]
+    on_time = sum(is_on_time(step.measured_s, step.expected_s) for step in measured)
+    result = f"{on_time} of {count_words(len(measured), 'measured step')} as expected"
+    if len(rows) > len(measured):
+        result += f"; {len(rows) - len(measured)} could not be measured"
+    return Fold("fencing-timing", "Fencing timing", result, rows if measured else [], "fencing timing")
+
+
+def _timing_row(finding: schema.Finding, step: schema.Measure, *, names_node: bool) -> Row:
+    """Return a row with the measured and expected duration of one fencing step. `names_node` adds the node."""
+    low, high = (round(edge) for edge in step.expected_s)
+    expected = f"{low} s" if low == high else f"{low} to {high} s"
+    text = f"Not measured (expected: {expected})."
+    if step.measured_s is not None:
+        verdict = "" if is_on_time(step.measured_s, step.expected_s) else " This is outside the expected range."
+        text = f"Measured {duration_words(step.measured_s)} (expected: {expected}).{verdict}"
+    node = f" ({join_names(finding.nodes)})" if names_node and finding.nodes else ""
+    return Row(f"{step.step}{node}:", f"{text} {as_sentence(step.note)}".strip(), near=time_us(finding.start))
+
+
 def accepted_findings(report: ReportContent) -> Fold:
     """Return the findings that the user accepts, each with its reason and its proof."""
     rows = [_accepted_row(report, each, each.accepted) for each in report.doc.findings if each.accepted]
@@ -95,6 +123,19 @@ def benign_messages(report: ReportContent) -> Fold:
     """Return the alarming messages that have a harmless explanation."""
     rows = [Row(as_sentence(each.text), as_sentence(each.why), lines=each.evidence) for each in report.doc.benign]
     return Fold("benign-messages", "Benign messages", count_words(len(rows), "kind"), rows, "benign messages")
+
+
+def causes_ruled_out(report: ReportContent) -> Fold:
+    """Return the causes that the evidence excludes for the headline's finding."""
+    head = report.findings.get(report.lead.head) if report.lead else None
+    causes = head.ruled_out if head else []
+    near = time_us(head.start) if head else None
+    rows = [
+        Row(f"{capitalize(cause_name(each.cause))}:", as_sentence(each.why), lines=each.evidence, near=near)
+        for each in causes
+    ]
+    names = join_names([cause_name(each.cause) for each in causes], 5)
+    return Fold("causes-ruled-out", "Causes ruled out", capitalize(names), rows, "causes ruled out")
 
 
 def checks_passed(report: ReportContent) -> Fold:
@@ -316,7 +357,7 @@ def folds_by_group(report: ReportContent) -> dict[str, list[Fold]]:
     return {
         "follow_up": [last_backups(report), failover_targets(report)],
         "messages": [accepted_findings(report), unrecognized_errors(report), benign_messages(report)],
-        "checks": [checks_passed(report), checks_not_run(report)],
+        "checks": [checks_passed(report), checks_not_run(report), causes_ruled_out(report), fencing_timing(report)],
         "history": [all_changes(report), node_boots(report)],
         "sources": [sources(report)],
     }

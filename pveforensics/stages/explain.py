@@ -1,6 +1,7 @@
 """The stage Explain, which finds why something failed and what could fail next."""
 
 from collections.abc import Iterable, Sequence
+from functools import partial
 from typing import NamedTuple
 
 from msgspec.structs import replace
@@ -9,7 +10,9 @@ from pveforensics.common.attempts import attempt
 from pveforensics.findings.checks import report_unknown_names
 from pveforensics.findings.detect import apply_rules
 from pveforensics.findings.errors.unexplained import account_for_errors, drop_lines_of_successful_tasks
+from pveforensics.findings.fence_timing import add_fence_timing
 from pveforensics.findings.shared_ids import SharedIds
+from pveforensics.history.network.carriers import carriers_of
 from pveforensics.history.nodes.metric_samples import load_snapshots
 from pveforensics.incidents.earlier_failures import (
     EarlierCollection,
@@ -50,7 +53,8 @@ def explain(given: DatedInput, observed: Observed, earlier: Iterable[EarlierColl
     timeline = _with_load_tables(given.timeline, observed.view, pack)
     facts = facts_of(given.names, timeline, observed.history, pack.signatures)
     verdicts = report_unknown_names(apply_rules(pack.rules, pack.questions, facts, pack.benign, pack.signatures), pack)
-    verdicts = replace(verdicts, findings=SharedIds(pack).mark_findings(verdicts.findings))
+    findings = SharedIds(pack).mark_findings(verdicts.findings)
+    verdicts = replace(verdicts, findings=add_fence_timing(findings, facts, partial(carriers_of, observed.view)))
     alarms = drop_lines_of_successful_tasks(given.alarms, timeline.snapshots)
     line_count = sum(log.lines for log in given.sources.logs)
     verdicts = account_for_errors(alarms, line_count, verdicts, facts, pack, given.cut_paths)

@@ -29,6 +29,7 @@ from pveforensics.model import (
     Incident,
     Interval,
     Link,
+    Measure,
     Member,
     NodeInfo,
     NotRead,
@@ -175,6 +176,7 @@ def fenced() -> Case:
         end=t(671),
         evidence=(lost, lock),
         causes=(Cause("network", 0.95, (Reason("it follows the lost link", 3.0, (link,)),)),),
+        stopwatch=(Measure("link down to quorum lost", (8.0, 12.0), 11.0, start=t(600)),),
     )
     fencing = Finding(
         "self-fence",
@@ -203,6 +205,10 @@ def fenced() -> Case:
                 "pvecm status",
                 "editing corosync.conf wrongly stops the whole cluster",
             ),
+        ),
+        stopwatch=(
+            Measure("lock lost to watchdog expired", (42.0, 61.0), 46.0, start=t(625)),
+            Measure("watchdog expired to reset", (10.0, 11.5), None, start=t(671)),
         ),
         why="All guests of alpha stopped without a shutdown.",
         references=("https://pve.proxmox.com/pve-docs/chapter-ha-manager.html",),
@@ -512,6 +518,7 @@ def hostile(payload: str = "".join(PAYLOADS[:9]), *, leads: bool = True) -> Case
         (Cause(payload, 0.5, (Reason(payload, 1.0, (bad,)),), (Reason(payload, 1.0, (bad,)),), payload),),
         (RuledOut(payload, payload, (bad,)),),
         (Remedy(payload, "hold", payload, payload), Remedy(payload, "look", payload, payload)),
+        (Measure(payload, (1.0, 2.0), None, payload),),
         payload,
         payload,
         (payload, "javascript:window.hit=1", "https://example.org/" + payload),

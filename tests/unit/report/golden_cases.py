@@ -20,6 +20,7 @@ from pveforensics.model import (
     Incident,
     Interval,
     Link,
+    Measure,
     Outcome,
     Partition,
     Reason,
@@ -114,6 +115,7 @@ def all_fenced() -> Case:
             end=t(840 + k),
             evidence=(_expired(name, 669 + k, 500), _booted(name, 840 + k, 501)),
             causes=(Cause("network", 0.94, (Reason("the ring failed 69 s before", 4.0, (link,)),)),),
+            stopwatch=(Measure("quorum lost to watchdog expired", (42.0, 61.0), 60.0 + k, start=t(609)),),
         )
         for k, name in enumerate(names)
     )

@@ -157,6 +157,13 @@ def test_only_an_https_address_is_linked(fenced, address):
     assert (f'href="{address}"' in report_html(with_head(fenced, manual=address))) is address.startswith("https")
 
 
+def test_only_measured_steps_of_a_fence_are_counted(fenced):
+    steps = [schema.Measure(step="Step", expected_s=(60, 60), measured_s=seconds) for seconds in (60, 200, None)]
+    untimed = replace(fenced, findings=[replace(finding, stopwatch=[]) for finding in fenced.findings])
+    fold = details.fencing_timing(StoryReport(with_head(untimed, stopwatch=steps)))
+    assert fold.result == "1 of 2 measured steps as expected; 1 could not be measured"
+
+
 def test_the_appendix_lists_each_change_with_the_newest_first(fenced):
     changes = [
         schema.Change(at=at(-60), what="corosync was upgraded", kind="package"),
