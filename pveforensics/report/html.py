@@ -46,6 +46,7 @@ def report_html(document: AnyDocument | StoryReport) -> str:
             *(("other_downtime.css",) if report.downtime or report.doc.availability else ()),
             *(("pages.css",) if report.pages else ()),
             *(("guest_table.css",) if has_many_guests else ()),
+            *(("chains.css",) if report.doc.requirements else ()),
             *(("outage_lookup.css",) if lookup else ()),
         ),
         entry="scripts/report.js",

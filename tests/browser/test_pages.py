@@ -16,11 +16,9 @@ WITH_AND_WITHOUT_SCRIPT = pytest.mark.parametrize("script", [True, False], ids=[
 
 
 def open_other_page(page):
-    """Open the outage of beta from its row in the appendix, and return both headlines."""
+    """Open the outage of beta from the chart in the appendix, and return both headlines."""
     leading = words_of(page.locator("h1:visible"))
-    for fold in page.locator("#appendix details:has(.listed):not([open]) > summary").all()[::-1]:
-        fold.click()
-    page.locator(".listed", has_text="beta").get_by_role("link", name="Open").first.click()
+    page.locator(".status-chart").get_by_role("link", name="beta was reset").first.click()
     other = page.locator("h1:visible", has_text="beta was reset")
     other.wait_for()
     return leading, words_of(other)

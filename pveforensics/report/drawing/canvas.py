@@ -143,10 +143,13 @@ class Canvas:
         for wait in self._axis.breaks:
             self._mark_break(wait, top - 3, self.height)
 
-    def ticks(self) -> Iterator[AxisTick]:
-        """Yield the grid lines. A label is left out if it would overlap the previous one or extend beyond the chart."""
+    def ticks(self, overhang: float = 8) -> Iterator[AxisTick]:
+        """Yield the grid lines. A label is left out if it would overlap the previous one or extend beyond the chart.
+
+        The first label may extend `overhang` pixels into the margin.
+        """
         step = self._step()
-        first_free_x = self.margin - 8  # The first label may extend into the margin.
+        first_free_x = self.margin - overhang
         for us in (us for part in self._parts_to_scale for us in self._ticks(part, step)):
             x = self.x(us)
             local, utc = (_tick_label(clock, us, step) for clock in (self.clock, self.clock.utc))

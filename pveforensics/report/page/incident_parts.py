@@ -17,6 +17,7 @@ from pveforensics.report.incidents import Card, at_option
 from pveforensics.report.page.background import describe_background, quote_original_summary
 from pveforensics.report.page.log_pane import make_pane
 from pveforensics.report.page.proof_lines import ProofWriter
+from pveforensics.report.page.requirement_chains import MOST_CHAINS, find_chains
 from pveforensics.report.page_parts import prose_html
 from pveforensics.report.phrases import capitalize
 from pveforensics.report.repairs import DisplayedRepair
@@ -74,6 +75,8 @@ class IncidentPart:
         self.original_summary = quote_original_summary(report, self.id)
         self.impact = list(islice(_list_guests(report.guest_groups), limits.guests))
         self.guests_left_out = sum(len(group.rows) for group in report.guest_groups) - len(self.impact)
+        chains = find_chains([row for row in report.doc.requirements if row.incident == self.id], report.doc.evidence)
+        self.chains, self.chains_left_out = chains[:MOST_CHAINS], len(chains[MOST_CHAINS:])
         groups = [(role.role, group) for role in report.lead_roles if (group := report.look_up(role.findings))]
         open_lines = 3 if len(groups) <= 2 else 2
         self.cards = [Card(report, role, group, open_lines) for role, group in groups[:_MOST_CARDS]]

@@ -8,6 +8,7 @@ from pveforensics.model.basics import severity_rank
 from pveforensics.report import details
 from pveforensics.report.availability import describe_period, write_totals
 from pveforensics.report.drawing.lead_up import draw_lead_ups
+from pveforensics.report.drawing.status_lanes import draw_status
 from pveforensics.report.incidents import Card
 from pveforensics.report.labels import KNOWN_PROBLEMS, OTHER_PROBLEMS
 from pveforensics.report.page.background import quote_original_summary
@@ -39,6 +40,7 @@ class Page:
         self.kinds = list_incidents(report)
         self.totals = write_totals(report.doc.availability)
         self.period = describe_period(report.doc.availability, report.clock)
+        self.status_chart = draw_status(report)
         other_cards = self._other_cards()
         self.other_cards = other_cards[:_MOST_OTHER_CARDS]
         self.other_count = sum(len(card.ids) for card in other_cards)
