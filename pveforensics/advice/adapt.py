@@ -2,7 +2,7 @@
 
 import re
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 
 from msgspec.structs import replace
 
@@ -21,6 +21,7 @@ from pveforensics.model import (
     AdvisedStep,
     AtEnd,
     Boot,
+    Case,
     Evidence,
     Finding,
     History,
@@ -234,6 +235,21 @@ def find_prohibitions(findings: Iterable[Finding], gate: RepairGate) -> Prohibit
         for command in remedy.forbids:
             prohibitions.add(command, finding.id, name_guests(f"{remedy.text.rstrip('.')}."))
     return prohibitions
+
+
+def revise_remedies(case: Case, revise: Callable[[Remedy, Sequence[Finding]], Remedy | None]) -> Case:
+    """Return the case with each remedy and step as `revise` returns it for the findings that ask for it. None omits it."""
+    by_id = {finding.id: finding for finding in case.findings}
+    findings = []
+    for finding in case.findings:
+        remedies = (revise(remedy, [finding]) for remedy in finding.remedies)
+        findings.append(finding.with_remedies(filter(None, remedies)))
+    steps = (
+        replace(step, remedy=revised)
+        for step in case.steps
+        if (revised := revise(step.remedy, [by_id[key] for key in step.findings if key in by_id]))
+    )
+    return replace(case, findings=tuple(findings), steps=tuple(steps))
 
 
 def _add_caution(remedy: Remedy, caution: str) -> Remedy:

@@ -11,7 +11,7 @@ from pveforensics.advice.placeholders import RepairFacts
 from pveforensics.advice.plan.effects import guards_of_remedy
 from pveforensics.advice.states.context import StateContext
 from pveforensics.common.grouping import group_by_key
-from pveforensics.model import Case, Finding, Remedy, join_names
+from pveforensics.model import Finding, Remedy, join_names
 from pveforensics.model.wording import sort_names
 from pveforensics.rulepack.errors import IO_ERROR
 from pveforensics.setup.dependencies.block_devices import disk_resource
@@ -71,14 +71,3 @@ class ReadHazards:
             is_identified = disk.fields.get("path") == f"/dev/{resource.name}" and resource in dependencies
             if not guests or not is_identified or any(use is not False for use in uses):
                 yield disk.fields.get("devs") or disk.fields["dev"]
-
-
-def guard_heavy_reads(case: Case, hazards: ReadHazards) -> Case:
-    """Return the case with each remedy guarded that would read whole guests. A repair gets `guard-heavy-read`."""
-    by_id = {finding.id: finding for finding in case.findings}
-    findings = [each.with_remedies(hazards.guard(remedy, [each]) for remedy in each.remedies) for each in case.findings]
-    steps = (
-        replace(step, remedy=hazards.guard(step.remedy, [by_id[key] for key in step.findings if key in by_id]))
-        for step in case.steps
-    )
-    return replace(case, findings=tuple(findings), steps=tuple(steps))

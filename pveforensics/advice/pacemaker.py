@@ -2,8 +2,7 @@
 
 import re
 
-from msgspec.structs import replace
-
+from pveforensics.advice.adapt import revise_remedies
 from pveforensics.model import Case, Remedy, Repair
 
 _PACEMAKER_PROGRAMS = ("pacemaker", "crmd", "stonith", "pengine")
@@ -26,8 +25,7 @@ def drop_proxmox_steps(case: Case) -> Case:
     """Return the case of a Pacemaker cluster without the steps that need Proxmox VE, and any other case unchanged."""
     if not is_pacemaker_cluster(case):
         return case
-    findings = tuple(each.with_remedies(filter(_is_general, each.remedies)) for each in case.findings)
-    return replace(case, findings=findings, steps=tuple(step for step in case.steps if _is_general(step.remedy)))
+    return revise_remedies(case, lambda remedy, _: remedy if _is_general(remedy) else None)
 
 
 def is_general_repair(repair: Repair) -> bool:

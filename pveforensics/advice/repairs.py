@@ -6,12 +6,12 @@ from itertools import filterfalse
 
 from msgspec.structs import replace
 
-from pveforensics.advice.adapt import find_prohibitions, is_forbidden
+from pveforensics.advice.adapt import find_prohibitions, is_forbidden, revise_remedies
 from pveforensics.advice.answered_checks import without_reading_of_known_logs, without_search_for_known_causes
 from pveforensics.advice.backup_server_steps import needs_proxmox_ve
 from pveforensics.advice.done_prevention import set_aside_done_prevention
 from pveforensics.advice.gate import is_lone_check, protects_data
-from pveforensics.advice.heavy_reads import ReadHazards, guard_heavy_reads
+from pveforensics.advice.heavy_reads import ReadHazards
 from pveforensics.advice.needs import Need
 from pveforensics.advice.pacemaker import is_general_repair, is_pacemaker_cluster
 from pveforensics.advice.placeholders import RepairFacts, fill_shell, names_in, select_facts
@@ -22,8 +22,8 @@ from pveforensics.advice.plan.review import review_plan, start_checker
 from pveforensics.advice.prohibitions import Prohibitions
 from pveforensics.advice.repair_selection import as_advised_steps
 from pveforensics.advice.repair_steps import StepWriter
-from pveforensics.advice.repeated_backups import guard_repeated_backups
-from pveforensics.advice.restarts import guard_restarts
+from pveforensics.advice.repeated_backups import BackupHazards
+from pveforensics.advice.restarts import guard_restart
 from pveforensics.advice.states import FINDERS
 from pveforensics.advice.states.combined import combine_needs, suspends_ha
 from pveforensics.advice.states.context import StateContext
@@ -75,8 +75,8 @@ class RepairPlanner:
         steps = without_reading_of_known_logs(list(context.gate.admit_steps(case.steps, index.findings)), context)
         case = replace(case, steps=without_search_for_known_causes(steps, context))
         case = set_aside_done_prevention(case, context)
-        case = guard_heavy_reads(guard_repeated_backups(case, context), ReadHazards(context))
-        case = guard_restarts(case, context)
+        for guard in (BackupHazards(context).guard, ReadHazards(context).guard, partial(guard_restart, context)):
+            case = revise_remedies(case, guard)
         notes = list(case.notes)
         needs: list[Need] = []
         needs += attempt(notes, (), find_matched_needs, context, self._procedures.values(), loss=_LOSS)
@@ -109,8 +109,8 @@ class RepairPlanner:
         plan.add_starts([need for need in starts if self._is_wanted(need, case.guest_story)])
         alternatives: Sequence[tuple[Need, Need]] = attempt(notes, (), find_alternative, context, needs, loss=_LOSS)
         repairs = tuple(_fitting_the_hosts([*plan.finish(), *plan.write_alternatives(alternatives)], case))
-        case = replace(_without_forbidden(case, by_repairs), notes=tuple(notes))
-        return _with_repairs(case, require_access(repairs, case.at_end))
+        case = revise_remedies(case, lambda remedy, _: None if is_forbidden(remedy, by_repairs) else remedy)
+        return _with_repairs(replace(case, notes=tuple(notes)), require_access(repairs, case.at_end))
 
     def _list_prohibitions(self, needs: Iterable[Need]) -> Iterator[tuple[str, Need, str]]:
         for need in needs:
@@ -344,12 +344,3 @@ def _fitting_the_hosts(repairs: Sequence[Repair], case: Case) -> Iterator[Repair
         foreign = (step for step in repair.steps if step.node in servers)
         if not any(needs_proxmox_ve(f"{step.text} {step.command or ''}") for step in foreign):
             yield repair
-
-
-def _without_forbidden(case: Case, prohibitions: Prohibitions) -> Case:
-    findings = (
-        finding.with_remedies(remedy for remedy in finding.remedies if not is_forbidden(remedy, prohibitions))
-        for finding in case.findings
-    )
-    steps = tuple(step for step in case.steps if not is_forbidden(step.remedy, prohibitions))
-    return replace(case, findings=tuple(findings), steps=steps)

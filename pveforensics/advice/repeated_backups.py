@@ -1,10 +1,12 @@
 """Warns against repeating a backup in a way that can freeze a container or cost quorum, whichever rule asks for it."""
 
+from collections.abc import Iterable
+
 from msgspec.structs import replace
 
 from pveforensics.advice.states.context import StateContext
 from pveforensics.advice.states.unstable_quorum import stability_facts
-from pveforensics.model import Case, Finding, Remedy
+from pveforensics.model import Finding, Remedy
 from pveforensics.outages.symptoms.backup_freezes import allows_fuse
 
 _BACKUP_ACTS = frozenset({"retry backup", "vzdump"})
@@ -15,39 +17,27 @@ _CAUTION = (
 _LIMIT = "Back up one node at a time with a `bwlimit`, because a saturated corosync link can cost quorum again"
 
 
-def guard_repeated_backups(case: Case, context: StateContext) -> Case:
-    """Return the case with a caution in place of the command of each backup that may include such a container."""
-    if stability_facts(context)["may_lose_quorum"]:
-        findings = tuple(finding.with_remedies(map(_limit, finding.remedies)) for finding in case.findings)
-        steps = tuple(replace(step, remedy=_limit(step.remedy)) for step in case.steps)
-        case = replace(case, findings=findings, steps=steps)
-    with_fuse = {guest.sid: guest.node for guest in context.configuration.guests.values() if allows_fuse(guest)}
-    if not with_fuse:
-        return case
-    nodes = set(with_fuse.values())
+class BackupHazards:
+    """Whether the cluster network is unstable, and the containers that a backup can freeze."""
 
-    def may_freeze(finding: Finding) -> bool:
-        if finding.guests:
-            return any(guest in with_fuse for guest in finding.guests)
-        return not nodes.isdisjoint(finding.nodes)
+    def __init__(self, context: StateContext) -> None:
+        self._may_lose_quorum = stability_facts(context)["may_lose_quorum"]
+        self._with_fuse = {
+            guest.sid: guest.node for guest in context.configuration.guests.values() if allows_fuse(guest)
+        }
 
-    at_risk = {finding.id for finding in case.findings if may_freeze(finding)}
-    findings = tuple(
-        finding.with_remedies(map(_guard, finding.remedies)) if finding.id in at_risk else finding
-        for finding in case.findings
-    )
-    steps = tuple(
-        step if at_risk.isdisjoint(step.findings) else replace(step, remedy=_guard(step.remedy)) for step in case.steps
-    )
-    return replace(case, findings=findings, steps=steps)
-
-
-def _limit(remedy: Remedy) -> Remedy:
-    return remedy if _BACKUP_ACTS.isdisjoint(remedy.acts) else replace(remedy, text=f"{remedy.text}. {_LIMIT}")
-
-
-def _guard(remedy: Remedy) -> Remedy:
-    if _BACKUP_ACTS.isdisjoint(remedy.acts):
+    def guard(self, remedy: Remedy, findings: Iterable[Finding]) -> Remedy:
+        """Return a backup with a bandwidth limit, and with a caution in place of its command if it may freeze a guest."""
+        if _BACKUP_ACTS.isdisjoint(remedy.acts):
+            return remedy
+        # The text carries both, because steps with equal texts are merged later.
+        if self._may_lose_quorum:
+            remedy = replace(remedy, text=f"{remedy.text}. {_LIMIT}")
+        if any(map(self._may_freeze, findings)):
+            remedy = replace(remedy, text=f"{remedy.text}. {_CAUTION}", command="", node="")
         return remedy
-    # The text carries the caution, because steps with equal texts are merged later.
-    return replace(remedy, text=f"{remedy.text}. {_CAUTION}", command="", node="")
+
+    def _may_freeze(self, finding: Finding) -> bool:
+        if finding.guests:
+            return any(guest in self._with_fuse for guest in finding.guests)
+        return any(node in finding.nodes for node in self._with_fuse.values())

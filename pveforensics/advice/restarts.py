@@ -7,7 +7,7 @@ from msgspec.structs import replace
 from pveforensics.advice.plan.effects import RESTART_GUARD, guards_of_remedy
 from pveforensics.advice.states.context import StateContext
 from pveforensics.findings.matched_facts import MOST_NAMED
-from pveforensics.model import Case, Finding, Remedy
+from pveforensics.model import Finding, Remedy
 from pveforensics.model.wording import name_guests, sort_names
 
 _CAUTION = (
@@ -16,29 +16,13 @@ _CAUTION = (
 )
 
 
-def guard_restarts(case: Case, context: StateContext) -> Case:
-    """Return the case with a caution and the known obstacles in each remedy that stops a guest for a while."""
-    restarting = {finding.id: finding for finding in case.findings if any(map(restarts_guest, finding.remedies))}
-    if not restarting:
-        return case
-    guarded = {
-        key: finding.with_remedies(_guard(remedy, [finding], context) for remedy in finding.remedies)
-        for key, finding in restarting.items()
-    }
-    steps = []
-    for step in case.steps:
-        reasons = filter(None, map(restarting.get, step.findings))
-        steps.append(replace(step, remedy=_guard(step.remedy, reasons, context)))
-    findings = tuple(guarded.get(finding.id, finding) for finding in case.findings)
-    return replace(case, findings=findings, steps=tuple(steps))
-
-
 def restarts_guest(remedy: Remedy) -> bool:
     """Return whether a remedy stops a guest that has to start again."""
     return RESTART_GUARD in guards_of_remedy(remedy)
 
 
-def _guard(remedy: Remedy, findings: Iterable[Finding], context: StateContext) -> Remedy:
+def guard_restart(context: StateContext, remedy: Remedy, findings: Iterable[Finding]) -> Remedy:
+    """Return a remedy that stops a guest for a while with a caution and the known obstacles, and any other unchanged."""
     if not restarts_guest(remedy):
         return remedy
     guests = sort_names(guest for finding in findings for guest in finding.guests)
