@@ -1,4 +1,4 @@
-"""Detects lines that a pager or a narrow terminal truncated. They cannot be restored, so the user is warned."""
+"""Detects lines that a pager, a narrow terminal or another format damaged beyond repair, so that the user is warned."""
 
 import itertools
 
@@ -12,6 +12,12 @@ _MARKS = (
     (LazyPattern(r"\S…\S.*\S$"), "they are shortened with `…`", "--no-pager --full"),
 )
 _TWO_PANES = LazyPattern(rf"│?{STAMP} \S+ {TAG}[^│|]*[│|] ?{STAMP} ")
+_HEADER = rf"{STAMP} [^\s:\[\]]+ {TAG}"
+_LOG_IN_VALUE = LazyPattern(rf"""(?:['"]|: ){_HEADER}""")
+_ESCAPE = r"""\\['"]|\\$|''\w"""
+_WRAPPED_REST = r"\n {1,20}(?![\w.@-]+ *[:=] )\S"
+"""This matches an indented line that is not the next field. journalctl indents the rest of a message further."""
+_UNRESTORED_VALUE = LazyPattern(rf"(?m){_HEADER}.*(?:{_ESCAPE}|{_WRAPPED_REST})")
 _NARROWEST = 40
 _MIN_LINES = 3
 _ENDING = 30
@@ -131,6 +137,13 @@ def _kind_of_message(line: str) -> str:
 
 def _begins_record(line: str) -> bool:
     return bool(_STAMPED.search(line) or stamp_of(line) or _RECORD.match(line))
+
+
+def problems_of_values(saved: list[str], restored: list[str]) -> tuple[str, ...]:
+    """Return a warning if log lines were saved as values, as in YAML or PowerShell, and are still wrapped or escaped."""
+    if any(map(_LOG_IN_VALUE.search, saved)) and _UNRESTORED_VALUE.search("\n".join(restored)):
+        return ("the log was read only in part, because its lines are wrapped or escaped; provide the original file",)
+    return ()
 
 
 def problems_of_cut_messages(lines: list[str], *, of_export: bool) -> tuple[str, ...]:

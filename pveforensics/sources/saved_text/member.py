@@ -117,10 +117,8 @@ class RestoredMember(TextInPieces):
         super().__init__(member.path, member.mtime, encode_lines(lines))
         self._cut = cut
         self._records = [change for change in changes if isinstance(change, RecordChange)]
-        # A change may be a `functools.partial`, which has its function in `func`.
-        functions = [getattr(change, "func", change) for change in changes]
-        self.is_converted = any(function.__module__ in _CONVERTERS for function in functions)
-        self.moved_lines = frozenset(how for function in functions if (how := _MOVES.get(function)))
+        self.is_converted = any(map(_is_conversion, changes))
+        self.moved_lines = frozenset(how for change in changes if (how := _MOVES.get(_function_of(change))))
 
     @property
     def is_cut(self) -> bool:
@@ -136,6 +134,15 @@ class RestoredMember(TextInPieces):
     def problems(self) -> tuple[str, ...]:
         """Return descriptions of what could not be restored. They are complete only after reading."""
         return (*self._cut, *(problem for each in self._records for problem in each.problems))
+
+
+def _function_of(change: object) -> object:
+    """Return the function of a change, which may be a `functools.partial`."""
+    return getattr(change, "func", change)
+
+
+def _is_conversion(change: object) -> bool:
+    return _function_of(change).__module__ in _CONVERTERS
 
 
 class _Restoration(NamedTuple):
@@ -200,6 +207,7 @@ def _plan_restoration(lines: list[str], mtime: float | None) -> _Restoration:
     if share_of_lines(lines, _PLAIN) >= 0.5:
         inner, lines = _undo_changes(WITHIN_LINES, lines)
     else:
+        saved = lines
         inner, records = _undo_changes((JournalEntries().find_change,), lines)
         is_journal = bool(inner)
         if is_journal:
@@ -209,6 +217,8 @@ def _plan_restoration(lines: list[str], mtime: float | None) -> _Restoration:
         if conversions and not problems and not is_journal:
             problems = cut_lines.problems_of_cut_lines(records, of_export=True)
         inner += conversions
+        if not any(map(_is_conversion, inner)):
+            problems = problems or cut_lines.problems_of_values(saved, lines)
     if inner:
         # JSON escapes unusual characters, so they become visible only after the conversion.
         cleanups, _ = _undo_changes((typography.find_change,), lines)

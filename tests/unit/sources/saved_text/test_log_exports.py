@@ -3,6 +3,7 @@
 import csv
 import io
 import json
+import re
 from datetime import UTC, datetime
 from html import escape
 from quopri import encodestring
@@ -10,9 +11,14 @@ from textwrap import fill
 from typing import NamedTuple
 
 import pytest
+import yaml
 
+from pveforensics.bundle.inputs import open_bundles
+from pveforensics.bundle.limits import Limits
+from pveforensics.rulepack import load_pack
 from pveforensics.sources.logs.formats.line_reader import LineReader
 from pveforensics.sources.members import MadeMember
+from pveforensics.sources.read import read_sources
 from pveforensics.sources.saved_text.member import restore_member
 
 
@@ -67,6 +73,11 @@ def each(form):
     return "".join(form(row) + "\n" for row in ROWS)
 
 
+FRAMES = "".join(
+    f"{len(text)} {text}"
+    for row in ROWS
+    if (text := f"<30>1 {row.iso} {row.host} {row.program} {row.pid} - - {row.message.strip()}")
+)
 FORMS = {
     "names that nobody knows": table(
         ["When it was", "Wer", "Quelle", "Inhalt"], lambda row: [row.iso, row.host, row.program, row.message]
@@ -212,6 +223,9 @@ FORMS = {
         )
     )
     + "</logs>\n",
+    "frames that a mail program wrapped": fill(FRAMES, 78, break_long_words=False, break_on_hyphens=False),
+    "frames that were wrapped with an indent": fill(FRAMES, 78, subsequent_indent="    ", break_on_hyphens=False),
+    "values that fit on their lines": each(lambda row: f"  Line     : {row.line}\n  Filename : syslog\n"),
     "numbers with a bar": each(lambda row: f"{int(row.pid) - 699:4}   │ {row.line}"),
 }
 
@@ -223,7 +237,9 @@ def second_of_day(stamp):
 @pytest.mark.parametrize("text", FORMS.values(), ids=FORMS)
 def test_a_log_is_the_same_from_every_export(text):
     reader = LineReader()
-    lines = restore_member(MadeMember("export.txt", text.encode(), None, "")).read(1 << 20).decode().splitlines()
+    member = restore_member(MadeMember("export.txt", text.encode(), None, ""))
+    lines = member.read(1 << 20).decode().splitlines()
+    assert not getattr(member, "is_cut", False)
     read = [found[1] for line in lines if line.strip() and (found := reader.read(line)) is not None]
     assert [(line.host, line.program, line.message.split()) for line in read] == [
         (row.host, row.program, row.message.split()) for row in ROWS
@@ -231,13 +247,39 @@ def test_a_log_is_the_same_from_every_export(text):
     assert [second_of_day(line.stamp) for line in read] == [int(row.at.timestamp()) % 86_400 for row in ROWS]
 
 
-def messages_of(text):
+READ_IN_PART = {
+    "a quoted text in YAML": yaml.safe_dump({"rc": 0, "stdout": each(lambda row: row.line)}),
+    "a text in YAML with escaped line ends": yaml.safe_dump({"stdout": each(lambda row: row.line)}, default_style='"'),
+    "quoted lines in YAML": yaml.safe_dump({"stdout_lines": [row.line for row in ROWS]}),
+    "quoted lines in YAML that are only escaped": yaml.safe_dump([row.line for row in ROWS], width=1000),
+    "bytes in a dictionary of Python": repr({"kestrel": {"stdout": each(lambda row: row.line).encode()}}),
+    "values that Format-List wrapped": each(
+        lambda row: fill(f"Line     : {row.line}", 70, subsequent_indent=" " * 11) + "\nFilename : syslog\n"
+    ),
+    "values that Format-List broke within words": each(
+        lambda row: f"Line : {row.line[:50]}\n       {row.line[50:]}\nPath : syslog\n"
+    ),
+    "frames that a terminal broke within words": "\n".join(re.findall(".{1,80}", FRAMES * 9)),
+}
+
+
+@pytest.mark.parametrize("text", READ_IN_PART.values(), ids=READ_IN_PART)
+def test_a_log_that_is_read_in_part_is_reported(text, tmp_path):
+    (tmp_path / "export.txt").write_text(text)
+    with open_bundles([str(tmp_path)], Limits()) as bundle:
+        sources = read_sources(bundle, load_pack().signatures)
+    assert [(each.path, each.damage) for each in sources.not_read] == [("export.txt", True)]
+    assert [log.is_cut for log in sources.logs] == [True]
+
+
+def test_frames_beyond_the_length_of_a_line_are_read_whole():
+    assert messages_of(FRAMES * 2500, limit=1 << 22) == messages_of(FRAMES) * 2500
+
+
+def messages_of(text, limit=1 << 20):
     return [
         line.rpartition(": ")[2]
-        for line in restore_member(MadeMember("export.json", text.encode(), None, ""))
-        .read(1 << 20)
-        .decode()
-        .splitlines()
+        for line in restore_member(MadeMember("export.json", text.encode(), None, "")).read(limit).decode().splitlines()
     ]
 
 
