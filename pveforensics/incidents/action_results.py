@@ -55,8 +55,6 @@ class JudgedAction(Struct, frozen=True):
     """Whether it gave up what a guest had been refused, instead of supplying that."""
     is_harmful: bool = False
     """Whether it caused a worse failure than the one during which it was taken."""
-    has_new_error: bool = False
-    """Whether it failed although the cause of the first error had been removed."""
 
     @property
     def is_by_person(self) -> bool:

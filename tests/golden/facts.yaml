@@ -982,8 +982,6 @@ guests.iso-without-media:
   periods:
   - vm:141 down (2027-01-02T01:30:38, 2027-01-02T01:36:28)
   cause: guest-start-failed guest:vm:141 stated
-  fix:
-  - fix 2027-01-02T01:34:21
   status: recovered 2027-01-02T01:36:28
   status_of_bundle: ongoing
 guests.kvm-not-available:
@@ -3418,8 +3416,6 @@ ticket.iso-without-media:
   periods:
   - vm:141 down (2027-01-02T01:30:38, 2027-01-02T01:36:28)
   cause: guest-start-failed guest:vm:141 stated
-  fix:
-  - fix 2027-01-02T01:34:21
   status: recovered 2027-01-02T01:36:28
   status_of_bundle: ongoing
 ticket.nas-boots-after-node-with-clients:

@@ -10,29 +10,25 @@ from pveforensics.history.actions.resources import METADATA
 from pveforensics.history.guests.lock_holders import STOPPED_AT
 from pveforensics.incidents.action_results import JudgedAction
 from pveforensics.incidents.case_index import CaseIndex
-from pveforensics.incidents.failures import is_failed_start, lacks_path_in_hook
-from pveforensics.incidents.option_effects import errors_of, find_in_errors
+from pveforensics.incidents.failures import lacks_path_in_hook
+from pveforensics.incidents.option_effects import find_in_errors
 from pveforensics.model import Finding, StepMatch
 from pveforensics.model.action_wording import name_resource
 from pveforensics.model.actions import START_AT_BOOT, Action, ActionTrace, Verb
 from pveforensics.model.dependencies import ResourceKind
 from pveforensics.model.edit_phrases import EditPhrase
 from pveforensics.model.response import ActionResult
-from pveforensics.timebase import FOREVER_US, Meaning
 
 MOUNT_POINT = LazyPattern(r"mp\d+")
-_PACKAGE_MANAGERS = ("apt", "apt-get", "dpkg")
 
 
 def with_evident_repairs(
     index: CaseIndex, failures: Sequence[Finding], steps: Sequence[JudgedAction]
 ) -> list[JudgedAction]:
     """Return the graded steps with those that left no trace, although a later start shows their effect."""
-    corrections = list(_find_corrected_drives(failures, steps))
-    marked = [replace(step, has_new_error=True) if _fails_despite(step, corrections) else step for step in steps]
     locks = matches_of([failure for failure in failures if failure.rule == "lock-held-by-task"], "lock")
-    marked = [replace(step, result=ActionResult.PREPARED) if _has_ended_wait(step, locks) else step for step in marked]
-    return [*corrections, *_find_interrupted_delays(index, failures, steps), *marked]
+    marked = [replace(step, result=ActionResult.PREPARED) if _has_ended_wait(step, locks) else step for step in steps]
+    return [*_find_interrupted_delays(index, failures, steps), *marked]
 
 
 def _has_ended_wait(step: JudgedAction, locks: Sequence[StepMatch]) -> bool:
@@ -44,69 +40,11 @@ def _has_ended_wait(step: JudgedAction, locks: Sequence[StepMatch]) -> bool:
     return any(stop.at.us <= int(lock.fields[STOPPED_AT]) <= stop.last_us for lock in released)
 
 
-def _find_corrected_drives(failures: Sequence[Finding], steps: Sequence[JudgedAction]) -> Iterator[JudgedAction]:
-    """Yield the correction of each drive that was refused. Proxmox VE checks it on every start, before QEMU runs."""
-    if any(_can_have_changed_version(step.action) for step in steps):
-        return  # Another version of Proxmox VE can accept the same drive.
-    refusals = [failure for failure in failures if is_failed_start(failure)]
-    for guest in dict.fromkeys(guest for refusal in refusals for guest in refusal.guests):
-        own = [refusal for refusal in refusals if guest in refusal.guests]
-        own_steps = [step for step in steps if step.action.guest == guest]
-        if correction := _find_corrected_drive(own, own_steps):
-            yield correction
-
-
-def _can_have_changed_version(action: Action) -> bool:
-    is_of_package = action.resource is not None and action.resource.kind is ResourceKind.PACKAGE
-    return is_of_package or action.command.partition(" ")[0] in _PACKAGE_MANAGERS
-
-
-def _find_corrected_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
-    drives = find_in_errors(refusals, "iso-without-media", "drive")
-    if len(drives) != 1 or any(can_have_edited(step.action, drives[0]) for step in steps):
-        return None
-    if not any(step.result is ActionResult.ENDED for step in steps):
-        return None
-    passed = _find_start_past_drive(refusals, steps)
-    if passed is None:
-        return None
-    drive = f"drive {drives[0]} of {name_resource(passed.disruption.resource)}"
-    correction = _imply(passed, Verb.CHANGE, EditPhrase("correct", drive, ""))
-    return replace(correction, action=replace(correction.action, at=passed.action.at.meant_as(Meaning.DETECTED)))
-
-
-def _find_start_past_drive(refusals: Sequence[Finding], steps: Sequence[JudgedAction]) -> JudgedAction | None:
-    """Return the first start that reached QEMU after the last refusal of a drive."""
-    refused = [refusal for refusal in refusals if find_in_errors([refusal], "iso-without-media", "drive")]
-    times_us = [time.us for refusal in refused for time in (refusal.start, refusal.end) if time]
-    last_refusal_us = max(times_us, default=FOREVER_US)
-    starts = (step for step in steps if step.action.verb is Verb.START and step.action.at.us > last_refusal_us)
-    # Another node can have a version that does not check the drive.
-    nodes = {node for refusal in refused for node in refusal.nodes}
-    passed = (start for start in starts if start.action.node in nodes and _has_reached_qemu(start.action, refusals))
-    return min(passed, key=lambda start: start.action.at.us, default=None)
-
-
 def can_have_edited(action: Action, option: str) -> bool:
     """Return whether an action is an edit of an option, or replaced an unknown part of the configuration."""
     is_edit = action.verb in (Verb.CHANGE, Verb.SET, Verb.REMOVE, Verb.RESTORE, Verb.ROLL_BACK)
     options = action.options or ([action.change.key] if action.change and action.change.key else [])
     return option in options if options else is_edit
-
-
-def _has_reached_qemu(start: Action, refusals: Sequence[Finding]) -> bool:
-    """Return whether a start passed the checks of the configuration. A lock, for example, refuses it before them."""
-    if start.has_succeeded is not False:
-        return bool(start.has_succeeded)
-    own = [refusal for refusal in refusals if refusal.end and start.at.us <= refusal.end.us <= start.last_us]
-    return any(error.startswith("start failed:") for error in errors_of(own))
-
-
-def _fails_despite(step: JudgedAction, corrections: Sequence[JudgedAction]) -> bool:
-    start = step.action
-    if start.verb is not Verb.START or start.has_succeeded is not False:
-        return False
-    return any(fix.action.resource == start.resource and fix.action.at.us <= start.at.us for fix in corrections)
 
 
 def _find_interrupted_delays(

@@ -211,7 +211,7 @@ def _describe_single_failure(step: JudgedAction, reason: str) -> str:
         return "It was interrupted."
     if task.end and task.end.us - task.at.us > STEP_PAUSE_US:
         return f"It failed at {_time_after(task.at, task.end)}{reason}."
-    return "It failed with a different error." if step.has_new_error and not reason else f"It failed{reason}."
+    return f"It failed{reason}."
 
 
 def _word_reason(deeds: ListedActions) -> str:

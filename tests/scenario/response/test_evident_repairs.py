@@ -2,7 +2,7 @@
 
 import pytest
 from support.bundles.pve import case as analyze
-from support.bundles.repair_logs import START, TOO_MANY_CORES, RepairLog
+from support.bundles.repair_logs import START, RepairLog
 from support.bundles.task_logs import TaskLog
 from support.checks.case_facts import leading_incident, listed_rows
 from support.shared_cases import recording_case
@@ -25,37 +25,10 @@ def refused_drive():
     return log
 
 
-@pytest.mark.parametrize(
-    ("error", "corrected_by"),
-    [("start failed: QEMU exited with code 1", 400), (NO_MEDIA, 600), (TOO_MANY_CORES, 600)],
-)
-def test_a_drive_was_corrected_by_the_first_start_that_got_past_it(error, corrected_by):
-    log = refused_drive()
-    log.task(400, "qmstart", 100, status=error)
-    case = log.analyze()
-    assert [second for second, text in fixes(case).items() if "ide0" in text] == [corrected_by]
-    *_, retry = (row for row in listed_rows(case) if row.result == "no_effect")
-    assert ("QEMU exited" in retry.text) is (corrected_by == 400)
-    assert (retry.at.seconds_since(START), retry.count) == ((400, 1) if corrected_by == 400 else (200, 2))
-
-
 def test_a_logged_edit_of_the_drive_is_the_only_fix():
     log = refused_drive()
     log.update(500, 100, "-ide0 local:iso/a.iso,media=cdrom")
     assert list(fixes(log.analyze())) == [500]
-
-
-def test_a_drive_that_another_version_accepts_was_not_corrected():
-    downgrade = "2026-03-14 02:06:45 upgrade qemu-server:amd64 8.3.10 8.3.8\n"
-    downgrade += "2026-03-14 02:06:48 status installed qemu-server:amd64 8.3.8\n"
-    case = analyze({**refused_drive().files(), "alpha/var/log/dpkg.log": downgrade})
-    assert not any("ide0" in text for text in fixes(case).values())
-
-
-def test_a_drive_need_not_have_been_corrected_after_a_command_that_installs_packages():
-    log = refused_drive()
-    log.sudo(400, "apt install qemu-server=8.3.8")
-    assert not fixes(log.analyze())
 
 
 @pytest.mark.parametrize(("shut_down_by", "is_without_task"), [(1602, False), (995, True)])
